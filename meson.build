@@ -88,6 +88,7 @@ else
     cli11 = dependency('CLI11', required: whole)
 endif
 
+subdir('src/test_support')
 subdir('src')
 if not whole
     subdir_done()
@@ -108,7 +109,6 @@ if for_browsers
 endif
 subdir('src/delivery')
 subdir('src/generation')
-subdir('golden')
 subdir('conformance')
 subdir('src/cli')
 
@@ -120,6 +120,7 @@ program = executable(
     dependencies: cli_dep,
     install: true,
 )
+subdir('golden')
 # For Windows there is the program alone.
 if for_windows
     subdir_done()
@@ -137,16 +138,19 @@ subdir('property-tests/fuzzing')
 
 fs = import('fs')
 bats = find_program('bats')
+command_environment = environment({
+    'SSBROUTE': program.full_path(),
+    'ADAPTER': cpp_adapter.full_path(),
+    'SANITIZE': get_option('b_sanitize'),
+})
+# These tests start Python hundreds of times: the one that Meson found, not a version manager's slow wrapper.
+command_environment.prepend('PATH', fs.parent(python.full_path()))
 foreach file : command_tests + conformance_command_tests
     test(
         'command @0@'.format(fs.stem(file)),
         bats,
         args: file,
-        env: {
-            'SSBROUTE': program.full_path(),
-            'ADAPTER': cpp_adapter.full_path(),
-            'SANITIZE': get_option('b_sanitize'),
-        },
+        env: command_environment,
         depends: [program, cpp_adapter],
         protocol: 'tap',
         suite: 'commands',

@@ -63,9 +63,7 @@ def cpu_seconds(command, lines):
 
 
 def corpus_scenarios(build):
-    flat = subprocess.run(
-        [build / "golden" / "corpus-tool", "flat", "golden"], check=True, capture_output=True, text=True
-    ).stdout
+    flat = subprocess.check_output([build / "ssbroute", "cases"], text=True)
     return [json.dumps(json.loads(line)["scenario"]) for line in flat.splitlines()]
 
 

@@ -45,16 +45,8 @@ if not with_tests
     subdir_done()
 endif
 
-reply_inputs_tests = executable(
-    'reply-inputs-tests',
-    'reply_inputs_test.cpp',
-    dependencies: [conformance_dep, gtest_without_main, gmock],
-    override_options: 'optimization=0',
-)
-test('reply inputs', reply_inputs_tests, args: inputs_directory, protocol: 'gtest', suite: ['units', 'conformance'])
-
 # The protocol in a compiled language.
-cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', dependencies: formats_dep)
+cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', dependencies: formats_dep, override_options: 'optimization=0')
 
 conformance_tests = executable(
     'conformance-tests',
@@ -64,15 +56,16 @@ conformance_tests = executable(
         'known_failures_test.cpp',
         'process_test.cpp',
         'profile_test.cpp',
+        'reply_inputs_test.cpp',
         'reply_test.cpp',
         'report_test.cpp',
         'timeline_verdict_test.cpp',
         'verdict_test.cpp',
     ),
-    dependencies: [conformance_dep, gtest, gmock],
+    dependencies: [conformance_dep, gtest_without_main, gmock],
     override_options: 'optimization=0',
 )
-test('conformance', conformance_tests, protocol: 'gtest', suite: ['units', 'conformance'], timeout: 120)
+test('conformance', conformance_tests, args: inputs_directory, protocol: 'gtest', suite: ['units', 'conformance'], timeout: 120)
 
 # Run once the program is there.
 conformance_command_tests = files(

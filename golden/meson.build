@@ -6,32 +6,9 @@ foreach folder : ['choices', 'definitions', 'examples', 'readings', 'rules', 'ti
     install_subdir(folder, install_dir: golden_install_directory)
 endforeach
 
-bundle = custom_target(
-    'bundle',
-    output: ['bundled-corpus.txt', 'code-of-rules.json'],
-    depfile: 'bundle.d',
-    command: [
-        python,
-        files('bundle.py'),
-        golden_directory,
-        meson.project_source_root() / 'src',
-        '@OUTPUT0@',
-        '@OUTPUT1@',
-        '@DEPFILE@',
-    ],
-)
-
 if not with_tests
     subdir_done()
 endif
-
-corpus_tool = executable(
-    'corpus-tool',
-    'corpus_tool.cpp',
-    dependencies: [formats_dep, cli11],
-    # What it does is short; compiling it is not.
-    override_options: 'optimization=0',
-)
 
 corpus_test = executable(
     'corpus-test',
@@ -59,6 +36,7 @@ picture_test = executable(
     'picture-test',
     'picture_test.cpp',
     dependencies: [formats_dep, picture_dep, dependency('pugixml'), gtest_without_main],
+    override_options: 'optimization=0',
 )
 # Thousands of pictures: too many for the sanitizers.
 test('golden pictures', picture_test, args: golden_directory, protocol: 'gtest', suite: 'pictures')
@@ -76,17 +54,16 @@ flat_corpus = custom_target(
     'corpus.jsonl',
     output: 'corpus.jsonl',
     capture: true,
-    command: [corpus_tool, 'flat', golden_directory],
-    # Made anew with it, whenever a file has changed.
-    depends: bundle,
+    command: [program, 'cases'],
 )
 
-if get_option('b_coverage')
+if get_option('rule_coverage')
     test(
         'coverage by golden cases',
         python,
         args: [files('coverage.py'), meson.project_build_root()],
         depends: [corpus_test, timeline_test, definition_test],
+        protocol: 'tap',
         suite: 'coverage',
         timeout: 300,
     )

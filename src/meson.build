@@ -73,7 +73,8 @@ ssbroute_library = static_library(
     'ssbroute',
     library_sources,
     include_directories: source_include,
-    dependencies: [expected, fmt],
+    cpp_args: coverage_args,
+    dependencies: [expected, fmt, test_build_dep],
     install: true,
 )
 shared_ssbroute_library = []
@@ -129,7 +130,7 @@ install_headers('ssbroute/ssbroute.hpp', subdir: 'ssbroute')
 ssbroute_dep = declare_dependency(
     link_with: ssbroute_library,
     include_directories: source_include,
-    dependencies: [expected, fmt],
+    dependencies: [expected, fmt, test_build_dep],
 )
 meson.override_dependency('ssbroute', ssbroute_dep)
 if not whole

@@ -1,7 +1,11 @@
 """The golden corpus, and for each rule and reading the smallest case, or the smallest timeline, that shows it."""
 import json
+import pathlib
 import subprocess
 from html import escape
+from typing import Any, Iterator
+
+import jsonpatch
 
 from text import fence, folded
 
@@ -45,11 +49,19 @@ def _lines(text):
     return {case["id"]: case for case in map(json.loads, text.splitlines())}
 
 
-class Timelines:
-    """The golden timelines, as `flat` has them a line each; `program` plays them."""
+def _timelines(folder: pathlib.Path) -> Iterator[dict[str, Any]]:
+    for path in sorted(folder.glob("*.json")):
+        group = json.loads(path.read_text(encoding="utf-8"))
+        for case in group["cases"]:
+            yield {"id": f"{group['group']}/{case['id']}", "title": case["title"],
+                   "timeline": jsonpatch.apply_patch(group["timeline"], case.get("given", []))}
 
-    def __init__(self, flat, program, measured):
-        self._by_id = _lines(flat)
+
+class Timelines:
+    """The golden timelines of a folder; `program` plays them."""
+
+    def __init__(self, folder, program, measured):
+        self._by_id = {one["id"]: one for one in _timelines(folder)}
         self._program = program
         self._measured = measured
 

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Writes the site's pages: generate.py BUILD PAGES, with the project's build folder and a folder for Markdown and assets.
 
 PAGES/mkdocs.yml is what mkdocs then builds. What there is to know is read from where it stands anyway: spec/, the documents, the sources,
@@ -64,7 +64,7 @@ def write_corpus(documents, corpus, timelines):
         group, _, case = name.rpartition("/")
         groups.setdefault(group, []).append((case, title))
     parts = [f"# The golden corpus\n\n{len(titles)} decisions, and timelines beside them, derived from the documents by reasoning. "
-             "`./dev golden --flat` prints the decisions self-contained, one a line.\n"]
+             "`ssbroute cases` prints the decisions self-contained, one a line.\n"]
     for group, cases in groups.items():
         file = documents.link(f"golden/{group}.json", "", page)
         parts.append(f"## {group}\n\n[golden/{group}.json]({file})\n\n{table(['case', 'what it shows'], cases)}")
@@ -129,7 +129,7 @@ def main(build, output):
     program = build / "ssbroute"
     measured = Measured(ROOT, build / "property-tests/properties.json", printed(program, "lint", "--list"))
     corpus = Corpus((build / "golden/corpus.jsonl").read_text(encoding="utf-8"), measured)
-    timelines = Timelines(printed(build / "golden/corpus-tool", "timelines", ROOT / "golden"), program, measured)
+    timelines = Timelines(ROOT / "golden/timelines", program, measured)
     documents = Documents(ROOT, pages)
     specification = Specification(ROOT, documents, measured, corpus, timelines, Definitions(ROOT, program))
 

@@ -29,7 +29,7 @@ def build(model, folder, *flags, options=()):
     made = run("spin", *flags, "-a", str(HERE / f"{model}.pml"), cwd=folder)
     if made.returncode != 0 or re.search(r"\berror\b", made.stdout, re.I):
         return made.stdout + made.stderr
-    made = run("gcc", "-O1", "-w", *options, "-o", "pan", "pan.c", cwd=folder)
+    made = run("gcc", "-w", *options, "-o", "pan", "pan.c", cwd=folder)
     return made.stderr if made.returncode != 0 else None
 
 

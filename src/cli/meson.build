@@ -31,6 +31,20 @@ if for_browsers
     subdir_done()
 endif
 
+bundle = custom_target(
+    'bundle',
+    output: ['bundled-corpus.txt', 'code-of-rules.json'],
+    depfile: 'bundle.d',
+    command: [
+        python,
+        files('../../golden/bundle.py'),
+        meson.project_source_root() / 'golden',
+        meson.project_source_root() / 'src',
+        '@OUTPUT0@',
+        '@OUTPUT1@',
+        '@DEPFILE@',
+    ],
+)
 bundled = custom_target(
     'bundled.cpp',
     output: 'bundled.cpp',

@@ -119,7 +119,7 @@ LINES
     {
         echo x
         question 1 send.json
-        echo "{\"id\": 5, \"scenario\": $brackets${brackets//[/]}}"
+        echo "{\"id\": 5, \"scenario\": $brackets$(tr '[' ']' <<<"$brackets")}"
         question 2 absent.json
     } >requests
     run --separate-stderr serve

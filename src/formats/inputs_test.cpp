@@ -2,9 +2,7 @@
 #include "test_support/inputs.hpp"
 
 #include <algorithm>
-#include <exception>
 #include <gtest/gtest.h>
-#include <iostream>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -92,17 +90,4 @@ void register_inputs(std::string const& directory) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
-    testing::InitGoogleTest(&argc, argv);
-    if (argc != 2) {
-        std::cerr << "usage: formats-tests INPUTS\n";
-        return 2;
-    }
-    try {
-        register_inputs(argv[1]);
-    } catch (std::exception const& fault) {
-        std::cerr << argv[1] << ": " << fault.what() << "\n";
-        return 2;
-    }
-    return RUN_ALL_TESTS();
-}
+int main(int argc, char** argv) { return ssbroute::test::run_with_inputs(argc, argv, register_inputs); }

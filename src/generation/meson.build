@@ -8,6 +8,6 @@ generation_library = static_library(
 generation_dep = declare_dependency(link_with: generation_library, dependencies: ssbroute_dep)
 
 if with_tests
-    # For spec/model/compare.py.
+    # For property-tests/mutation.
     random_scenarios = executable('random-scenarios', 'random_scenarios.cpp', dependencies: [generation_dep, formats_dep])
 endif

@@ -31,8 +31,8 @@ public:
         auto const message = returning(set);
         bool const is_unknown = message.to_service_name == unknown_;
         auto const reception = reception_of(message);
-        auto const about =
-            is_unknown ? std::string("a service that is not here") : quoted(message.to_service_name.text());
+        auto const about = is_unknown ? std::string("a service that is not here")
+                                      : in_quotes(message.to_service_name.text());
         findings_.add(
             reception.arrives ? Kind::own_address : Kind::own_address_without_delivery, table_, own,
             fmt::format("{} leads to {}, which is this instance: there the routes of msdb decide, and a "

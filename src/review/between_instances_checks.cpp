@@ -58,7 +58,7 @@ private:
     }
 
     [[nodiscard]] std::string name_of(std::size_t instance) const {
-        return quoted(instances_[instance].name);
+        return in_quotes(instances_[instance].name);
     }
 
     [[nodiscard]] std::vector<Route const*> leading_to_others(std::size_t from, RouteSet const& set) const {
@@ -101,7 +101,7 @@ private:
         names.push_back(name_of(journey.circle.front()));
         auto const whose = message.to_service_name == unknown_
                                ? std::string("for a service that none of them knows")
-                               : "for " + quoted(message.to_service_name.text());
+                               : "for " + in_quotes(message.to_service_name.text());
         auto& finding = findings_.add(
             Kind::forwarding_loop, table, routes,
             fmt::format("messages {} are forwarded in a circle: {}", whose, fmt::join(names, " to ")),
@@ -130,7 +130,7 @@ private:
         auto& finding =
             findings_.add(Kind::no_delivery_elsewhere, table, routes,
                           fmt::format("messages to {} by {} come to {}, and there they are {}",
-                                      quoted(set.all().front().remote_service_name->text()),
+                                      in_quotes(set.all().front().remote_service_name->text()),
                                       routes_listed(routes), name_of(end->instance), as_done(end->outcome)),
                           "Check that the service exists there, that the broker of its database is enabled, "
                           "and that msdb has a "
@@ -170,12 +170,12 @@ private:
             finding.routes.push_back({finding.instance, finding.database, route->name});
         finding.what =
             fmt::format("{} of {} lead to database {} of {}, and no message comes back from there to {}",
-                        routes_listed(routes), quoted(pair.from->name), quoted(pair.to->name),
+                        routes_listed(routes), in_quotes(pair.from->name), in_quotes(pair.to->name),
                         name_of(pair.to_instance), services_listed(initiators));
         finding.advice = fmt::format(
             "In database {} of {}, create a route to the service that begins the dialogs, with the address "
             "of {}.",
-            quoted(pair.to->name), name_of(pair.to_instance), name_of(pair.from_instance));
+            in_quotes(pair.to->name), name_of(pair.to_instance), name_of(pair.from_instance));
         finding.followed_to = {{instances_[pair.to_instance].name, pair.to->name},
                                {instances_[pair.from_instance].name, name_of_msdb}};
         findings_.add(std::move(finding));

@@ -87,7 +87,7 @@ Cause cause_by_status(std::string_view transmission_status) {
         cause.sentence = fmt::format("The server says that {}{}.", status->meaning, number);
         cause.advice = status->next;
     } else {
-        cause.sentence = fmt::format("The server says: {}", quoted(transmission_status));
+        cause.sentence = fmt::format("The server says: {}", in_quotes(transmission_status));
     }
     return cause;
 }

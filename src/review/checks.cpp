@@ -159,14 +159,14 @@ std::string enabling(Instance const& instance, Database const& database) {
     return fmt::format("ALTER DATABASE [{}] SET {}", name, is_taken ? "NEW_BROKER" : "ENABLE_BROKER");
 }
 
-std::string quoted(std::string_view text) { return fmt::format("'{}'", shortened(text, 80)); }
+std::string in_quotes(std::string_view text) { return fmt::format("'{}'", shortened(text, 80)); }
 
 std::string listed(std::vector<std::string_view> const& names) {
     // One name more is as short as its count.
     auto const shown = names.size() <= most_names + 1 ? names.size() : most_names;
     std::vector<std::string> parts;
     parts.reserve(shown + 1);
-    for (std::size_t i = 0; i < shown; ++i) parts.push_back(quoted(names[i]));
+    for (std::size_t i = 0; i < shown; ++i) parts.push_back(in_quotes(names[i]));
     if (shown < names.size()) parts.push_back(fmt::format("{} more", names.size() - shown));
     if (parts.size() < 2) return parts.empty() ? "" : parts.front();
     auto const last = std::move(parts.back());

@@ -103,7 +103,7 @@ Database const* disabled_database_with(Instance const& instance, BrokerIdentifie
 std::string enabling(Instance const& instance, Database const& database);
 
 /// `'name'`, shortened where it is overlong.
-std::string quoted(std::string_view text);
+std::string in_quotes(std::string_view text);
 /// `'A', 'B' and 3 more`.
 std::string listed(std::vector<std::string_view> const& names);
 std::string listed(std::vector<Route const*> const& routes);

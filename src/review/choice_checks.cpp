@@ -21,7 +21,7 @@ std::optional<BrokerIdentifier> const& identifier_of(RouteSet const& set) {
 
 // "to 'OrderParts'", "to any service".
 std::string to_whom(RouteSet const& set) {
-    return service_of(set) ? "to " + quoted(service_of(set)->text()) : "to any service";
+    return service_of(set) ? "to " + in_quotes(service_of(set)->text()) : "to any service";
 }
 
 template <typename Predicate>
@@ -144,7 +144,7 @@ void check_load_balancing(Table const& table, RouteSet const& set, Findings& fin
             Kind::identifier_at_several_addresses, table, routes,
             fmt::format("{} {} have the identifier {} and lead to {} addresses, but only one database "
                         "has it: which address gets a message is left to chance",
-                        routes_listed(routes), to_whom(set), quoted(identifier_of(set)->text()),
+                        routes_listed(routes), to_whom(set), in_quotes(identifier_of(set)->text()),
                         addresses.size()),
             "Keep the address at which the database is. For mirroring, give one route both addresses; "
             "for an availability group, give the listener.");

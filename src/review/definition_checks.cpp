@@ -67,7 +67,7 @@ void check_refusals(Table const& table, Route const& route, UtcTime now, Finding
         auto const number =
             refusal.message_number ? fmt::format(" (message {})", *refusal.message_number) : std::string();
         findings.add(kind, table, {&route},
-                     fmt::format("route {}: {}{}", quoted(route.name), refusal.message, number),
+                     fmt::format("route {}: {}{}", in_quotes(route.name), refusal.message, number),
                      std::string(found.advice));
     }
 }
@@ -77,8 +77,8 @@ void check_identifier(Table const& table, Route const& route, Findings& findings
     auto const& identifier = route.broker_instance;
     if (!identifier || identifier->is_guid() || identifier->text().empty()) return;
     findings.add(Kind::identifier_is_no_guid, table, {&route},
-                 fmt::format("route {} has the identifier {}, which is no GUID", quoted(route.name),
-                             quoted(identifier->text())),
+                 fmt::format("route {} has the identifier {}, which is no GUID", in_quotes(route.name),
+                             in_quotes(identifier->text())),
                  "Copy service_broker_guid from sys.databases of the instance that has the service.");
 }
 
@@ -92,7 +92,7 @@ void check_port(Table const& table, Route const& route, Findings& findings) {
     if (!in_address && !(mirror && has_port_of_database_engine(*mirror))) return;
     findings.add(Kind::port_of_database_engine, table, {&route},
                  fmt::format("route {} leads to {}, but 1433 is the port to which clients connect",
-                             quoted(route.name), in_address ? route.address.text() : mirror->text()),
+                             in_quotes(route.name), in_address ? route.address.text() : mirror->text()),
                  "Give the port of the Service Broker endpoint there (sys.tcp_endpoints), usually 4022.");
 }
 
@@ -115,7 +115,7 @@ void check_route_names(Table const& table, std::vector<Route const*> const& as_g
         });
         if (equal)
             findings.add(Kind::duplicate_route_name, table, alike,
-                         fmt::format("{} routes are named {}", alike.size(), quoted(alike.front()->name)),
+                         fmt::format("{} routes are named {}", alike.size(), in_quotes(alike.front()->name)),
                          "Give each route a name of its own.");
         else
             findings.add(Kind::similar_route_names, table, alike,

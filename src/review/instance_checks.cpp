@@ -23,7 +23,7 @@ std::string how_to_enable(Instance const& instance, Database const& database) {
     return fmt::format(
         "{}. It has the identifier of {}, so the server refuses ENABLE_BROKER (message 9772); "
         "NEW_BROKER gives it another one and ends its conversations.",
-        enabling(instance, database), quoted(original->name));
+        enabling(instance, database), in_quotes(original->name));
 }
 
 // ENABLED-2: what such a database sends waits. ENABLED-1: its services and its identifier are not seen.
@@ -41,7 +41,7 @@ void check_brokers(NamedInstance const& instance, Findings& findings) {
                 Kind::disabled_broker, instance, database.name,
                 fmt::format("the broker of database {} is disabled: its messages wait, and its services "
                             "receive none",
-                            quoted(database.name)),
+                            in_quotes(database.name)),
                 advice);
     }
 }
@@ -68,7 +68,7 @@ void check_services(NamedInstance const& instance, Findings& findings) {
                 Kind::service_in_several_databases, instance, "",
                 fmt::format("databases {} have the service {}: a conversation that gives no identifier is "
                             "delivered to any of them, unless it is sent by one of them",
-                            listed(names), quoted(service.text())),
+                            listed(names), in_quotes(service.text())),
                 "Give the identifier of the intended database in BEGIN DIALOG, or as BROKER_INSTANCE of the "
                 "route.");
         }
@@ -99,7 +99,7 @@ void check_contracts(NamedInstance const& instance, UtcTime now, Findings& findi
             Kind::target_without_contract, instance, database,
             fmt::format("dialogs with {} reach it in database {}, and are refused there: the service "
                         "has no contract, so it can only begin dialogs",
-                        quoted(service.text()), quoted(database)),
+                        in_quotes(service.text()), in_quotes(database)),
             "ALTER SERVICE ... (ADD CONTRACT ...) with the contract of the dialogs.");
     }
 }
@@ -155,7 +155,7 @@ void check_forwarding_to_itself(Table const& msdb, Findings& findings) {
                 Kind::forwarding_to_itself, msdb, {&route},
                 fmt::format("messages from outside that choose route {} are forwarded to {}, which is this "
                             "instance, again and again",
-                            quoted(route.name), route.address.text()),
+                            in_quotes(route.name), route.address.text()),
                 "Change its address to LOCAL, or to the address of the intended instance.");
         }
     }

@@ -12,7 +12,7 @@ constexpr auto renew =
 
 std::string what_it_is_for(Route const& route) {
     if (!route.remote_service_name) return "any service";
-    return quoted(route.remote_service_name->text());
+    return in_quotes(route.remote_service_name->text());
 }
 
 }  // namespace
@@ -21,7 +21,7 @@ std::string what_it_is_for(Route const& route) {
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings) {
     Expiry const expiry{now};
     for (auto const* route : table.database.routes.by_lifetime()) {
-        auto const about = fmt::format("route {} for {}", quoted(route->name), what_it_is_for(*route));
+        auto const about = fmt::format("route {} for {}", in_quotes(route->name), what_it_is_for(*route));
         if (expiry.removes(*route)) {
             findings.add(Kind::expired_route, table, {route},
                          fmt::format("{} expired at {} and is ignored", about, route->lifetime->text()),

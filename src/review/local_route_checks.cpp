@@ -80,7 +80,7 @@ private:
         findings_.add(
             Kind::local_route_to_database_without_service, table_, routes,
             fmt::format("{} to {}: the identifier is that of database {}, which lacks the service; {}",
-                        routes_listed(routes), quoted(service.text()), quoted(database->name), where),
+                        routes_listed(routes), in_quotes(service.text()), in_quotes(database->name), where),
             "Leave BROKER_INSTANCE out, or give it service_broker_guid of the database that has the "
             "service.");
     }
@@ -92,10 +92,10 @@ private:
         auto const but = disabled == services_of_disabled_.end()
                              ? std::string()
                              : fmt::format("; database {} has it, but its broker is disabled",
-                                           quoted(disabled->second->name));
+                                           in_quotes(disabled->second->name));
         findings_.add(Kind::local_route_for_absent_service, table_, routes,
                       fmt::format("{} to {}: no enabled database of the instance has this service{}",
-                                  routes_listed(routes), quoted(service.text()), but),
+                                  routes_listed(routes), in_quotes(service.text()), but),
                       "Create the service, enable the broker of its database, correct the name, or drop the "
                       "route.");
     }
@@ -104,11 +104,11 @@ private:
                             BrokerIdentifier const& identifier) {
         auto const* disabled = disabled_database_with(table_.instance(), identifier);
         auto what = fmt::format("{} to {}: no enabled database of the instance {} the identifier {}",
-                                routes_listed(routes), quoted(service.text()),
-                                unknown_.empty() ? "has" : "is known to have", quoted(identifier.text()));
+                                routes_listed(routes), in_quotes(service.text()),
+                                unknown_.empty() ? "has" : "is known to have", in_quotes(identifier.text()));
         if (disabled != nullptr)
-            what +=
-                fmt::format("; it is that of database {}, whose broker is disabled", quoted(disabled->name));
+            what += fmt::format("; it is that of database {}, whose broker is disabled",
+                                in_quotes(disabled->name));
         else if (!unknown_.empty())
             what += fmt::format("; that of {} is not known", databases_listed(unknown_));
         bool const certain = disabled != nullptr || unknown_.empty();
@@ -137,7 +137,7 @@ private:
             Kind::identifier_hides_local_service, table_, routes,
             fmt::format("conversations to {} that give no identifier go by {}, never by {} to {}, "
                         "which has the service",
-                        quoted(service.text()), routes_listed(routes),
+                        in_quotes(service.text()), routes_listed(routes),
                         listed(pointers(table_.last_resort().local())), databases_listed(hidden)),
             "If they should stay here, create a LOCAL route with the service name and no identifier.");
     }
@@ -161,7 +161,7 @@ private:
         if (here.empty() || leading_away.empty()) return;
         findings_.add(
             Kind::network_route_hides_local_service, table_, leading_away,
-            fmt::format("messages to {} leave by {}, although {} has the service", quoted(service.text()),
+            fmt::format("messages to {} leave by {}, although {} has the service", in_quotes(service.text()),
                         routes_listed(leading_away), databases_listed(here)),
             "If the messages should stay here, drop the route.");
     }
@@ -191,7 +191,7 @@ private:
             Kind::auto_created_local_missing, table_, {},
             fmt::format("no route of msdb leads to {}, so Database Mail sends nothing; event "
                         "notifications ON SERVER need a route, too",
-                        quoted(database_mail)),
+                        in_quotes(database_mail)),
             "CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL', or a LOCAL route for this service and "
             "one for each service that is notified.");
     }
@@ -210,7 +210,7 @@ private:
         if (route.mirror_address) parts.emplace_back("a mirror address");
         findings_.add(
             Kind::auto_created_local_altered, table_, {&route},
-            fmt::format("route {} has {}", quoted(route.name), fmt::join(parts, ", ")),
+            fmt::format("route {} has {}", in_quotes(route.name), fmt::join(parts, ", ")),
             "Drop it, since ALTER ROUTE cannot set a column back to NULL, CREATE ROUTE AutoCreatedLocal WITH "
             "ADDRESS = 'LOCAL', and create another route for the other purpose.");
     }

@@ -9,7 +9,8 @@ namespace ssbroute::review {
 namespace {
 
 std::string place(KnownService const& service) {
-    return fmt::format("database {} of {}", quoted(service.database->name), quoted(service.instance->name));
+    return fmt::format("database {} of {}", in_quotes(service.database->name),
+                       in_quotes(service.instance->name));
 }
 
 ServiceName const& service_of(RoutesOfOneName const& name) { return *name.all().front().remote_service_name; }
@@ -28,8 +29,8 @@ bool check_beside_service(Table const& table, RoutesOfOneName const& name, Known
     auto const whose = known != nullptr ? "the service in " + place(*known) : "the dynamic routing service";
     auto const routes = pointers(name.all());
     findings.add(Kind::similar_service_names, table, routes,
-                 fmt::format("{} to {}: {} is {}, which differs in {}", routes_listed(routes), quoted(wrong),
-                             whose, quoted(right), difference(wrong, right)),
+                 fmt::format("{} to {}: {} is {}, which differs in {}", routes_listed(routes),
+                             in_quotes(wrong), whose, in_quotes(right), difference(wrong, right)),
                  spell_it_right);
     return true;
 }
@@ -51,10 +52,11 @@ void check_similar(Table const& table, KnownServices const& services, Findings& 
         for (auto const number : alike) routes = joined(std::move(routes), pointers(names[number]->all()));
         auto const one = untold[alike.front()].text;
         auto const other = untold[alike.back()].text;
-        findings.add(Kind::similar_service_names, table, routes,
-                     fmt::format("{} have names that look alike: {} and {} differ in {}",
-                                 routes_listed(routes), quoted(one), quoted(other), difference(one, other)),
-                     spell_it_right);
+        findings.add(
+            Kind::similar_service_names, table, routes,
+            fmt::format("{} have names that look alike: {} and {} differ in {}", routes_listed(routes),
+                        in_quotes(one), in_quotes(other), difference(one, other)),
+            spell_it_right);
     }
 }
 
@@ -71,7 +73,7 @@ void check_names_of_routes(Table const& table, KnownServices const& services, Fi
                                       : "the name of a route";
         findings.add(Kind::service_name_is_route_name, table, routes,
                      fmt::format("{} is for the service {}, which is {}, and no service is known by it",
-                                 routes_listed(routes), quoted(service.text()), whose),
+                                 routes_listed(routes), in_quotes(service.text()), whose),
                      "SERVICE_NAME is the name that BEGIN DIALOG gives as TO SERVICE. Ignore this if another "
                      "instance has a "
                      "service of this name.");

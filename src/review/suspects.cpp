@@ -194,7 +194,7 @@ void Search::look_at_services_switched_off() {
         if (has_it && database.broker == Broker::disabled)
             add_switched_off(database, fmt::format("Service {} is in database {}, where Service Broker is "
                                                    "switched off",
-                                                   quoted(wanted()), tsql_name(database.name)));
+                                                   in_quotes(wanted()), tsql_name(database.name)));
     }
 }
 
@@ -206,7 +206,7 @@ void Search::look_at_routes_for_it() {
 void Search::look_at_a_route_for_it(Route const& route) {
     if (!is_live(route)) {
         add(CauseKind::route_expired,
-            fmt::format("Route {} for {} expired at {}.", named(route), quoted(wanted()),
+            fmt::format("Route {} for {} expired at {}.", named(route), in_quotes(wanted()),
                         route.lifetime->text()),
             AlterRoute{.database = table_->name, .route = route.name, .lifetime = ten_years});
         return;
@@ -217,7 +217,7 @@ void Search::look_at_a_route_for_it(Route const& route) {
     if (!given || *given == *route.broker_instance) return;
     add(CauseKind::route_for_another_identifier,
         fmt::format("Route {} is for the database with broker identifier {}, the message for {}.",
-                    named(route), quoted(route.broker_instance->text()), quoted(given->text())),
+                    named(route), in_quotes(route.broker_instance->text()), in_quotes(given->text())),
         AlterRoute{.database = table_->name, .route = route.name, .broker_instance = given});
 }
 
@@ -233,7 +233,7 @@ void Search::look_at_an_identifier_of_a_local_route(Route const& route) {
     auto const& database = *having_it.front();
     auto sentence =
         fmt::format("Route {} is for the database with broker identifier {}, but the service is in {}",
-                    named(route), quoted(identifier.text()), tsql_name(database.name));
+                    named(route), in_quotes(identifier.text()), tsql_name(database.name));
     if (!database.service_broker_guid) {
         add(CauseKind::route_for_another_identifier, sentence + ".", new_route(wanted(), Address("LOCAL")));
         return;
@@ -255,7 +255,7 @@ void Search::look_for_the_service_here() {
     if (database == nullptr || !instance().has_service(*database, message.to_service_name)) return;
 
     auto const here =
-        fmt::format("{} is on this server, in database {}", quoted(wanted()), tsql_name(database->name));
+        fmt::format("{} is on this server, in database {}", in_quotes(wanted()), tsql_name(database->name));
     auto const* chosen = chosen_from(*table_);
     auto sentence =
         chosen != nullptr && !chosen->address.is_local()
@@ -275,14 +275,14 @@ void Search::look_at_routes_with_a_like_name() {
         auto const& service = *route->remote_service_name;
         auto const reason = what_counts(service.text(), wanted());
         if (!exists && is_known(service)) {
-            add_message_to_another_service(service.text(),
-                                           fmt::format("The service is called {}, the message is for {}: {}.",
-                                                       quoted(service.text()), quoted(wanted()), reason));
+            add_message_to_another_service(
+                service.text(), fmt::format("The service is called {}, the message is for {}: {}.",
+                                            in_quotes(service.text()), in_quotes(wanted()), reason));
             continue;
         }
         if (route->address.is_local() && !is_here) continue;
         auto sentence = fmt::format("Route {} is for {}, the message for {}: {}.", named(*route),
-                                    quoted(service.text()), quoted(wanted()), reason);
+                                    in_quotes(service.text()), in_quotes(wanted()), reason);
         bool const is_in_use = std::find(in_use.begin(), in_use.end(), service) != in_use.end();
         auto change = is_in_use ? new_route(wanted(), route->address)
                                 : AlterRoute{.database = table_->name,
@@ -326,7 +326,7 @@ void Search::look_at_the_identifier_of_the_message() {
     add(CauseKind::message_to_another_identifier,
         fmt::format(
             "The message is for the database with broker identifier {}, which {}; the service is in {}.",
-            quoted(identifier.text()), whose, tsql_name(having_it.front()->name)),
+            in_quotes(identifier.text()), whose, tsql_name(having_it.front()->name)),
         std::nullopt,
         fmt::format("{} without an identifier, or with service_broker_guid of sys.databases.", begin_again));
 }
@@ -357,12 +357,12 @@ void Search::look_at_other_servers() {
         if (auto const* route = local_route_for_it()) {
             add(CauseKind::service_missing,
                 fmt::format("Route {} looks for {} on this server, but it is on {}.", named(*route),
-                            quoted(wanted()), server.name),
+                            in_quotes(wanted()), server.name),
                 AlterRoute{.database = table_->name, .route = route->name, .address = address});
             continue;
         }
         add(CauseKind::route_missing,
-            fmt::format("Service {} is on {}, but {} has no route to it.", quoted(wanted()), server.name,
+            fmt::format("Service {} is on {}, but {} has no route to it.", in_quotes(wanted()), server.name,
                         tsql_name(table_->name)),
             new_route(wanted(), *address));
     }
@@ -376,7 +376,7 @@ void Search::look_at_services_with_a_like_name() {
                 if (only_look_alike(service.text(), wanted()))
                     add_message_to_another_service(
                         service.text(), fmt::format("The service is called {}, the message is for {}: {}.",
-                                                    quoted(service.text()), quoted(wanted()),
+                                                    in_quotes(service.text()), in_quotes(wanted()),
                                                     what_counts(service.text(), wanted())));
     };
     look_into(instance());
@@ -390,13 +390,13 @@ void Search::look_at_misspelt_names() {
         if (!route->remote_service_name) continue;
         auto const& service = route->remote_service_name->text();
         if (route->name == wanted() && service != wanted())
-            add_message_to_another_service(
-                service, fmt::format("{} is the name of a route; the service is called {}.", quoted(wanted()),
-                                     quoted(service)));
+            add_message_to_another_service(service,
+                                           fmt::format("{} is the name of a route; the service is called {}.",
+                                                       in_quotes(wanted()), in_quotes(service)));
         else if (is_misspelt(service, wanted()) && !route->address.is_local())
             add(CauseKind::route_for_another_service,
-                fmt::format("Route {} is for {}, the message for {}.", named(*route), quoted(service),
-                            quoted(wanted())),
+                fmt::format("Route {} is for {}, the message for {}.", named(*route), in_quotes(service),
+                            in_quotes(wanted())),
                 new_route(wanted(), route->address));
     }
     for (auto const& database : instance().databases())
@@ -404,7 +404,7 @@ void Search::look_at_misspelt_names() {
             if (is_misspelt(service.text(), wanted()))
                 add_message_to_another_service(service.text(),
                                                fmt::format("The service is called {}, the message is for {}.",
-                                                           quoted(service.text()), quoted(wanted())));
+                                                           in_quotes(service.text()), in_quotes(wanted())));
 }
 
 void Search::nothing_is_like_it() {
@@ -414,31 +414,31 @@ void Search::nothing_is_like_it() {
     if (leading_back != nullptr)
         return add(CauseKind::service_missing,
                    fmt::format("Route {} leads back to this server, and no database here has the service {}.",
-                               named(*leading_back, *origin), quoted(wanted())),
+                               named(*leading_back, *origin), in_quotes(wanted())),
                    AlterRoute{.database = origin->name, .route = leading_back->name, .address = elsewhere});
     if (!sends_to_other_servers())
         return add(CauseKind::service_missing,
-                   fmt::format("No database on this server has the service {}.", quoted(wanted())),
+                   fmt::format("No database on this server has the service {}.", in_quotes(wanted())),
                    std::nullopt, "Create it here, or let the sender's route lead to the server that has it.");
     if (auto const* route = local_route_for_it())
         return add(CauseKind::service_missing,
                    fmt::format("Route {} looks for {} on this server, where no database has it.",
-                               named(*route), quoted(wanted())),
+                               named(*route), in_quotes(wanted())),
                    AlterRoute{.database = table_->name, .route = route->name, .address = elsewhere});
     add(CauseKind::route_missing,
         fmt::format("{} has no route for {}, and no database on this server has that service.",
-                    tsql_name(table_->name), quoted(wanted())),
+                    tsql_name(table_->name), in_quotes(wanted())),
         new_route(wanted(), elsewhere));
 }
 
 void Search::add_wrong_address(Route const& route, AddressRepair const& repair) {
     auto sentence = fmt::format("The address of route {}, {}, {}.", named(route),
-                                quoted(route.address.text()), repair.fault);
+                                in_quotes(route.address.text()), repair.fault);
     if (route.address.is_network())
         return add(CauseKind::route_with_wrong_address, std::move(sentence),
                    AlterRoute{.database = table_->name, .route = route.name, .address = repair.address});
     add(CauseKind::route_with_wrong_address,
-        fmt::format("The address in the service's name {} {}.", quoted(wanted()), repair.fault),
+        fmt::format("The address in the service's name {} {}.", in_quotes(wanted()), repair.fault),
         new_route(wanted(), repair.address));
 }
 

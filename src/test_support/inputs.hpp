@@ -2,9 +2,11 @@
 // the schemas to the same texts.
 #pragma once
 
+#include <exception>
 #include <functional>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <iostream>
 #include <optional>
 #include <string>
 #include <utility>
@@ -80,6 +82,22 @@ inline bool is_reply(Input const& input) { return input.name.rfind("reply-", 0) 
 inline void register_input(std::string const& suite, Input const& input, Reader const& reader) {
     testing::RegisterTest(suite.c_str(), input.name.c_str(), nullptr, nullptr, __FILE__, __LINE__,
                           [=]() -> testing::Test* { return new InputTest(input, reader); });
+}
+
+/// The `main` of a test program whose argument is the folder of the inputs.
+inline int run_with_inputs(int argc, char** argv, void (*register_inputs)(std::string const& directory)) {
+    testing::InitGoogleTest(&argc, argv);
+    if (argc != 2) {
+        std::cerr << "usage: " << argv[0] << " INPUTS\n";
+        return 2;
+    }
+    try {
+        register_inputs(argv[1]);
+    } catch (std::exception const& fault) {
+        std::cerr << argv[1] << ": " << fault.what() << "\n";
+        return 2;
+    }
+    return RUN_ALL_TESTS();
 }
 
 }  // namespace ssbroute::test

@@ -1,7 +1,5 @@
 // Holds the reader of imports to the texts in ../inputs/import.json; the program of the tests of this folder.
-#include <exception>
 #include <gtest/gtest.h>
-#include <iostream>
 #include <optional>
 #include <string>
 
@@ -72,17 +70,8 @@ std::optional<Error> fault_of_import(std::string const& text) {
 }  // namespace ssbroute::formats
 
 int main(int argc, char** argv) {
-    testing::InitGoogleTest(&argc, argv);
-    if (argc != 2) {
-        std::cerr << "usage: import-tests INPUTS\n";
-        return 2;
-    }
-    try {
-        for (auto const& input : ssbroute::test::read_inputs(std::string(argv[1]) + "/import.json"))
+    return ssbroute::test::run_with_inputs(argc, argv, [](std::string const& directory) {
+        for (auto const& input : ssbroute::test::read_inputs(directory + "/import.json"))
             ssbroute::test::register_input("import_inputs", input, ssbroute::formats::fault_of_import);
-    } catch (std::exception const& fault) {
-        std::cerr << argv[1] << ": " << fault.what() << "\n";
-        return 2;
-    }
-    return RUN_ALL_TESTS();
+    });
 }

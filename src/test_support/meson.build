@@ -1,0 +1,51 @@
+# What the builds of `./dev check` and `./dev test` add to all targets. Both use clang.
+sanitizer_args = []
+if get_option('b_sanitize') != 'none'
+    # Otherwise UBSan prints what it finds, and the test passes.
+    sanitizer_args += '-fno-sanitize-recover=all'
+    if cpp.get_id() == 'clang'
+        sanitizer_args += '-fsanitize-ignorelist=' + meson.current_source_dir() / 'sanitizer_ignorelist.txt'
+    endif
+endif
+test_build_dep = [declare_dependency(compile_args: sanitizer_args)]
+
+# The counts are written only where LLVM_PROFILE_FILE names a file.
+coverage_args = []
+if get_option('rule_coverage')
+    coverage_args = ['-fprofile-instr-generate=/dev/null', '-fcoverage-mapping']
+    add_project_link_arguments('-fprofile-instr-generate', language: 'cpp')
+endif
+
+if not get_option('precompile')
+    subdir_done()
+endif
+
+# Meson's own precompiled headers are made for each target, which saves nothing where a target is compiled as one file. This one serves
+# all targets, and the functions in it are compiled once, too. It needs the same options as the files that use it.
+shared_args = ['-fPIC', '-pthread', '-DGTEST_HAS_PTHREAD=1']
+compile = [cpp.cmd_array()[-1], '-std=' + get_option('cpp_std'), '-O' + get_option('optimization'), shared_args, sanitizer_args]
+if get_option('b_sanitize') != 'none'
+    compile += '-fsanitize=' + get_option('b_sanitize')
+endif
+precompiled_header = custom_target(
+    input: 'precompiled.hpp',
+    output: 'precompiled.pch',
+    depfile: 'precompiled.d',
+    command: [
+        compile,
+        ['-D_FILE_OFFSET_BITS=64', '-I' + meson.project_source_root() / 'src', '-fpch-instantiate-templates', '-fpch-codegen'],
+        ['-MD', '-MF', '@DEPFILE@', '@INPUT@', '-o', '@OUTPUT@'],
+    ],
+)
+precompiled_functions = custom_target(
+    input: precompiled_header,
+    output: 'precompiled.o',
+    command: [compile, '-Qunused-arguments', '-ffunction-sections', '-c', '@INPUT@', '-o', '@OUTPUT@'],
+)
+test_build_dep += declare_dependency(
+    sources: precompiled_header,
+    compile_args: [shared_args, '-include-pch', precompiled_header.full_path()],
+    # Some inline functions that nobody calls need what their library does not export.
+    link_args: '-Wl,--gc-sections',
+    link_with: static_library('precompiled', precompiled_functions, dependencies: [fmt, gtest_without_main, gmock]),
+)
