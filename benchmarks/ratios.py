@@ -19,12 +19,12 @@ import time
 import over_time
 
 SERVED_LINES = 100_000
-SERVED_RUNS = 5
+SERVED_RUNS = 9
 FEW_ROUTES, MANY_ROUTES = 10, 10_000
 FEW_ALTERNATIVES, MANY_ALTERNATIVES = 100, 1_000
 CORPUS_REPEATED = 20
 CORPUS_REPEATED_BY_WASM = 100
-CONFORM_RUNS = 7
+CONFORM_RUNS = 21
 FEW_ROUTES_TO_READ = 10_000
 IMPORT_RUNS = 5
 FEW_CASES, MANY_CASES = 100_000, 1_000_000
@@ -215,7 +215,7 @@ def main():
         (f"decision, {MANY_ROUTES:,} routes / {FEW_ROUTES}", times[f"decision/{MANY_ROUTES}"] / times[f"decision/{FEW_ROUTES}"], 4),
         (f"whole answer, {MANY_ALTERNATIVES:,} alternatives / {FEW_ALTERNATIVES}",
          times[f"whole_answer/{MANY_ALTERNATIVES}"] / times[f"whole_answer/{FEW_ALTERNATIVES}"], 15),
-        (f"serve / parse and print, {SERVED_LINES:,} lines of {size:.0f} bytes", served, 1.5),
+        (f"serve / parse and print, {SERVED_LINES:,} lines of {size:.0f} bytes", served, 1.3),
         (f"conform / serve, the corpus {CORPUS_REPEATED} times", conform_against_serve(build), 2.5),
         (f"WebAssembly in Node.js / serve, the corpus {CORPUS_REPEATED_BY_WASM} times", wasm_against_serve(build, arguments.package), 5),
         (f"memory of fuzz, {MANY_CASES:,} cases / {FEW_CASES:,}", fuzz_memory(build, MANY_CASES) / fuzz_memory(build, FEW_CASES), 1.1),

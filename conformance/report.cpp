@@ -4,6 +4,7 @@
 #include <charconv>
 #include <fmt/format.h>
 #include <iterator>
+#include <map>
 #include <set>
 #include <system_error>
 #include <utility>
@@ -163,15 +164,17 @@ bool passes(Report const& report, Summary const& summary) {
 
 std::vector<OutcomeFrequency> frequencies(CaseReport const& report) {
     std::size_t asked = 0;
-    for (auto const& seen : report.seen) asked += seen.times;
+    std::map<std::string, std::size_t> times_seen;
+    for (auto const& seen : report.seen) {
+        asked += seen.times;
+        for (auto& outcome : outcomes_of(seen.said))
+            times_seen[canonical_of(std::move(outcome))] += seen.times;
+    }
     std::vector<OutcomeFrequency> result;
     for (auto outcome : report.permitted) {
         if (outcome.is_object())
             for (auto const* extra : {"trace", "why_not", "transmission_status"}) outcome.erase(extra);
-        std::size_t times = 0;
-        for (auto const& seen : report.seen)
-            for (auto const& said : outcomes_of(seen.said))
-                if (canonical_of(said) == canonical_of(outcome)) times += seen.times;
+        auto const times = times_seen[canonical_of(outcome)];
         auto const frequency = times == 0       ? Frequency::never
                                : times == asked ? Frequency::always
                                                 : Frequency::sometimes;

@@ -35,8 +35,9 @@ void refuse(ObjectReader& reader, std::string_view kind, std::initializer_list<s
 }
 
 Expected<std::string> read_kind(Json const& value) {
-    for (auto const* kind : {"deliver", "send", "forward", "delay", "drop"})
-        if (value == kind) return kind;
+    auto const* const text = value.get_ptr<std::string const*>();
+    for (std::string_view const kind : {"deliver", "send", "forward", "delay", "drop"})
+        if (text != nullptr && *text == kind) return *text;
     return tl::unexpected(Error{"", expected_but_found("deliver, send, forward, delay or drop", value)});
 }
 
