@@ -38,6 +38,15 @@ load conform
     done
 }
 
+@test "an option that has no effect on the laws is refused" {
+    local option
+    for option in --timelines --list --strict --report=junit=laws.xml; do
+        run conform --laws --impl "$SSBROUTE serve" "$option"
+        [ "$status" -eq 2 ]
+        shows "${option%%=*}: expected without --laws"
+    done
+}
+
 @test "laws need whole sets" {
     run conform --timeout 60 --laws --impl "$drops"
     [ "$status" -eq 2 ]

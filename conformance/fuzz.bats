@@ -57,6 +57,12 @@ fuzz() {
     [ "$status" -eq 2 ]
 }
 
+@test "fuzz says how many scenarios were not answered" {
+    fuzz --impl "$(always '{"unsupported": "everything"}')" --cases 30 --seed 1
+    [ "$status" -eq 0 ]
+    shows '30 scenarios asked, .*; 30 not answered \(unsupported\)$'
+}
+
 @test "each seed of fuzz asks other scenarios" {
     local seed
     for seed in 1 2; do

@@ -1,6 +1,7 @@
 #include "conformance/fuzzer.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <set>
 #include <utility>
@@ -96,32 +97,35 @@ public:
     }
 
     std::optional<Number> next() {
-        auto const number = seeds_.size();
+        auto const number = drawn_;
         if (number == options_.cases || is_over()) return std::nullopt;
         if (number % progress_every == 0) watcher_.progress(number, result_.wrong);
         // The first case is that of the seed itself, so that each can be repeated alone.
-        seeds_.push_back(number == 0 ? options_.seed : more_seeds_.below(largest_seed));
+        seeds_.at(number % seeds_.size()) = number == 0 ? options_.seed : more_seeds_.below(largest_seed);
+        ++drawn_;
         return number;
     }
     std::string question(Number number) const {
-        auto const seed = seeds_[number];
+        auto const seed = seed_of(number);
         return formats::to_line(asked(scenario_of(seed).built(), seed));
     }
     void put(Number number, OrFault<Said> const& answer, double /*seconds*/) {
-        auto const parts = scenario_of(seeds_[number]);
+        auto const parts = scenario_of(seed_of(number));
         auto const scenario = parts.built();
         result_.asked = std::max(result_.asked, number + 1);
         if (!answer) {
-            auto judgement = judge(golden_of(scenario, seeds_[number]), options_.declared, answer.error());
+            auto judgement = judge(golden_of(scenario, seed_of(number)), options_.declared, answer.error());
             disagree(number, parts, std::move(judgement), answer.error().error_tail);
+            return;
+        }
+        if (std::holds_alternative<Unsupported>(*answer)) {
+            ++result_.unsupported;
             return;
         }
         Expectation const expectation(scenario);
         note_evidence(number, expectation, *answer);
-        if (expectation.is_right(*answer, options_.declared.answers) ||
-            std::holds_alternative<Unsupported>(*answer))
-            return;
-        auto judgement = judge(golden_of(scenario, seeds_[number]), expectation, options_.declared, *answer);
+        if (expectation.is_right(*answer, options_.declared.answers)) return;
+        auto judgement = judge(golden_of(scenario, seed_of(number)), expectation, options_.declared, *answer);
         if (is_failure(judgement.verdict)) disagree(number, parts, std::move(judgement), "");
     }
 
@@ -131,6 +135,7 @@ public:
     }
 
 private:
+    std::uint64_t seed_of(Number number) const { return seeds_.at(number % seeds_.size()); }
     bool is_over() const { return has_found_enough() || (deadline_ && Clock::now() >= *deadline_); }
     bool has_found_enough() const {
         return options_.after_disagreement == FuzzOptions::AfterDisagreement::stop &&
@@ -141,16 +146,16 @@ private:
         if (evidence_.size() == most_evidence) return;
         auto shown = expectation.evidence(said);
         if (shown && seen_.insert(*shown).second)
-            evidence_.push_back({fmt::format("seed {}", seeds_[number]), std::move(*shown)});
+            evidence_.push_back({fmt::format("seed {}", seed_of(number)), std::move(*shown)});
     }
 
     // One example is kept for each set of rules, of the scenario as found and as shrunk.
     void disagree(Number number, ScenarioParts const& parts, Judgement judgement, std::string error_tail) {
         ++result_.wrong;
         if (has_found_enough()) return;
-        auto golden = golden_of(parts.built(), seeds_[number]);
+        auto golden = golden_of(parts.built(), seed_of(number));
         if (!kinds_.insert({judgement.verdict, golden.rules}).second) return;
-        Disagreement found{seeds_[number], std::move(golden), std::move(judgement), std::move(error_tail)};
+        Disagreement found{seed_of(number), std::move(golden), std::move(judgement), std::move(error_tail)};
         // Each attempt to shrink a silence would cost as long a silence.
         if (found.judgement.verdict != Verdict::timeout) shrink(parts, found);
         auto const& verdict = found.judgement.verdict;
@@ -199,7 +204,9 @@ private:
     Implementation shrinker_;
     std::optional<Clock::time_point> deadline_;
     generation::SeededDice more_seeds_;
-    std::vector<std::uint64_t> seeds_;
+    Number drawn_ = 0;
+    // Of the open question and of the one before it, which may be answered a second time.
+    std::array<std::uint64_t, 2> seeds_{};
     std::set<Kind> kinds_;
     std::set<Kind> shrunk_kinds_;
     std::vector<EvidenceOfCase> evidence_;

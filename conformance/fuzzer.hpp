@@ -42,6 +42,7 @@ struct Disagreement {
 struct FuzzResult {
     Identity implementation;
     std::size_t asked = 0;
+    std::size_t unsupported = 0;
     /// Answers with the verdict of a failure, shown below or not.
     std::size_t wrong = 0;
     /// One for each set of rules passed.

@@ -172,6 +172,11 @@ ExitStatus Conform::run() const {
 
 // Options that do not go together.
 std::optional<Error> Conform::contradiction() const {
+    for (auto const* option : command_->parse_order()) {
+        auto const name = option->get_name();
+        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout")
+            return Error{name, "expected without --laws, which takes only --impl and --timeout"};
+    }
     if (timelines_ && errors_) return Error{"--errors", "expected without --timelines"};
     if (errors_ && !paths_.empty())
         return Error{"--errors", "expected without --cases: its inputs are built in"};

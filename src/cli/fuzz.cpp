@@ -82,6 +82,14 @@ std::string profile_text(conformance::ReadingProfile const& profile) {
     return text;
 }
 
+std::string totals_text(conformance::FuzzResult const& result) {
+    auto text = fmt::format("\n{} {}: {} scenarios asked, {} answers wrong, {} kinds of disagreement",
+                            printable(result.implementation.name), printable(result.implementation.version),
+                            result.asked, result.wrong, result.disagreements.size());
+    if (result.unsupported > 0) text += fmt::format("; {} not answered (unsupported)", result.unsupported);
+    return text;
+}
+
 std::chrono::milliseconds milliseconds(double seconds) {
     return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000));
 }
@@ -145,9 +153,7 @@ ExitStatus Fuzz::run() const {
     if (!result) return complain_of(implementation_, result.error());
 
     output.write(profile_text(result->profile));
-    output.line(fmt::format("\n{} {}: {} scenarios asked, {} answers wrong, {} kinds of disagreement",
-                            printable(result->implementation.name), printable(result->implementation.version),
-                            result->asked, result->wrong, result->disagreements.size()));
+    output.line(totals_text(*result));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
     if (result->asked == 0)
