@@ -93,7 +93,7 @@ int main(int argc, char** argv) {
     if (what == "chain" && argc == 4) {
         std::uint64_t happened = 0;
         sample(chain(messages, std::strtoull(argv[3], nullptr, 10)), 1, {},
-               [&](Happening const& /*one*/) { ++happened; });
+               [&](Observation const& /*one*/) { ++happened; });
         std::cout << happened << "\n";
         return 0;
     }

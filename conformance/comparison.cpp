@@ -60,10 +60,10 @@ std::string padded(std::string const& text, std::size_t width) {
 
 std::string answer_text(CaseReport const& one) {
     if (one.seen.empty()) return "";
-    auto const& said = one.seen.front().said;
-    if (said.contains("outcome")) return outcomes_text(OrderedJson::array({said["outcome"]}));
-    if (said.contains("permitted")) return outcomes_text(said["permitted"]);
-    if (said.contains("history") || said.contains("histories")) return formats::to_line(said);
+    auto const& response = one.seen.front().response;
+    if (response.contains("outcome")) return outcomes_text(OrderedJson::array({response["outcome"]}));
+    if (response.contains("permitted")) return outcomes_text(response["permitted"]);
+    if (response.contains("history") || response.contains("histories")) return formats::to_line(response);
     return "";  // the verdict says it
 }
 

@@ -37,10 +37,10 @@ struct Claim {
     enum class Extent : std::uint8_t { some, all } extent;
 };
 
-std::optional<Claim> claim_of(Said const& said) {
-    if (auto const* one = std::get_if<OneOutcome>(&said))
+std::optional<Claim> claim_of(Response const& response) {
+    if (auto const* one = std::get_if<OneOutcome>(&response))
         return Claim{{canonical(one->outcome)}, Claim::Extent::some};
-    if (auto const* set = std::get_if<WholeSet>(&said))
+    if (auto const* set = std::get_if<WholeSet>(&response))
         return Claim{canonical_set(set->outcomes), Claim::Extent::all};
     return std::nullopt;
 }
@@ -91,21 +91,21 @@ Expectation::Under const& Expectation::under(Answers answers) const {
 
 std::vector<Outcome> const& Expectation::permitted(Answers answers) const { return under(answers).permitted; }
 
-bool Expectation::is_right(Said const& said, Answers answers) const {
-    auto const claim = claim_of(said);
+bool Expectation::is_right(Response const& response, Answers answers) const {
+    auto const claim = claim_of(response);
     return claim && fits(*claim, under(answers).canonical, Degree::right);
 }
 
-bool Expectation::is_part(Said const& said, Answers answers) const {
-    auto const claim = claim_of(said);
+bool Expectation::is_part(Response const& response, Answers answers) const {
+    auto const claim = claim_of(response);
     return claim && fits(*claim, under(answers).canonical, Degree::part);
 }
 
-std::optional<PartialProfile> Expectation::nearest(Said const& said, Degree degree,
+std::optional<PartialProfile> Expectation::nearest(Response const& response, Degree degree,
                                                    PartialProfile const& chosen, Answers preferred) const {
     PartialProfile const here{static_cast<Answers>(chosen.fixed & met_),
                               static_cast<Answers>(chosen.answers & met_)};
-    auto const claim = claim_of(said);
+    auto const claim = claim_of(response);
     if (!claim) return std::nullopt;
     std::optional<PartialProfile> best;
     auto const distance = [](PartialProfile const& one) { return std::popcount(one.fixed); };
@@ -119,8 +119,8 @@ std::optional<PartialProfile> Expectation::nearest(Said const& said, Degree degr
     return best;
 }
 
-std::optional<Evidence> Expectation::evidence(Said const& said) const {
-    auto const claim = claim_of(said);
+std::optional<Evidence> Expectation::evidence(Response const& response) const {
+    auto const claim = claim_of(response);
     if (!claim) return std::nullopt;
     // A set that is no right one may still be a part of one, and tells as much as its outcomes tell.
     for (auto const degree : {Degree::right, Degree::part}) {

@@ -62,19 +62,19 @@ public:
     [[nodiscard]] std::vector<Outcome> const& permitted(Answers answers) const;
 
     /// Whether what was said is right under these answers: an outcome that is permitted, or the whole set.
-    [[nodiscard]] bool is_right(Said const& said, Answers answers) const;
+    [[nodiscard]] bool is_right(Response const& response, Answers answers) const;
     /// Whether it is at least a part of a right set.
-    [[nodiscard]] bool is_part(Said const& said, Answers answers) const;
+    [[nodiscard]] bool is_part(Response const& response, Answers answers) const;
 
     /// Of the combinations that `chosen` agrees with and under which `is_right` or `is_part` holds, the one
     /// with the fewest answers that differ from `preferred`; of several the first.
-    [[nodiscard]] std::optional<PartialProfile> nearest(Said const& said, Degree degree,
+    [[nodiscard]] std::optional<PartialProfile> nearest(Response const& response, Degree degree,
                                                         PartialProfile const& chosen,
                                                         Answers preferred) const;
 
     /// Nothing where the answer tells nothing: it is right whatever is followed, or wrong whatever is
     /// followed.
-    [[nodiscard]] std::optional<Evidence> evidence(Said const& said) const;
+    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const;
 
 private:
     struct Under {

@@ -19,7 +19,7 @@ constexpr auto self_address = bit(Reading::self_address);
 
 Scenario absent_service() { return incoming("S").in({database("msdb").routing_by({route("R")})}); }
 
-Said says(Outcome outcome) { return OneOutcome{std::move(outcome)}; }
+Response says(Outcome outcome) { return OneOutcome{std::move(outcome)}; }
 
 // The answer to absent-service-incoming in all combinations that the evidence allows; nothing where they
 // differ.

@@ -109,7 +109,7 @@ public:
         auto const seed = seed_of(number);
         return formats::to_line(asked(scenario_of(seed).built(), seed));
     }
-    void put(Number number, OrFault<Said> const& answer, double /*seconds*/) {
+    void put(Number number, OrFault<Response> const& answer, double /*seconds*/) {
         auto const parts = scenario_of(seed_of(number));
         auto const scenario = parts.built();
         result_.asked = std::max(result_.asked, number + 1);
@@ -142,9 +142,9 @@ private:
                !result_.disagreements.empty();
     }
 
-    void note_evidence(Number number, Expectation const& expectation, Said const& said) {
+    void note_evidence(Number number, Expectation const& expectation, Response const& response) {
         if (evidence_.size() == most_evidence) return;
-        auto shown = expectation.evidence(said);
+        auto shown = expectation.evidence(response);
         if (shown && seen_.insert(*shown).second)
             evidence_.push_back({fmt::format("seed {}", seed_of(number)), std::move(*shown)});
     }

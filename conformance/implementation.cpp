@@ -62,12 +62,12 @@ std::optional<Fault> Implementation::try_unknown_request() {
     if (waited == Waited::stopped) return std::nullopt;
     if (waited != Waited::line) return fail(waited, "refusing an unknown request");
     auto const reply = read_reply(line_, subject_);
-    if (reply && std::holds_alternative<Refused>(reply->said)) return std::nullopt;
+    if (reply && std::holds_alternative<Refused>(reply->response)) return std::nullopt;
     return fail(Lost::garbage,
                 fmt::format("did not refuse an unknown request, but answered {}", shortened(line_)));
 }
 
-OrFault<std::optional<Said>> Implementation::ask(std::string_view question, IdForm form) {
+OrFault<std::optional<Response>> Implementation::ask(std::string_view question, IdForm form) {
     if (given_up_after_)
         return tl::unexpected(Fault{.kind = given_up_after_->kind,
                                     .why = "was not asked any more after it " + given_up_after_->why,
@@ -85,11 +85,11 @@ OrFault<std::optional<Said>> Implementation::ask(std::string_view question, IdFo
     if (waited != Waited::line) return tl::unexpected(fail(waited, "answering"));
     auto reply = read_reply(line_, subject_);
     if (!reply) return tl::unexpected(fail(Lost::garbage, mistake_in_line(reply.error())));
-    auto said = check_id(std::move(*reply), form);
-    if (!said) return tl::unexpected(std::move(said.error()));
+    auto response = check_id(std::move(*reply), form);
+    if (!response) return tl::unexpected(std::move(response.error()));
     timeouts_in_a_row_ = 0;
     has_ever_answered_ = true;
-    return std::move(*said);
+    return std::move(*response);
 }
 
 std::optional<Fault> Implementation::finish() {
@@ -110,12 +110,12 @@ Waited Implementation::read(milliseconds patience) {
     return process_->read_line(line_, Process::Clock::now() + patience, stop_);
 }
 
-OrFault<Said> Implementation::check_id(Reply reply, IdForm form) {
+OrFault<Response> Implementation::check_id(Reply reply, IdForm form) {
     auto const number = std::to_string(last_id_);
     bool const is_text = form == IdForm::string;
     auto const expected = is_text ? formats::Json(number) : formats::Json(last_id_);
     // An error may come without an id.
-    if (reply.id == expected || reply.id.is_null()) return std::move(reply.said);
+    if (reply.id == expected || reply.id.is_null()) return std::move(reply.response);
     auto const answer = shortened(line_);
     if (reply.id == (is_text ? formats::Json(last_id_) : formats::Json(number)))
         return tl::unexpected(

@@ -64,7 +64,7 @@ public:
     /// Asks one question, in a fresh process if the last one failed. Nothing: the run was stopped. One that
     /// cannot be started again, crashes at every question or runs out of time again and again is given up: it
     /// is not asked any more.
-    OrFault<std::optional<Said>> ask(std::string_view question, IdForm form = IdForm::integer);
+    OrFault<std::optional<Response>> ask(std::string_view question, IdForm form = IdForm::integer);
     /// Ends its input and the process. What it still writes is a fault of the last question.
     std::optional<Fault> finish();
 
@@ -73,7 +73,7 @@ private:
 
     OrFault<std::optional<Identity>> start_and_greet();
     Waited read(std::chrono::milliseconds patience);
-    OrFault<Said> check_id(Reply reply, IdForm form);
+    OrFault<Response> check_id(Reply reply, IdForm form);
     std::string mistake_in_line(Error const& error);
     Fault fail(Lost kind, std::string why);
     Fault fail(Waited waited, std::string_view instead_of);

@@ -35,7 +35,7 @@ public:
 
     std::optional<std::size_t> next() { return next_ < count_ ? std::optional(next_++) : std::nullopt; }
     static std::string question(std::size_t number) { return std::to_string(number); }
-    void put(std::size_t number, OrFault<Said> answer, double /*seconds*/) {
+    void put(std::size_t number, OrFault<Response> answer, double /*seconds*/) {
         told.answers.erase(number);
         if (answer)
             told.answers.insert(number);

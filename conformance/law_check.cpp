@@ -10,12 +10,12 @@ namespace ssbroute::conformance {
 namespace {
 
 Expected<Outcomes> whole_set(Implementation& implementation, generation::ScenarioParts const& parts) {
-    auto const said = implementation.ask(formats::to_line(formats::write_scenario(parts.built())));
-    if (!said) return tl::unexpected(Error{"", "the implementation " + said.error().why});
-    if (!*said) return tl::unexpected(Error{"", "interrupted"});
-    if (auto const* whole = std::get_if<WholeSet>(&**said)) return outcomes_of(whole->outcomes);
-    return tl::unexpected(Error{
-        "", "expected an answer with all permitted outcomes, got " + formats::to_line(write_said(**said))});
+    auto const response = implementation.ask(formats::to_line(formats::write_scenario(parts.built())));
+    if (!response) return tl::unexpected(Error{"", "the implementation " + response.error().why});
+    if (!*response) return tl::unexpected(Error{"", "interrupted"});
+    if (auto const* whole = std::get_if<WholeSet>(&**response)) return outcomes_of(whole->outcomes);
+    return tl::unexpected(Error{"", "expected an answer with all permitted outcomes, got " +
+                                        formats::to_line(write_response(**response))});
 }
 
 // Leaves out elements, half of them at first and single ones at last, for as long as the scenario still shows

@@ -73,9 +73,9 @@ std::vector<std::string> answers_of(CaseReport const& one) {
         if (auto const read = formats::read_outcome(Json(outcome))) answers.push_back(canonical(*read));
     };
     for (auto const& seen : one.seen) {
-        if (seen.said.contains("outcome")) add(seen.said["outcome"]);
-        if (seen.said.contains("permitted"))
-            for (auto const& outcome : seen.said["permitted"]) add(outcome);
+        if (seen.response.contains("outcome")) add(seen.response["outcome"]);
+        if (seen.response.contains("permitted"))
+            for (auto const& outcome : seen.response["permitted"]) add(outcome);
     }
     return answers;
 }
@@ -108,7 +108,7 @@ bool explains(UsualMistake const& mistake, AnsweredCase const& one) {
         possible.insert(canonical(outcome));
     }
     return std::all_of(one.answers.begin(), one.answers.end(),
-                       [&](std::string const& said) { return possible.contains(said); });
+                       [&](std::string const& response) { return possible.contains(response); });
 }
 
 // Lets a mistake speak for its rule, if it explains the answers better than the rule alone.

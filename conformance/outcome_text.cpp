@@ -41,26 +41,26 @@ std::string text(std::span<Outcome const> outcomes) {
     return more == 0 ? list : fmt::format("{} and {} more", list, more);
 }
 
-std::string text(Said const& said) {
+std::string text(Response const& response) {
     return std::visit(
         Match{[](OneOutcome const& one) { return by_members(one.outcome); },
               [](WholeSet const& set) {
                   return fmt::format("permitted: {}", text(std::span<Outcome const>(set.outcomes)));
               },
-              [](OneHistory const& one) { return counted(one.history.size(), "happening", "happenings"); },
+              [](OneHistory const& one) { return counted(one.history.size(), "step", "steps"); },
               [](AllHistories const& all) { return counted(all.histories.size(), "history", "histories"); },
               [](Unsupported const& one) { return "unsupported: " + shortened(one.why); },
               [](Refused const& one) { return "error: " + shortened(one.why); }},
-        said);
+        response);
 }
 
-std::string text(Said const& said, std::span<Outcome const> permitted) {
-    auto const* one = std::get_if<OneOutcome>(&said);
-    if (one == nullptr) return text(said);
+std::string text(Response const& response, std::span<Outcome const> permitted) {
+    auto const* one = std::get_if<OneOutcome>(&response);
+    if (one == nullptr) return text(response);
     for (auto const& other : permitted)
         if (auto const member = missing_member(one->outcome, other); !member.empty())
-            return fmt::format("{} without {}", text(said), member);
-    return text(said);
+            return fmt::format("{} without {}", text(response), member);
+    return text(response);
 }
 
 std::string text(std::span<Rule const> passed) {

@@ -164,7 +164,7 @@ ReadingProfile derive_profile(std::vector<EvidenceOfCase> const& evidence) {
 
 std::string text(Reading reading, Finding const& finding) {
     auto const& entry_of = entry(reading);
-    auto const said = std::visit(
+    auto const response = std::visit(
         Match{[](NotSeen const&) { return std::string("not seen"); },
               [&](Follows const& one) {
                   return fmt::format("{}{} ({})", entry_of.answers[one.answer],
@@ -177,7 +177,7 @@ std::string text(Reading reading, Finding const& finding) {
                   return fmt::format("inconsistent: {}", fmt::join(parts, ", "));
               }},
         finding);
-    return fmt::format("{}: {}", entry_of.id, said);
+    return fmt::format("{}: {}", entry_of.id, response);
 }
 
 Expected<PartialProfile> read_profile(Json const& value) {

@@ -35,7 +35,7 @@ Expected<Json> read_id(Json const& value) {
     return tl::unexpected(Error{"", expected_but_found("an integer or a string", value)});
 }
 
-Expected<Said> read_set(ObjectReader& reader) {
+Expected<Response> read_set(ObjectReader& reader) {
     auto outcomes = reader.list("permitted", reader.require("permitted"), formats::read_outcome);
     // Only the form of these is judged: what else an implementation would permit is its own affair.
     auto const contested =
@@ -55,7 +55,7 @@ Expected<Said> read_set(ObjectReader& reader) {
     return WholeSet{std::move(outcomes)};
 }
 
-Expected<Said> read_all_histories(ObjectReader& reader) {
+Expected<Response> read_all_histories(ObjectReader& reader) {
     auto histories = reader.list("histories", reader.require("histories"), formats::read_history);
     if (!reader.fault() && histories.empty())
         reader.fail({"/histories", "expected at least one history, found none"});
@@ -68,7 +68,7 @@ Expected<Said> read_all_histories(ObjectReader& reader) {
 }
 
 // What was said, by the one member that says it.
-Expected<Said> read_said(ObjectReader& reader) {
+Expected<Response> read_response(ObjectReader& reader) {
     auto const is = [&](std::string_view name) { return reader.find(name) != nullptr; };
     if (is("outcome"))
         return OneOutcome{
@@ -97,9 +97,9 @@ Expected<Reply> read_reply(Json const& value, Subject subject) {
     if (is("contested") && !is("permitted")) reader.fail({"/contested", "expected only beside permitted"});
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
-    auto said = read_said(reader);
+    auto response = read_response(reader);
     if (reader.fault()) return tl::unexpected(*reader.fault());
-    return Reply{std::move(id).value_or(Json()), std::move(*said)};
+    return Reply{std::move(id).value_or(Json()), std::move(*response)};
 }
 
 }  // namespace
@@ -118,7 +118,7 @@ Expected<Identity> read_greeting(std::string_view line) {
     return identity;
 }
 
-OrderedJson write_said(Said const& said) {
+OrderedJson write_response(Response const& response) {
     return std::visit(Match{[](OneOutcome const& one) -> OrderedJson {
                                 return {{"outcome", formats::write_outcome(one.outcome)}};
                             },
@@ -143,7 +143,7 @@ OrderedJson write_said(Said const& said) {
                             [](Refused const& one) -> OrderedJson {
                                 return {{"error", one.why}};
                             }},
-                      said);
+                      response);
 }
 
 }  // namespace ssbroute::conformance

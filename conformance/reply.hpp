@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "formats/json_text.hpp"
 #include "model/error.hpp"
 #include "model/outcome.hpp"
@@ -59,11 +59,11 @@ struct Refused {
 };
 
 /// Outcomes are said to scenarios, histories to timelines.
-using Said = std::variant<OneOutcome, WholeSet, OneHistory, AllHistories, Unsupported, Refused>;
+using Response = std::variant<OneOutcome, WholeSet, OneHistory, AllHistories, Unsupported, Refused>;
 
 struct Reply {
     formats::Json id;  // null where a refusal has none
-    Said said;
+    Response response;
 };
 
 /// Reads one line, the answer to a question of this kind. An Error's place is the pointer inside it.
@@ -72,5 +72,5 @@ Expected<Reply> read_reply(std::string_view line, Subject subject = Subject::sce
 Expected<Identity> read_greeting(std::string_view line);
 
 /// What was said, as the protocol writes it, without the id.
-formats::OrderedJson write_said(Said const& said);
+formats::OrderedJson write_response(Response const& response);
 }  // namespace ssbroute::conformance

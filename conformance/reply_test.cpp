@@ -18,7 +18,7 @@ TEST(Reply, EveryKindIsReadAndWritten) {
         auto const reply = read_reply(line);
         ASSERT_TRUE(reply) << line;
         auto written = formats::OrderedJson{{"id", reply->id}};
-        written.update(write_said(reply->said));
+        written.update(write_response(reply->response));
         EXPECT_EQ(formats::to_line(written), line);
     }
 }
@@ -33,7 +33,7 @@ TEST(Reply, HistoriesAreReadAndWritten) {
         auto const reply = read_reply(line, Subject::timeline);
         ASSERT_TRUE(reply) << line;
         auto written = formats::OrderedJson{{"id", reply->id}};
-        written.update(write_said(reply->said));
+        written.update(write_response(reply->response));
         EXPECT_EQ(formats::to_line(written), line);
     }
 }

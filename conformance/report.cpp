@@ -38,11 +38,11 @@ std::string canonical_of(OrderedJson value) {
     return outcome ? canonical(*outcome) : "";
 }
 
-std::vector<OrderedJson> outcomes_of(OrderedJson const& said) {
+std::vector<OrderedJson> outcomes_of(OrderedJson const& response) {
     for (auto const* one : {"outcome", "history"})
-        if (said.contains(one)) return {said[one]};
+        if (response.contains(one)) return {response[one]};
     for (auto const* all : {"permitted", "histories"})
-        if (said.contains(all)) return {said[all].begin(), said[all].end()};
+        if (response.contains(all)) return {response[all].begin(), response[all].end()};
     return {};
 }
 
@@ -85,7 +85,7 @@ std::vector<UnsupportedReason> reasons_of(Report const& report) {
         if (one.verdict != Verdict::unsupported) continue;
         std::string why;
         for (auto const& seen : one.seen)
-            if (seen.said.contains("unsupported")) why = seen.said["unsupported"].get<std::string>();
+            if (seen.response.contains("unsupported")) why = seen.response["unsupported"].get<std::string>();
         auto const known = std::find_if(reasons.begin(), reasons.end(),
                                         [&](UnsupportedReason const& reason) { return reason.why == why; });
         if (known == reasons.end())
@@ -167,7 +167,7 @@ std::vector<OutcomeFrequency> frequencies(CaseReport const& report) {
     std::map<std::string, std::size_t> times_seen;
     for (auto const& seen : report.seen) {
         asked += seen.times;
-        for (auto& outcome : outcomes_of(seen.said))
+        for (auto& outcome : outcomes_of(seen.response))
             times_seen[canonical_of(std::move(outcome))] += seen.times;
     }
     std::vector<OutcomeFrequency> result;

@@ -32,7 +32,7 @@ constexpr Subject subject_of(Suite suite) {
 
 /// An answer to a case, and how often it came.
 struct AnswerSeen {
-    formats::OrderedJson said;
+    formats::OrderedJson response;
     std::size_t times;
 };
 

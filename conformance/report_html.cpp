@@ -191,7 +191,7 @@ std::string times(AnswerSeen const& seen) {
 }
 
 std::string actual_line(AnswerSeen const& seen) {
-    return fmt::format("<li><code>{}</code>{}</li>\n", escaped(formats::to_line(seen.said)), times(seen));
+    return fmt::format("<li><code>{}</code>{}</li>\n", escaped(formats::to_line(seen.response)), times(seen));
 }
 
 std::string decision_answers(CaseReport const& one) {
@@ -216,10 +216,10 @@ std::string timeline_answers(CaseReport const& one) {
             histories_html(list(other, "permitted"));
     for (auto const& seen : one.seen) {
         text += fmt::format("<h4>Actual{}</h4>\n", times(seen));
-        if (seen.said.contains("history"))
-            text += histories_html(OrderedJson::array({seen.said["history"]}));
-        else if (seen.said.contains("histories"))
-            text += histories_html(seen.said["histories"]);
+        if (seen.response.contains("history"))
+            text += histories_html(OrderedJson::array({seen.response["history"]}));
+        else if (seen.response.contains("histories"))
+            text += histories_html(seen.response["histories"]);
         else
             text += "<ul>\n" + actual_line(seen) + "</ul>\n";
     }

@@ -47,7 +47,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     value["contested"] = one.contested;
     value["answers"] = OrderedJson::array();
     for (auto const& seen : one.seen)
-        value["answers"].push_back({{"answer", seen.said}, {"times", seen.times}});
+        value["answers"].push_back({{"answer", seen.response}, {"times", seen.times}});
     if (one.seconds > 0) value["seconds"] = rounded(one.seconds);
     if (!one.evidence.empty()) value["evidence"] = OrderedJson::array();
     for (auto const& evidence : one.evidence) value["evidence"].push_back(write_evidence(evidence));
@@ -173,10 +173,10 @@ Expected<Evidence> read_evidence(Json const& value) {
 
 Expected<AnswerSeen> read_seen(Json const& value) {
     ObjectReader reader(value, {"answer", "times"});
-    auto said = reader.made("answer", reader.require("answer"), read_as_it_is);
+    auto response = reader.made("answer", reader.require("answer"), read_as_it_is);
     auto const times = reader.made("times", reader.require("times"), read_count);
     if (reader.fault()) return tl::unexpected(*reader.fault());
-    return AnswerSeen{std::move(*said), *times};
+    return AnswerSeen{std::move(*response), *times};
 }
 
 Expected<Check> read_check(Json const& value) {

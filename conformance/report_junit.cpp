@@ -58,12 +58,12 @@ void add_checks(pugi::xml_node suite, Report const& report, Summary const& summa
     }
     for (auto const& reading : readings_of(report)) {
         auto const& finding = summary.profile.of(reading.reading);
-        auto const said = text(reading.reading, finding);
+        auto const response = text(reading.reading, finding);
         auto one = add_case(suite, "profile", std::string(reading.id));
         if (std::holds_alternative<Inconsistent>(finding))
-            add_failure(one, "failure", "inconsistent", said);
+            add_failure(one, "failure", "inconsistent", response);
         else
-            set_text(one.append_child("system-out"), said);
+            set_text(one.append_child("system-out"), response);
     }
     for (auto const& line : report.ratchet)
         add_failure(add_case(suite, "known failures", line), "failure", "ratchet", line);

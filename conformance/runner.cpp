@@ -23,7 +23,7 @@ using formats::OrderedJson;
 constexpr std::chrono::milliseconds tick{100};
 
 struct Answer {
-    OrFault<Said> what;
+    OrFault<Response> what;
     Judgement judgement;
     double seconds;
 };
@@ -42,7 +42,7 @@ public:
         return number < answers_.size() ? std::optional(number) : std::nullopt;
     }
     [[nodiscard]] std::string question(Number number) const { return asked(number).question(); }
-    void put(Number number, OrFault<Said> what, double seconds) {
+    void put(Number number, OrFault<Response> what, double seconds) {
         auto judgement = judge(number, what);
         std::lock_guard const lock(mutex_);
         auto& kept = answers_[number];
@@ -66,7 +66,7 @@ private:
         return *cases_[number / options_.repeat].suite_case;
     }
     // With --repeat most answers are the same as the one before, which is judged already.
-    [[nodiscard]] Judgement judge(Number number, OrFault<Said> const& what) {
+    [[nodiscard]] Judgement judge(Number number, OrFault<Response> const& what) {
         if (!what) return asked(number).judge(what.error());
         if (number % options_.repeat != 0) {
             std::lock_guard const lock(mutex_);
@@ -121,7 +121,7 @@ bool is_same(Answer const& one, Answer const& other) {
 }
 
 OrderedJson text_of(Answer const& answer) {
-    if (answer.what) return write_said(*answer.what);
+    if (answer.what) return write_response(*answer.what);
     return {{std::string(id(answer.judgement.verdict)), answer.what.error().why}};
 }
 

@@ -34,12 +34,12 @@ constexpr std::string_view canary_timeline = R"({"start": "2026-01-01T00:00:00Z"
 formats::GoldenTimeline canary_of_timelines() {
     auto json = formats::parse_json(canary_timeline).value();
     auto timeline = formats::read_timeline(json).value();
-    delivery::Happening const impossible{timeline.start(),
-                                         "here",
-                                         "message",
-                                         delivery::Part::message,
-                                         delivery::HappeningKind::deliver,
-                                         std::string(canary_database)};
+    delivery::Observation const impossible{timeline.start(),
+                                           "here",
+                                           "message",
+                                           delivery::Part::message,
+                                           delivery::ObservationKind::deliver,
+                                           std::string(canary_database)};
     return {"canary", "", "", std::move(timeline), std::move(json), {}, {{impossible}}, {}};
 }
 
@@ -55,7 +55,7 @@ std::optional<Fault> fault_of(OrFault<T> const& result) {
 }
 
 // An implementation that fails has not passed the case either.
-Check check_canary(SuiteCase const& canary, OrFault<std::optional<Said>> const& answer) {
+Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> const& answer) {
     bool const is_passed = answer && *answer && canary.judge(**answer).verdict == Verdict::conforms;
     if (!is_passed) return {"canary", Held::yes, "a case that nobody can pass was not passed"};
     return {"canary", Held::no,

@@ -63,16 +63,16 @@ Expectation const& DecisionCase::expectation() const {
     return *expectation_;
 }
 
-Judgement DecisionCase::judge(Said const& said) const {
-    return conformance::judge(golden_, expectation(), declared_, said);
+Judgement DecisionCase::judge(Response const& response) const {
+    return conformance::judge(golden_, expectation(), declared_, response);
 }
 
 Judgement DecisionCase::judge(Fault const& fault) const {
     return conformance::judge(golden_, declared_, fault);
 }
 
-std::optional<Evidence> DecisionCase::evidence(Said const& said) const {
-    return expectation().evidence(said);
+std::optional<Evidence> DecisionCase::evidence(Response const& response) const {
+    return expectation().evidence(response);
 }
 
 CaseReport DecisionCase::report() const {
@@ -101,7 +101,9 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
 
-Judgement TimelineCase::judge(Said const& said) const { return conformance::judge(golden_, said); }
+Judgement TimelineCase::judge(Response const& response) const {
+    return conformance::judge(golden_, response);
+}
 
 Judgement TimelineCase::judge(Fault const& fault) const { return conformance::judge(golden_, fault); }
 
@@ -119,10 +121,10 @@ CaseReport TimelineCase::report() const {
 
 // ---- errors
 
-Judgement RefusalCase::judge(Said const& said) const {
-    auto const explanation = fmt::format("expected an error ({}), got {}", input_.title, text(said));
-    if (std::holds_alternative<Refused>(said)) return {Verdict::conforms, explanation};
-    if (std::holds_alternative<Unsupported>(said)) return {Verdict::unsupported, explanation};
+Judgement RefusalCase::judge(Response const& response) const {
+    auto const explanation = fmt::format("expected an error ({}), got {}", input_.title, text(response));
+    if (std::holds_alternative<Refused>(response)) return {Verdict::conforms, explanation};
+    if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
     return {Verdict::violates, explanation};
 }
 

@@ -22,10 +22,10 @@ class SuiteCase {
 public:
     /// The scenario or timeline, as JSON on one line.
     [[nodiscard]] virtual std::string question() const = 0;
-    [[nodiscard]] virtual Judgement judge(Said const& said) const = 0;
+    [[nodiscard]] virtual Judgement judge(Response const& response) const = 0;
     [[nodiscard]] virtual Judgement judge(Fault const& fault) const = 0;
     /// What the answer tells about the readings that are followed.
-    [[nodiscard]] virtual std::optional<Evidence> evidence(Said const& /*said*/) const {
+    [[nodiscard]] virtual std::optional<Evidence> evidence(Response const& /*response*/) const {
         return std::nullopt;
     }
     /// What a report says of the case before any answer.
@@ -46,9 +46,9 @@ public:
     DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Traces traces);
 
     [[nodiscard]] std::string question() const override { return question_; }
-    [[nodiscard]] Judgement judge(Said const& said) const override;
+    [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
-    [[nodiscard]] std::optional<Evidence> evidence(Said const& said) const override;
+    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
     [[nodiscard]] CaseReport report() const override;
 
 private:
@@ -70,7 +70,7 @@ public:
     explicit TimelineCase(formats::GoldenTimeline const& golden) : golden_(golden) {}
 
     [[nodiscard]] std::string question() const override;
-    [[nodiscard]] Judgement judge(Said const& said) const override;
+    [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] CaseReport report() const override;
 
@@ -84,7 +84,7 @@ public:
     explicit RefusalCase(ErrorCase const& input) : input_(input) {}
 
     [[nodiscard]] std::string question() const override { return input_.scenario; }
-    [[nodiscard]] Judgement judge(Said const& said) const override;
+    [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] CaseReport report() const override;
 

@@ -39,11 +39,11 @@ std::string answers_of(delivery::ProfileOverTime const& profile) {
     return fmt::format("{}", fmt::join(parts, ", "));
 }
 
-std::string words_of(delivery::Happening const& happening) {
-    return formats::to_line(formats::write_happening(happening, formats::Account::observable));
+std::string words_of(delivery::Observation const& observation) {
+    return formats::to_line(formats::write_observation(observation, formats::Account::observable));
 }
 
-// The first happening that is not permitted, and what would have been.
+// The first observation that is not permitted, and what would have been.
 std::string difference(GoldenTimeline const& golden, History const& history) {
     auto const found = check(golden.timeline, {}, history);
     if (found.verdict == Check::Verdict::permitted) return "the oracle permits it, the case does not";
@@ -62,8 +62,9 @@ std::set<std::string> ends(History const& history) {
     std::set<std::string> result;
     std::set<std::string> sent;
     for (auto const& one : history) {
-        bool const is_sent = one.kind == delivery::HappeningKind::send && sent.insert(one.message).second;
-        if (one.part == delivery::Part::message && (is_sent || one.kind == delivery::HappeningKind::deliver))
+        bool const is_sent = one.kind == delivery::ObservationKind::send && sent.insert(one.message).second;
+        if (one.part == delivery::Part::message &&
+            (is_sent || one.kind == delivery::ObservationKind::deliver))
             result.insert(fmt::format("{} {} {}", one.message, one.instance, one.object));
     }
     return result;
@@ -84,13 +85,13 @@ public:
         return std::find(listed_.begin(), listed_.end(), one) != listed_.end() ||
                (follow_the_rules_ && is_permitted_by_rules(one));
     }
-    [[nodiscard]] bool has_all(Listed const& said) const {
-        return std::all_of(said.begin(), said.end(), [&](History const& one) { return has(one); });
+    [[nodiscard]] bool has_all(Listed const& response) const {
+        return std::all_of(response.begin(), response.end(), [&](History const& one) { return has(one); });
     }
     // Whether each listed history, or one that ends alike, is told.
-    [[nodiscard]] bool is_whole_in(Listed const& said) const {
+    [[nodiscard]] bool is_whole_in(Listed const& response) const {
         return std::all_of(listed_.begin(), listed_.end(), [&](History const& wanted) {
-            return std::any_of(said.begin(), said.end(), [&](History const& one) {
+            return std::any_of(response.begin(), response.end(), [&](History const& one) {
                 return one == wanted || (follow_the_rules_ && ends(one) == ends(wanted));
             });
         });
@@ -117,16 +118,16 @@ Judgement judge_one(GoldenTimeline const& golden, History const& history, std::s
     return {Verdict::violates, fmt::format("{}; {}", explanation, difference(golden, history))};
 }
 
-Judgement judge_all(GoldenTimeline const& golden, Listed const& said, std::string const& explanation) {
+Judgement judge_all(GoldenTimeline const& golden, Listed const& response, std::string const& explanation) {
     delivery::ProfileOverTime const preferred;
     Permitted const permitted(golden, golden.permitted, preferred);
-    bool const is_permitted = permitted.has_all(said);
-    if (is_permitted && permitted.is_whole_in(said)) return {Verdict::conforms, explanation};
+    bool const is_permitted = permitted.has_all(response);
+    if (is_permitted && permitted.is_whole_in(response)) return {Verdict::conforms, explanation};
     std::string part;
     for (auto const& other : golden.otherwise) {
         Permitted const otherwise(golden, other.permitted, other.profile);
-        if (!otherwise.has_all(said)) continue;
-        if (otherwise.is_whole_in(said))
+        if (!otherwise.has_all(response)) continue;
+        if (otherwise.is_whole_in(response))
             return {Verdict::contested,
                     fmt::format("{}; permitted only under {}", explanation, answers_of(other.profile))};
         if (part.empty()) part = answers_of(other.profile);
@@ -135,16 +136,16 @@ Judgement judge_all(GoldenTimeline const& golden, Listed const& said, std::strin
     if (!part.empty())
         return {Verdict::incomplete,
                 fmt::format("{}; a part of what is permitted under {}", explanation, part)};
-    auto const wrong =
-        std::find_if_not(said.begin(), said.end(), [&](History const& one) { return permitted.has(one); });
-    return {Verdict::violates, fmt::format("{}; /histories/{}: {}", explanation, wrong - said.begin(),
+    auto const wrong = std::find_if_not(response.begin(), response.end(),
+                                        [&](History const& one) { return permitted.has(one); });
+    return {Verdict::violates, fmt::format("{}; /histories/{}: {}", explanation, wrong - response.begin(),
                                            difference(golden, *wrong))};
 }
 
 }  // namespace
 
-Judgement judge(GoldenTimeline const& golden, Said const& said) {
-    auto const explanation = fmt::format("{}, got {}", expected(golden), text(said));
+Judgement judge(GoldenTimeline const& golden, Response const& response) {
+    auto const explanation = fmt::format("{}, got {}", expected(golden), text(response));
     return std::visit(
         Match{[&](OneHistory const& one) { return judge_one(golden, one.history, explanation); },
               [&](AllHistories const& all) { return judge_all(golden, all.histories, explanation); },
@@ -158,7 +159,7 @@ Judgement judge(GoldenTimeline const& golden, Said const& said) {
               [&](auto const&) -> Judgement {
                   return {Verdict::garbage, explanation};
               }},
-        said);
+        response);
 }
 
 Judgement judge(GoldenTimeline const& golden, Fault const& fault) {

@@ -10,7 +10,7 @@ namespace ssbroute::conformance {
 
 /// A history conforms if the case lists it, or if it differs from what is listed in nothing but what no
 /// document orders or times; and so with readings that the case answers otherwise.
-Judgement judge(formats::GoldenTimeline const& golden, Said const& said);
+Judgement judge(formats::GoldenTimeline const& golden, Response const& response);
 Judgement judge(formats::GoldenTimeline const& golden, Fault const& fault);
 
 }  // namespace ssbroute::conformance

@@ -7,8 +7,8 @@
 namespace ssbroute::conformance {
 namespace {
 
-using delivery::HappeningKind;
 using delivery::History;
+using delivery::ObservationKind;
 using ::testing::EndsWith;
 using ::testing::HasSubstr;
 using ::testing::StartsWith;
@@ -20,13 +20,13 @@ constexpr std::string_view delayed_message = R"({"start": "2026-01-01T00:00:00Z"
                        "to_service_name": "OrderParts"}],
     "events": [{"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m1", "conversation": "c1"}]})";
 
-History only(HappeningKind kind) {
+History only(ObservationKind kind) {
     return {{UtcTime::parse("2026-01-01T00:00:00Z").value(), "here", "m1", delivery::Part::message, kind}};
 }
-History const drops = only(HappeningKind::drop);
-History const expires = only(HappeningKind::expire);
-History const errs = only(HappeningKind::error);
-History const acknowledges = only(HappeningKind::acknowledge);
+History const drops = only(ObservationKind::drop);
+History const expires = only(ObservationKind::expire);
+History const errs = only(ObservationKind::error);
+History const acknowledges = only(ObservationKind::acknowledge);
 
 // What it permits is made up: the judge holds answers to what a case lists.
 formats::GoldenTimeline golden() {
@@ -51,7 +51,7 @@ TEST(TimelineVerdict, APermittedHistoryConforms) {
 TEST(TimelineVerdict, AHistoryOfAnotherReadingIsContested) {
     auto const judgement = judge(golden(), OneHistory{errs});
     EXPECT_EQ(judgement.verdict, Verdict::contested);
-    EXPECT_THAT(judgement.explanation, StartsWith("expected one of 2 histories (DELAY-1), got 1 happening;"));
+    EXPECT_THAT(judgement.explanation, StartsWith("expected one of 2 histories (DELAY-1), got 1 step;"));
     EXPECT_THAT(judgement.explanation, EndsWith("permitted only under both-claim=neither"));
     EXPECT_EQ(judge(golden(), AllHistories{{errs, drops}}).verdict, Verdict::contested);
 }
@@ -69,7 +69,7 @@ TEST(TimelineVerdict, AViolationIsToldWithItsPlaceAndWhatIsPermittedThere) {
     EXPECT_THAT(judgement.explanation, HasSubstr("not permitted at /history/0: {"));
     EXPECT_THAT(judgement.explanation, EndsWith(R"("what":"delay"})"));
     EXPECT_THAT(judge(golden(), OneHistory{}).explanation, HasSubstr("it stops at /history/0"));
-    EXPECT_THAT(judge(golden(), OneHistory{only(HappeningKind::delay)}).explanation,
+    EXPECT_THAT(judge(golden(), OneHistory{only(ObservationKind::delay)}).explanation,
                 EndsWith("the oracle permits it, the case does not"));
     auto const of_all = judge(golden(), AllHistories{{drops, expires, acknowledges}});
     EXPECT_EQ(of_all.verdict, Verdict::violates);

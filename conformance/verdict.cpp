@@ -36,8 +36,8 @@ Answers answers_in(Deviations deviations) {
 }
 
 // What the case itself says an outcome would need.
-std::optional<PartialProfile> listed(GoldenCase const& golden, Said const& said) {
-    auto const* one = std::get_if<OneOutcome>(&said);
+std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& response) {
+    auto const* one = std::get_if<OneOutcome>(&response);
     if (one == nullptr) return std::nullopt;
     for (auto const& contested : golden.contested)
         if (same(contested.outcome, one->outcome))
@@ -47,36 +47,38 @@ std::optional<PartialProfile> listed(GoldenCase const& golden, Said const& said)
 
 // An answer that is not the permitted one, whatever else it may be.
 Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
-                      PartialProfile const& declared, Said const& said, std::string const& explanation) {
-    if (auto const needed = listed(golden, said))
+                      PartialProfile const& declared, Response const& response,
+                      std::string const& explanation) {
+    if (auto const needed = listed(golden, response))
         return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(*needed))};
     // What the oracle permits without another reading, and the case does not, is no question of readings.
-    auto const needed = expectation.nearest(said, Degree::right, declared, declared.answers);
+    auto const needed = expectation.nearest(response, Degree::right, declared, declared.answers);
     if (needed && needed->fixed == 0)
         return {Verdict::violates, explanation + "; the oracle permits it, the case does not"};
     if (needed)
         return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(*needed))};
-    if (std::holds_alternative<WholeSet>(said))
-        if (auto const under = expectation.nearest(said, Degree::part, declared, declared.answers))
+    if (std::holds_alternative<WholeSet>(response))
+        if (auto const under = expectation.nearest(response, Degree::part, declared, declared.answers))
             return {Verdict::incomplete, fmt::format("{}; a part of what is permitted under {}", explanation,
                                                      under->fixed == 0 ? "the same readings" : text(*under))};
-    if (auto const excluded = expectation.nearest(said, Degree::right, {}, declared.answers))
+    if (auto const excluded = expectation.nearest(response, Degree::right, {}, declared.answers))
         return {Verdict::violates, fmt::format("{}; permitted only under {}, and the profile declares {}",
                                                explanation, text(*excluded), text(declared))};
     return {Verdict::violates, explanation + "; permitted under no reading"};
 }
 
 Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation,
-                        PartialProfile const& declared, Said const& said, std::string const& explanation) {
+                        PartialProfile const& declared, Response const& response,
+                        std::string const& explanation) {
     auto const& permitted = golden.permitted;
-    if (auto const* one = std::get_if<OneOutcome>(&said)) {
+    if (auto const* one = std::get_if<OneOutcome>(&response)) {
         if (contains(permitted, one->outcome)) return {Verdict::conforms, explanation};
-        return judge_other(golden, expectation, declared, said, explanation);
+        return judge_other(golden, expectation, declared, response, explanation);
     }
-    auto const& outcomes = std::get<WholeSet>(said).outcomes;
+    auto const& outcomes = std::get<WholeSet>(response).outcomes;
     bool const is_part = contains_all(permitted, outcomes);
     if (is_part && outcomes.size() == permitted.size()) return {Verdict::conforms, explanation};
-    auto other = judge_other(golden, expectation, declared, said, explanation);
+    auto other = judge_other(golden, expectation, declared, response, explanation);
     // The whole set under another reading says more than a part of the permitted one.
     if (is_part && other.verdict != Verdict::contested)
         return {Verdict::incomplete, explanation + "; outcomes are missing"};
@@ -85,25 +87,27 @@ Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation
 
 // The measure is what the case lists.
 Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectation,
-                          PartialProfile const& declared, Said const& said) {
-    auto const explanation = fmt::format("{}, got {} ({})", expected(golden), text(said, golden.permitted),
-                                         text(std::span<Rule const>(golden.rules)));
-    return std::visit(
-        Match{[&](Unsupported const&) -> Judgement {
-                  return {Verdict::unsupported, explanation};
-              },
-              [&](Refused const&) -> Judgement {
-                  return {Verdict::error, explanation};
-              },
-              // A history is no answer to a scenario, and is not read as one.
-              [&](OneHistory const&) -> Judgement {
-                  return {Verdict::garbage, explanation};
-              },
-              [&](AllHistories const&) -> Judgement {
-                  return {Verdict::garbage, explanation};
-              },
-              [&](auto const&) { return judge_outcome(golden, expectation, declared, said, explanation); }},
-        said);
+                          PartialProfile const& declared, Response const& response) {
+    auto const explanation =
+        fmt::format("{}, got {} ({})", expected(golden), text(response, golden.permitted),
+                    text(std::span<Rule const>(golden.rules)));
+    return std::visit(Match{[&](Unsupported const&) -> Judgement {
+                                return {Verdict::unsupported, explanation};
+                            },
+                            [&](Refused const&) -> Judgement {
+                                return {Verdict::error, explanation};
+                            },
+                            // A history is no answer to a scenario, and is not read as one.
+                            [&](OneHistory const&) -> Judgement {
+                                return {Verdict::garbage, explanation};
+                            },
+                            [&](AllHistories const&) -> Judgement {
+                                return {Verdict::garbage, explanation};
+                            },
+                            [&](auto const&) {
+                                return judge_outcome(golden, expectation, declared, response, explanation);
+                            }},
+                      response);
 }
 
 }  // namespace
@@ -136,10 +140,10 @@ GoldenCase under(PartialProfile const& declared, GoldenCase golden) {
 }
 
 Judgement judge(GoldenCase const& golden, Expectation const& expectation, PartialProfile const& declared,
-                Said const& said) {
+                Response const& response) {
     // Most runs declare nothing, and copy no case.
-    if (declared.fixed == 0) return judge_as_listed(golden, expectation, declared, said);
-    return judge_as_listed(under(declared, golden), expectation, declared, said);
+    if (declared.fixed == 0) return judge_as_listed(golden, expectation, declared, response);
+    return judge_as_listed(under(declared, golden), expectation, declared, response);
 }
 
 Verdict verdict_of(Fault const& fault) {

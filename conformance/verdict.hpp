@@ -55,7 +55,7 @@ formats::GoldenCase under(PartialProfile const& declared, formats::GoldenCase go
 /// Judges an answer to a golden case. What the case lists is the measure, or with `declared` readings what it
 /// lists under them.
 Judgement judge(formats::GoldenCase const& golden, Expectation const& expectation,
-                PartialProfile const& declared, Said const& said);
+                PartialProfile const& declared, Response const& response);
 Judgement judge(formats::GoldenCase const& documented, PartialProfile const& declared, Fault const& fault);
 /// What an implementation gets that failed so.
 Verdict verdict_of(Fault const& fault);

@@ -31,8 +31,9 @@ formats::GoldenCase two_databases() {
                        {Deliver{"A"}, Deliver{"B"}});
 }
 
-Judgement judged(formats::GoldenCase const& golden, Said const& said, PartialProfile const& declared = {}) {
-    return judge(golden, Expectation(golden.scenario), declared, said);
+Judgement judged(formats::GoldenCase const& golden, Response const& response,
+                 PartialProfile const& declared = {}) {
+    return judge(golden, Expectation(golden.scenario), declared, response);
 }
 
 TEST(Verdict, OneOfThePermittedOutcomesConforms) {

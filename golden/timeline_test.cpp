@@ -27,7 +27,7 @@ std::string text_of(History history) {
     std::string text = "\n";
     for (auto const& one : history)
         text += ssbroute::formats::to_line(
-                    ssbroute::formats::write_happening(one, ssbroute::formats::Account::observable)) +
+                    ssbroute::formats::write_observation(one, ssbroute::formats::Account::observable)) +
                 "\n";
     return text;
 }

@@ -141,7 +141,7 @@ NetworkFocus any_focus(Dice& dice) { return static_cast<NetworkFocus>(dice.below
 
 History drawn_from(Timeline const& timeline, std::uint64_t seed) {
     History history;
-    sample(timeline, seed, {}, [&](Happening const& one) { history.push_back(one); });
+    sample(timeline, seed, {}, [&](Observation const& one) { history.push_back(one); });
     return history;
 }
 
@@ -157,9 +157,9 @@ PROPERTY(AnyHistoryThatIsDrawnIsPermittedAndListed, "DELAY-1, ACK-1, DYNAMIC-1, 
 }
 
 // Whether a message got a step further; what is asked, and that it still waits, need not always be told.
-bool goes_on(Happening const& one) {
-    return one.kind == HappeningKind::send || one.kind == HappeningKind::forward ||
-           one.kind == HappeningKind::deliver || one.kind == HappeningKind::pin;
+bool goes_on(Observation const& one) {
+    return one.kind == ObservationKind::send || one.kind == ObservationKind::forward ||
+           one.kind == ObservationKind::deliver || one.kind == ObservationKind::pin;
 }
 
 // What is on its way to an instance that goes down may be lost.
@@ -196,7 +196,7 @@ PROPERTY(WhatIsIndependentMayBeToldInAnyOrder, "ACK-1, MIRROR-2", at_least(20)) 
             conversations[send->message] = send->conversation;
     if (independent_conversations(timeline).size() < 2) return;
     auto const before = history;
-    std::stable_sort(history.begin(), history.end(), [&](Happening const& a, Happening const& b) {
+    std::stable_sort(history.begin(), history.end(), [&](Observation const& a, Observation const& b) {
         return conversations.at(a.message) < conversations.at(b.message);
     });
     interest.when(history != before);
@@ -214,7 +214,7 @@ PROPERTY(TheApplicationGetsEachMessageOnceAndInOrder, "ORDER-1", at_least(30)) {
             sent[send->message] = {send->conversation, i};
     std::map<std::pair<std::size_t, DatabaseNumber>, std::size_t> last;
     for (auto const& one : drawn_from(timeline, dice.below(1000))) {
-        if (one.kind != HappeningKind::deliver || one.part != Part::message) continue;
+        if (one.kind != ObservationKind::deliver || one.part != Part::message) continue;
         auto const [conversation, place] = sent.at(one.message);
         auto const instance = one.instance == "a" ? at_a : one.instance == "b" ? at_b : at_c;
         auto const database = timeline.after(0).database({instance, one.object}).value();
@@ -242,7 +242,7 @@ PROPERTY(AForwardedMessageEnds, "LOOP-2, FORWARD-2", at_least(50)) {
     auto const timeline = network(dice, NetworkFocus::forwarding);
     std::map<std::pair<std::string, Part>, std::uint32_t> forwards;
     for (auto const& one : drawn_from(timeline, 1)) {
-        if (one.kind != HappeningKind::forward) continue;
+        if (one.kind != ObservationKind::forward) continue;
         // Nothing is sent again here, but the same message may be acknowledged twice.
         auto const limit = timeline.parameters().forward_limit * (one.part == Part::message ? 1U : 2U);
         RC_ASSERT(++forwards[std::pair(one.message, one.part)] <= limit);
@@ -262,8 +262,8 @@ PROPERTY(AfterTheFirstAcknowledgementMessagesReachItsTargetOrNone, "ACK-1", at_l
     for (auto const& one : drawn_from(timeline, 1)) {
         auto& pin = pinned[conversations.at(one.message)];
         if (!pin) sent_before.insert(one.message);
-        if (one.kind == HappeningKind::pin) pin = one.object;
-        if (one.kind != HappeningKind::deliver || sent_before.contains(one.message)) continue;
+        if (one.kind == ObservationKind::pin) pin = one.object;
+        if (one.kind != ObservationKind::deliver || sent_before.contains(one.message)) continue;
         interest.when(true);
         RC_ASSERT(one.instance == (*pin == guid_of_one ? "b" : "c"));
     }
@@ -271,14 +271,14 @@ PROPERTY(AfterTheFirstAcknowledgementMessagesReachItsTargetOrNone, "ACK-1", at_l
 
 // ---- mirrored networks
 
-// Whether a happening says that the address takes messages, or that it does not; nothing: it says neither.
-std::optional<bool> claim_in(Happening const& one) {
+// Whether an observation says that the address takes messages, or that it does not; nothing: it says neither.
+std::optional<bool> claim_in(Observation const& one) {
     switch (one.kind) {
-        case HappeningKind::claims:
-        case HappeningKind::send: return true;
-        case HappeningKind::denies:
-        case HappeningKind::no_answer:
-        case HappeningKind::unreachable: return false;
+        case ObservationKind::claims:
+        case ObservationKind::send: return true;
+        case ObservationKind::denies:
+        case ObservationKind::no_answer:
+        case ObservationKind::unreachable: return false;
         default: return std::nullopt;
     }
 }
@@ -289,7 +289,7 @@ PROPERTY(NoMessageGoesToAPartnerThatHasNotClaimed, "MIRROR-2, MIRROR-3, MIRROR-4
     std::map<std::string, bool> claims;
     for (auto const& one : drawn_from(timeline, dice.below(1000))) {
         if (one.instance != "a" || one.part != Part::message) continue;
-        bool const is_sent = one.kind == HappeningKind::send;
+        bool const is_sent = one.kind == ObservationKind::send;
         interest.when(is_sent);
         RC_ASSERT(!is_sent || claims[one.object]);
         if (auto const says = claim_in(one)) claims[one.object] = *says;
@@ -303,7 +303,7 @@ PROPERTY(WhenAPrincipalIsThereInTheEndEveryMessageIsSentInTheEnd, "MIRROR-4, MIR
     auto const timeline = built(settled(std::move(parts), dice.below(2) == 0 ? at_b : at_c));
     std::map<std::string, UtcTime> sent;
     for (auto const& one : drawn_from(timeline, dice.below(1000)))
-        if (one.kind == HappeningKind::send && one.part == Part::message) sent.emplace(one.message, one.at);
+        if (one.kind == ObservationKind::send && one.part == Part::message) sent.emplace(one.message, one.at);
     for (auto const& event : timeline.events()) {
         auto const* send = std::get_if<SendMessage>(&event.kind);
         if (send == nullptr) continue;
@@ -320,7 +320,7 @@ PROPERTY(ARequestIsMadeAgainOnlyWhenTheLastOneHasEnded, "DYNAMIC-1", at_least(30
     auto const timeline = network(dice, NetworkFocus::requests);
     std::optional<UtcTime> last;
     for (auto const& one : drawn_from(timeline, 1)) {
-        if (one.kind != HappeningKind::request_route) continue;
+        if (one.kind != ObservationKind::request_route) continue;
         auto const& events = timeline.events();
         bool const has_ended = std::any_of(events.begin(), events.end(), [&](Event const& event) {
             return std::holds_alternative<RequestEnded>(event.kind) && last && *last <= event.at &&

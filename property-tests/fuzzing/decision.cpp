@@ -40,9 +40,9 @@ extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size
 
     RoutingProcess process(scenario);
     auto const ours = answer(process, {}, OtherReadings::left_out).permitted;
-    auto const said = router.implementation.ask(formats::to_line(formats::write_scenario(scenario)));
-    fuzzing::expect(said && *said, "an answer of the router");
-    auto const* theirs = std::get_if<conformance::WholeSet>(&**said);
+    auto const response = router.implementation.ask(formats::to_line(formats::write_scenario(scenario)));
+    fuzzing::expect(response && *response, "an answer of the router");
+    auto const* theirs = std::get_if<conformance::WholeSet>(&**response);
     fuzzing::expect(theirs != nullptr, "a whole set");
     auto const sorted = [](std::vector<Outcome> const& outcomes) {
         std::vector<std::string> texts;

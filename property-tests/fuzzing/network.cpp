@@ -29,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size
 
     delivery::History history;
     delivery::sample(*timeline, seed, profile,
-                     [&](delivery::Happening const& one) { history.push_back(one); });
+                     [&](delivery::Observation const& one) { history.push_back(one); });
     auto const verdict = delivery::check(*timeline, profile, history).verdict;
     fuzzing::expect(verdict == delivery::Check::Verdict::permitted, "the history to be permitted");
     auto const all = delivery::explore(*timeline, profile, few);

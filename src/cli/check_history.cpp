@@ -39,7 +39,7 @@ ExitStatus status_of(Check::Verdict verdict) {
 // What the recording was judged to be, and the thing in it that is not permitted.
 struct Judged {
     Check check;
-    std::optional<delivery::Happening> wrong = std::nullopt;
+    std::optional<delivery::Observation> wrong = std::nullopt;
 };
 
 Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& profile,
@@ -51,7 +51,7 @@ Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& pr
                                                            timeline = std::move(one);
                                                            judge.emplace(*timeline, profile, options);
                                                        },
-                                                       [&](delivery::Happening const& one) {
+                                                       [&](delivery::Observation const& one) {
                                                            if (judge->hear(one)) return true;
                                                            judged.wrong = one;
                                                            return false;

@@ -12,55 +12,55 @@ namespace {
 
 using namespace delivery;
 
-std::string happening_in_words(Happening const& one) {
+std::string observation_in_words(Observation const& one) {
     auto const& object = shown_object(one);
     switch (one.kind) {
-        case HappeningKind::send: return "sent to " + object;
-        case HappeningKind::forward: return "forwarded to " + object;
-        case HappeningKind::deliver: return "delivered to database " + object;
-        case HappeningKind::duplicate: return "arrived again in database " + object;
-        case HappeningKind::delay: return "delayed";
-        case HappeningKind::drop: return "dropped";
-        case HappeningKind::discard: return fmt::format("discarded for its {}", object);
-        case HappeningKind::go_round: return "goes round until its lifetime ends";
-        case HappeningKind::unreachable: return object + " cannot be reached";
-        case HappeningKind::stray:
+        case ObservationKind::send: return "sent to " + object;
+        case ObservationKind::forward: return "forwarded to " + object;
+        case ObservationKind::deliver: return "delivered to database " + object;
+        case ObservationKind::duplicate: return "arrived again in database " + object;
+        case ObservationKind::delay: return "delayed";
+        case ObservationKind::drop: return "dropped";
+        case ObservationKind::discard: return fmt::format("discarded for its {}", object);
+        case ObservationKind::go_round: return "goes round until its lifetime ends";
+        case ObservationKind::unreachable: return object + " cannot be reached";
+        case ObservationKind::stray:
             return fmt::format("strayed to database {}, which knows no such conversation", object);
-        case HappeningKind::hold:
+        case ObservationKind::hold:
             return fmt::format("held back in database {} until an earlier message is there", object);
-        case HappeningKind::request_route: return "a route to " + object + " is requested";
-        case HappeningKind::claims: return object + " says that it is the principal";
-        case HappeningKind::denies: return object + " says that it is not the principal";
-        case HappeningKind::no_answer: return object + " does not answer";
-        case HappeningKind::pin: return "from now on the conversation carries " + object;
-        case HappeningKind::acknowledge: return "acknowledged";
-        case HappeningKind::refuse: return "refused: the conversation is not with " + object;
-        case HappeningKind::ignore: return "ignored: the conversation is not with " + object;
-        case HappeningKind::error: return "the conversation ends in an error";
-        case HappeningKind::expire: return "the lifetime of the conversation is over";
+        case ObservationKind::request_route: return "a route to " + object + " is requested";
+        case ObservationKind::claims: return object + " says that it is the principal";
+        case ObservationKind::denies: return object + " says that it is not the principal";
+        case ObservationKind::no_answer: return object + " does not answer";
+        case ObservationKind::pin: return "from now on the conversation carries " + object;
+        case ObservationKind::acknowledge: return "acknowledged";
+        case ObservationKind::refuse: return "refused: the conversation is not with " + object;
+        case ObservationKind::ignore: return "ignored: the conversation is not with " + object;
+        case ObservationKind::error: return "the conversation ends in an error";
+        case ObservationKind::expire: return "the lifetime of the conversation is over";
     }
     return "";
 }
 
-Style style_of(HappeningKind kind) {
+Style style_of(ObservationKind kind) {
     switch (kind) {
-        case HappeningKind::deliver:
-        case HappeningKind::pin:
-        case HappeningKind::acknowledge: return Style::good;
-        case HappeningKind::delay:
-        case HappeningKind::drop:
-        case HappeningKind::discard:
-        case HappeningKind::go_round:
-        case HappeningKind::unreachable:
-        case HappeningKind::stray:
-        case HappeningKind::refuse:
-        case HappeningKind::error:
-        case HappeningKind::expire: return Style::bad;
+        case ObservationKind::deliver:
+        case ObservationKind::pin:
+        case ObservationKind::acknowledge: return Style::good;
+        case ObservationKind::delay:
+        case ObservationKind::drop:
+        case ObservationKind::discard:
+        case ObservationKind::go_round:
+        case ObservationKind::unreachable:
+        case ObservationKind::stray:
+        case ObservationKind::refuse:
+        case ObservationKind::error:
+        case ObservationKind::expire: return Style::bad;
         default: return Style::plain;
     }
 }
 
-std::string rules_of(Happening const& one) {
+std::string rules_of(Observation const& one) {
     std::vector<std::string_view> ids;
     for (auto const& entry : rules)
         if (one.rules.contains(entry.rule)) ids.push_back(entry.id);
@@ -82,9 +82,9 @@ std::string_view prefix_of(Part part) {
 
 }  // namespace
 
-std::string happening_line(Happening const& one) {
+std::string observation_line(Observation const& one) {
     auto text = fmt::format("  {}  {}  ", one.at.text(), visible(one.instance));
-    text += styled(visible(fmt::format("{}{}", prefix_of(one.part), happening_in_words(one))),
+    text += styled(visible(fmt::format("{}{}", prefix_of(one.part), observation_in_words(one))),
                    style_of(one.kind));
     if (one.again_at) text += fmt::format(", tried again at {}", one.again_at->text());
     auto const by = rules_of(one);
@@ -97,13 +97,13 @@ std::string happening_line(Happening const& one) {
     return text + "\n";
 }
 
-std::string message_line(Happening const& one) {
-    auto text = happening_line(one);
+std::string message_line(Observation const& one) {
+    auto text = observation_line(one);
     // Behind the time.
     return text.insert(text.find("  ", 2) + 2, styled(visible(one.message), Style::bold) + "  ");
 }
 
-void HistoryPrinter::hear(Happening const& one) {
+void HistoryPrinter::hear(Observation const& one) {
     print_changes(one.events);
     output_.write(message_line(one));
     verdicts_.hear(one);

@@ -7,15 +7,15 @@
 
 #include "cli/message_verdicts.hpp"
 #include "cli/output.hpp"
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/timeline.hpp"
 
 namespace ssbroute::cli {
 
 /// When, where, what, by which table and rules, and what it waits for.
-std::string happening_line(delivery::Happening const& one);
+std::string observation_line(delivery::Observation const& one);
 /// The same with the name of the message.
-std::string message_line(delivery::Happening const& one);
+std::string message_line(delivery::Observation const& one);
 
 /// Prints what happens as it happens, to messages and to the network, and in the end a line for each message.
 class HistoryPrinter {
@@ -25,7 +25,7 @@ public:
                    std::optional<std::size_t> only = std::nullopt)
         : timeline_(timeline), output_(output), verdicts_(timeline, only) {}
 
-    void hear(delivery::Happening const& one);
+    void hear(delivery::Observation const& one);
     void finish();
 
 private:

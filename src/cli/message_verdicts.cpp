@@ -16,7 +16,7 @@ std::string after(std::int64_t seconds) {
 
 }  // namespace
 
-void MessageVerdicts::hear(Happening const& one) {
+void MessageVerdicts::hear(Observation const& one) {
     auto const [place, is_new] = places_.emplace(one.message, courses_.size());
     if (is_new) courses_.push_back({one.message, messages_.event(one.message).value_or(0)});
     auto& course = courses_[place->second];
@@ -25,14 +25,14 @@ void MessageVerdicts::hear(Happening const& one) {
               is_without_route ? std::string() : std::string(one.status->meaning)};
     if (one.part != Part::message) {
         // That it comes again changes nothing once it has come.
-        bool const has_come =
-            course.acknowledgement_last && (course.acknowledgement_last->kind == HappeningKind::pin ||
-                                            course.acknowledgement_last->kind == HappeningKind::acknowledge);
+        bool const has_come = course.acknowledgement_last &&
+                              (course.acknowledgement_last->kind == ObservationKind::pin ||
+                               course.acknowledgement_last->kind == ObservationKind::acknowledge);
         if (one.part == Part::acknowledgement && !has_come) course.acknowledgement_last = std::move(last);
         return;
     }
-    if (one.kind == HappeningKind::deliver && !course.delivered_at) course.delivered_at = one.at;
-    if (one.kind == HappeningKind::duplicate) ++course.again;
+    if (one.kind == ObservationKind::deliver && !course.delivered_at) course.delivered_at = one.at;
+    if (one.kind == ObservationKind::duplicate) ++course.again;
     course.message_last = std::move(last);
 }
 
@@ -68,8 +68,8 @@ std::string MessageVerdicts::words(Course const& course) const {
     text += ", arrived again " + times(course.again);
     auto const& last = course.acknowledgement_last;
     bool const is_lost =
-        last && (last->kind == HappeningKind::drop || last->kind == HappeningKind::discard ||
-                 last->kind == HappeningKind::unreachable || last->kind == HappeningKind::stray);
+        last && (last->kind == ObservationKind::drop || last->kind == ObservationKind::discard ||
+                 last->kind == ObservationKind::unreachable || last->kind == ObservationKind::stray);
     if (is_lost) text += ": its acknowledgement " + why_not(course, *last, Part::acknowledgement);
     return text;
 }
@@ -81,30 +81,30 @@ std::string MessageVerdicts::why_not(Course const& course, Last const& last, Par
     auto const& service = (to_target ? conversation.to_service_name : conversation.from_service_name).text();
     auto const waits = part == Part::message ? "still waits" : "does not arrive";
     switch (last.kind) {
-        case HappeningKind::drop:
+        case ObservationKind::drop:
             if (last.may_not_forward) return fmt::format("{}: {} may not forward it", waits, last.instance);
             return fmt::format("{}: its route {}is missing at {}, which has no service {} either", waits,
                                to_target ? "" : "back ", last.instance, service);
-        case HappeningKind::delay:
+        case ObservationKind::delay:
             if (!last.status.empty()) return fmt::format("{} at {}: {}", waits, last.instance, last.status);
             return fmt::format("{}: its route {}is missing at {}", waits, to_target ? "" : "back ",
                                last.instance);
-        case HappeningKind::unreachable:
-        case HappeningKind::no_answer:
+        case ObservationKind::unreachable:
+        case ObservationKind::no_answer:
             return fmt::format("{}: {} cannot reach {}", waits, last.instance, last.object);
-        case HappeningKind::denies:
-        case HappeningKind::claims:
+        case ObservationKind::denies:
+        case ObservationKind::claims:
             return fmt::format("{}: {} finds no principal for {}", waits, last.instance, service);
-        case HappeningKind::request_route:
+        case ObservationKind::request_route:
             return fmt::format("{}: {} has asked for a route to {}", waits, last.instance, service);
-        case HappeningKind::hold: return fmt::format("waits at {} for an earlier message", last.instance);
-        case HappeningKind::discard:
-        case HappeningKind::go_round:
+        case ObservationKind::hold: return fmt::format("waits at {} for an earlier message", last.instance);
+        case ObservationKind::discard:
+        case ObservationKind::go_round:
             return fmt::format("{}: it goes round in circles, up to {}", waits, last.instance);
-        case HappeningKind::stray:
+        case ObservationKind::stray:
             return fmt::format("{}: it strays to {} at {}", waits, last.object, last.instance);
-        case HappeningKind::expire: return "never arrives: the lifetime of its conversation is over";
-        case HappeningKind::error: return "never arrives: its conversation has ended in an error";
+        case ObservationKind::expire: return "never arrives: the lifetime of its conversation is over";
+        case ObservationKind::error: return "never arrives: its conversation has ended in an error";
         default: return "is on its way";
     }
 }

@@ -6,8 +6,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "delivery/happening.hpp"
 #include "delivery/message_index.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/timeline.hpp"
 
 namespace ssbroute::cli {
@@ -25,14 +25,14 @@ public:
                              std::optional<std::size_t> only = std::nullopt)
         : timeline_(timeline), messages_(timeline), only_(only) {}
 
-    void hear(delivery::Happening const& one);
+    void hear(delivery::Observation const& one);
     /// In the order in which they were heard of; then those that nothing was heard of.
     [[nodiscard]] std::vector<MessageVerdict> all() const;
 
 private:
     // What was heard last, without its rules.
     struct Last {
-        delivery::HappeningKind kind;
+        delivery::ObservationKind kind;
         std::string instance;
         std::string object;
         bool may_not_forward = false;

@@ -94,8 +94,8 @@ std::string not_asked_text(Report const& report) {
     std::string const verdict(id(first->verdict));
     std::string why = "was not asked any more";
     for (auto const& seen : first->seen)
-        if (seen.said.contains(verdict) && seen.said[verdict].is_string())
-            why = seen.said[verdict].get<std::string>();
+        if (seen.response.contains(verdict) && seen.response[verdict].is_string())
+            why = seen.response[verdict].get<std::string>();
     return fmt::format("{} {} cases: the implementation {}\n", styled(verdict, style_of(first->verdict)),
                        std::count_if(first, report.cases.end(), was_not_asked), printable(why));
 }

@@ -41,7 +41,7 @@ OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions con
     if (options.seed) {
         delivery::History history;
         delivery::sample(question.timeline, *options.seed, over_time,
-                         [&](delivery::Happening const& one) { history.push_back(one); });
+                         [&](delivery::Observation const& one) { history.push_back(one); });
         line["history"] = formats::write_history(history, Account::observable);
         return line;
     }

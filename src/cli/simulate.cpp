@@ -51,13 +51,13 @@ std::string line_of(NamedTimeline const& named, std::vector<std::string> const& 
     return formats::to_line(value);
 }
 
-// Whether a happening is of the conversation that is asked about.
+// Whether an observation is of the conversation that is asked about.
 class Filter {
 public:
     Filter(delivery::Timeline const& timeline, std::optional<std::size_t> only) : only_(only) {
         if (only) messages_.emplace(timeline);
     }
-    [[nodiscard]] bool passes(delivery::Happening const& one) const {
+    [[nodiscard]] bool passes(delivery::Observation const& one) const {
         if (!only_) return true;
         auto const event = messages_->event(one.message);
         return event && messages_->send(*event).conversation == *only_;
@@ -75,7 +75,7 @@ std::vector<delivery::History> filtered(std::vector<delivery::History> const& hi
     for (auto const& history : histories) {
         delivery::History rest;
         std::copy_if(history.begin(), history.end(), std::back_inserter(rest),
-                     [&](delivery::Happening const& one) { return filter.passes(one); });
+                     [&](delivery::Observation const& one) { return filter.passes(one); });
         if (std::find(result.begin(), result.end(), rest) == result.end()) result.push_back(std::move(rest));
     }
     return result;
@@ -222,16 +222,16 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
     // A diagram that cannot be written leaves nothing printed.
     bool const keep = diagram_.wanted() || (json_ && !is_a_line_each);
     HistoryPrinter printer(named.timeline, output, only);
-    auto const print = [&](delivery::Happening const& one) {
+    auto const print = [&](delivery::Observation const& one) {
         if (is_a_line_each)
-            output.line(formats::to_line(formats::write_happening(one, Account::with_rules)));
+            output.line(formats::to_line(formats::write_observation(one, Account::with_rules)));
         else if (!json_)
             printer.hear(one);
     };
     if (!json_ && !keep) output.write(heading(named));
     sample(
         named.timeline, seed_.value_or(0), profile,
-        [&](delivery::Happening const& one) {
+        [&](delivery::Observation const& one) {
             if (!filter.passes(one)) return;
             if (keep)
                 history.push_back(one);

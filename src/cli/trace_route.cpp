@@ -39,7 +39,7 @@ std::string leg_text(std::string_view name, Leg const& leg) {
     auto text = fmt::format("{}: {}", name, styled(word(leg.arrival), style));
     if (leg.to_blame) text += fmt::format(", because of {}", visible(leg.hops[*leg.to_blame].instance));
     text += "\n";
-    for (auto const& hop : leg.hops) text += happening_line(hop);
+    for (auto const& hop : leg.hops) text += observation_line(hop);
     return text;
 }
 

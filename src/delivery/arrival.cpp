@@ -22,7 +22,7 @@ void deliver_held(Moment& now, Flight const& flight, std::string const& database
         delivered.at = flight.at;
         conversation.held.erase(held);
         now.passes(RuleOverTime::order_1);
-        now.tell(delivered, HappeningKind::deliver, database);
+        now.tell(delivered, ObservationKind::deliver, database);
         now.release(delivered.message);
     }
 }
@@ -34,7 +34,7 @@ void arrive_as_message(Moment& now, Flight const& flight, Participant const& pla
     bool const is_astray =
         message.sent_by == SentBy::target && place.database != conversation.initiator.database;
     if (is_astray) {
-        now.tell(flight, HappeningKind::stray, database);
+        now.tell(flight, ObservationKind::stray, database);
         return;
     }
     std::pair const way(place.database, sender_of(message));
@@ -43,14 +43,14 @@ void arrive_as_message(Moment& now, Flight const& flight, Participant const& pla
     auto const received = conversation.received.at(way).receive(message.number);
     if (received != Received::delivered) now.passes(RuleOverTime::order_1);
     switch (received) {
-        case Received::again: now.tell(flight, HappeningKind::duplicate, database); break;
+        case Received::again: now.tell(flight, ObservationKind::duplicate, database); break;
         case Received::held:
-            now.tell(flight, HappeningKind::hold, database);
+            now.tell(flight, ObservationKind::hold, database);
             if (conversation.received.at(way).has_ended()) break;
             conversation.held.emplace(std::pair(way, message.number), flight.message);
             ++message.copies;
             break;
-        case Received::delivered: now.tell(flight, HappeningKind::deliver, database); break;
+        case Received::delivered: now.tell(flight, ObservationKind::deliver, database); break;
     }
     if (received != Received::again) message.received_by.push_back(place);
     if (!message.received_at) message.received_at = now.state.now;
@@ -77,7 +77,7 @@ void arrive_as_acknowledgement(Moment& now, Flight const& flight) {
     auto& message = now.message(flight);
     auto& conversation = now.conversation(flight);
     if (message.sent_by == SentBy::target) {
-        if (!message.acknowledged) now.tell(flight, HappeningKind::acknowledge);
+        if (!message.acknowledged) now.tell(flight, ObservationKind::acknowledge);
         message.acknowledged = true;
         return;
     }
@@ -86,15 +86,15 @@ void arrive_as_acknowledgement(Moment& now, Flight const& flight) {
     now.passes(RuleOverTime::ack_1);
     auto const& identifier = flight.acknowledged_as;
     switch (effect) {
-        case Acknowledged::pins: now.tell(flight, HappeningKind::pin, identifier); break;
+        case Acknowledged::pins: now.tell(flight, ObservationKind::pin, identifier); break;
         case Acknowledged::counts:
-            if (!message.acknowledged) now.tell(flight, HappeningKind::acknowledge);
+            if (!message.acknowledged) now.tell(flight, ObservationKind::acknowledge);
             break;
         case Acknowledged::refuses:
-            now.tell(flight, HappeningKind::refuse, identifier);
+            now.tell(flight, ObservationKind::refuse, identifier);
             if (flight.acknowledged_by) refuse(conversation, *flight.acknowledged_by);
             return;
-        case Acknowledged::ignores: now.tell(flight, HappeningKind::ignore, identifier); return;
+        case Acknowledged::ignores: now.tell(flight, ObservationKind::ignore, identifier); return;
     }
     message.acknowledged = true;
 }
@@ -106,11 +106,11 @@ void arrive(Moment& now, Flight const& flight, std::string const& database) {
     if (flight.part == Part::message) {
         arrive_as_message(now, flight, place, database);
     } else if (place.database != now.message(flight).from.database) {
-        now.tell(flight, HappeningKind::stray, database);
+        now.tell(flight, ObservationKind::stray, database);
     } else if (flight.part == Part::acknowledgement) {
         arrive_as_acknowledgement(now, flight);
     } else {
-        now.tell(flight, HappeningKind::error);
+        now.tell(flight, ObservationKind::error);
         now.conversation(flight).ended = true;
     }
     now.release(flight.message);

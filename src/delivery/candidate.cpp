@@ -111,7 +111,7 @@ void CandidateSteps::acknowledge(Candidate& candidate, Event const& event) {
 }
 
 std::vector<Way> CandidateSteps::ways(NetworkState const& state, Token const& token, UtcTime at,
-                                      Happening const* heard) {
+                                      Observation const* heard) {
     auto result = delivery::ways(measure_.timeline, measure_.profile, state, token, at, heard);
     states_ += result.size();
     return result;

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "delivery/happening.hpp"
 #include "delivery/measure.hpp"
 #include "delivery/network_state.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/recorded_steps.hpp"
 
 namespace ssbroute::delivery {
@@ -26,7 +26,7 @@ struct Candidate {
 std::string key_of(Candidate const& candidate);
 
 /// Not everybody sees that a message is held back.
-inline bool may_be_left_out(Happening const& one) { return one.kind == HappeningKind::hold; }
+inline bool may_be_left_out(Observation const& one) { return one.kind == ObservationKind::hold; }
 
 /// What happens to a candidate by itself, as time goes by, and by the events of the timeline.
 class CandidateSteps {
@@ -49,7 +49,7 @@ public:
 
     /// What comes of a token at a time; with `heard`, as far as that asks for the principal.
     std::vector<Way> ways(NetworkState const& state, Token const& token, UtcTime at,
-                          Happening const* heard = nullptr);
+                          Observation const* heard = nullptr);
 
 private:
     void settle_flights(Candidate& candidate, UtcTime now);

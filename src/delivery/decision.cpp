@@ -71,7 +71,7 @@ Instance instance_to_ask(Moment const& now, InstanceNumber number) {
 void delay(Moment& now, Flight flight, RouteRequest request, std::optional<TransmissionStatus> status) {
     if (flight.part != Part::message) {
         // Acknowledgements and errors are not stored: what was to be acknowledged is sent again.
-        now.tell(flight, HappeningKind::drop);
+        now.tell(flight, ObservationKind::drop);
         now.release(flight.message);
         return;
     }
@@ -91,12 +91,12 @@ void delay(Moment& now, Flight flight, RouteRequest request, std::optional<Trans
     bool const waits_for_request = requests.is_pending(service) && now.profile.answer<WaitingForARequest>() ==
                                                                        WaitingForARequest::request_end;
     auto const until = waits_for_request ? never() : time_out;
-    auto& happening = now.tell(flight, HappeningKind::delay);
-    happening.status = status;
-    if (!waits_for_request) happening.again_at = until;
+    auto& observation = now.tell(flight, ObservationKind::delay);
+    observation.status = status;
+    if (!waits_for_request) observation.again_at = until;
     now.leave_out_what_was_told(flight);
     // A request is news, however often the same is asked for.
-    if (asking == Asking::asks) now.tell(flight, HappeningKind::request_route, service.text());
+    if (asking == Asking::asks) now.tell(flight, ObservationKind::request_route, service.text());
     now.wait(until, WaitingFor::matching, std::move(flight));
 }
 
@@ -111,7 +111,7 @@ void return_error(Moment& now, Flight const& flight) {
 }
 
 void drop(Moment& now, Flight const& flight) {
-    now.tell(flight, HappeningKind::drop);
+    now.tell(flight, ObservationKind::drop);
     bool const is_from_outside = !flight.origin && flight.part == Part::message;
     if (is_from_outside && now.profile.answer<UnroutableForward>() == UnroutableForward::error)
         return_error(now, flight);
@@ -132,10 +132,10 @@ void follow(Moment& now, Flight flight, Outcome const& outcome, std::optional<Tr
     std::visit(
         Match{[&](Deliver const& one) { arrive(now, flight, one.database); },
               [&](Send const& one) {
-                  pass_on(now, std::move(flight), HappeningKind::send, one.address, one.mirror_address);
+                  pass_on(now, std::move(flight), ObservationKind::send, one.address, one.mirror_address);
               },
               [&](Forward const& one) {
-                  pass_on(now, std::move(flight), HappeningKind::forward, one.address, one.mirror_address);
+                  pass_on(now, std::move(flight), ObservationKind::forward, one.address, one.mirror_address);
               },
               [&](Delay const& one) { delay(now, std::move(flight), one.route_request, status); },
               [&](Drop const&) { drop(now, flight); }},
@@ -150,7 +150,7 @@ bool waits_with_its_conversation(Moment& now, Flight& flight) {
     auto const until = delay.waits_until(now.state.now, now.profile.answer<DelayedConversation>());
     if (!until) return false;
     now.passes(RuleOverTime::delay_1);
-    now.tell(flight, HappeningKind::delay).again_at = until;
+    now.tell(flight, ObservationKind::delay).again_at = until;
     now.leave_out_what_was_told(flight);
     now.wait(*until, WaitingFor::matching, std::move(flight));
     return true;

@@ -30,7 +30,7 @@ std::vector<NextState> ways_from(Network const& network, ProfileOverTime const& 
     do {
         NextState way{{}, state};
         way.goes_on =
-            network.step(way.after, arbiter, [&](Happening const& one) { way.happened.push_back(one); });
+            network.step(way.after, arbiter, [&](Observation const& one) { way.happened.push_back(one); });
         auto key = key_of(way.after);
         bool known = false;
         for (std::size_t i = 0; i < ways.size() && !known; ++i)

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "delivery/happening.hpp"
 #include "delivery/moment.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/timeline.hpp"
 
 namespace ssbroute::delivery {

@@ -140,7 +140,8 @@ TEST(HistoriesTest, ASeedDrawsTheSameHistoryAndAllAreDrawn) {
     auto const timeline = two_targets(2);
     auto const drawn = [&](std::uint64_t seed) {
         std::string text;
-        sample(timeline, seed, {}, [&](Happening const& happening) { text += happening.instance + " "; });
+        sample(timeline, seed, {},
+               [&](Observation const& observation) { text += observation.instance + " "; });
         return text;
     };
     std::set<std::string> all;

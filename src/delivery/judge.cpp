@@ -18,19 +18,20 @@ namespace {
 
 // Whether two are the same but for their time. That somebody does not answer is one thing, whatever was
 // wanted of him.
-bool is_same(Happening const& a, Happening const& b) {
-    auto const kind = [](Happening const& one) {
-        return one.kind == HappeningKind::no_answer ? HappeningKind::unreachable : one.kind;
+bool is_same(Observation const& a, Observation const& b) {
+    auto const kind = [](Observation const& one) {
+        return one.kind == ObservationKind::no_answer ? ObservationKind::unreachable : one.kind;
     };
     return kind(a) == kind(b) && a.part == b.part && a.message == b.message && a.instance == b.instance &&
            a.object == b.object;
 }
 
-// One of several happenings; those that are delivered keep their order.
-std::optional<std::size_t> place_in(History const& told, Happening const& one) {
+// One of several observations; those that are delivered keep their order.
+std::optional<std::size_t> place_in(History const& told, Observation const& one) {
     for (std::size_t i = 0; i < told.size(); ++i) {
         if (is_same(told[i], one)) return i;
-        if (told[i].kind == HappeningKind::deliver && one.kind == HappeningKind::deliver) return std::nullopt;
+        if (told[i].kind == ObservationKind::deliver && one.kind == ObservationKind::deliver)
+            return std::nullopt;
     }
     return std::nullopt;
 }
@@ -49,10 +50,10 @@ public:
     }
 
     // What would have been permitted instead; nothing if `one` is.
-    std::optional<std::vector<Happening>> hear(Happening const& one, std::size_t event) {
+    std::optional<std::vector<Observation>> hear(Observation const& one, std::size_t event) {
         auto const latest = latest_cause_of(one);
         auto const& events = measure_.timeline.events();
-        if (latest < events[event].at) return std::vector<Happening>();
+        if (latest < events[event].at) return std::vector<Observation>();
         for (auto& candidate : candidates_) steps_.settle(candidate, one.at);
         send_until(event, one);
         acknowledge_until(latest, one);
@@ -65,8 +66,8 @@ public:
     }
 
     // The first thing that had to happen until the end of the timeline and was not heard.
-    std::optional<Happening> missing() {
-        std::optional<Happening> first;
+    std::optional<Observation> missing() {
+        std::optional<Observation> first;
         for (auto const& candidate : candidates_) {
             auto found = first_missing(steps_, conversations_, progress_, candidate);
             if (!found) return std::nullopt;
@@ -81,7 +82,7 @@ private:
     // ---- what the timeline has sent and acknowledged
 
     // The message of `one`, and those that its side has sent before.
-    void send_until(std::size_t event, Happening const& one) {
+    void send_until(std::size_t event, Observation const& one) {
         auto const& wanted = index_.messages.send(event);
         auto const& sends = index_.sends[wanted.conversation];
         auto& done = progress_.sent[{wanted.conversation, wanted.sent_by}];
@@ -104,7 +105,7 @@ private:
         for (auto& candidate : candidates_) steps_.send_one(candidate, event, id);
     }
 
-    void acknowledge_until(UtcTime latest, Happening const& one) {
+    void acknowledge_until(UtcTime latest, Observation const& one) {
         if (one.part != Part::acknowledgement) return;
         auto const found = index_.acknowledgements_of.find(one.message);
         if (found == index_.acknowledgements_of.end()) return;
@@ -121,20 +122,20 @@ private:
 
     // ---- what follows from a candidate
 
-    [[nodiscard]] bool varies(Candidate const& candidate, Happening const& one) const {
+    [[nodiscard]] bool varies(Candidate const& candidate, Observation const& one) const {
         auto const change = steps_.next_change(candidate.state);
-        return one.kind == HappeningKind::expire ||
+        return one.kind == ObservationKind::expire ||
                (change && measure_.timeline.events()[*change].at <= latest_cause_of(one));
     }
-    [[nodiscard]] UtcTime latest_cause_of(Happening const& one) const {
+    [[nodiscard]] UtcTime latest_cause_of(Observation const& one) const {
         return one.at.after_seconds(measure_.options.tolerance);
     }
 
     // Each candidate as it was a little earlier or later: changes of the network that have happened or not.
-    Candidates variants(Candidate const& candidate, Happening const& one) {
+    Candidates variants(Candidate const& candidate, Observation const& one) {
         Candidates result{candidate};
         auto const latest = latest_cause_of(one);
-        if (one.kind == HappeningKind::expire)
+        if (one.kind == ObservationKind::expire)
             steps_.end_lifetimes(result.front(), one.at, [&](UtcTime end) { return end <= latest; });
         while (auto const change = steps_.next_change(result.back().state)) {
             if (latest < measure_.timeline.events()[*change].at) break;
@@ -145,7 +146,7 @@ private:
         return result;
     }
 
-    Candidates after(Candidates const& candidates, Happening const& one) {
+    Candidates after(Candidates const& candidates, Observation const& one) {
         Candidates result;
         std::unordered_set<std::string> seen;
         auto const keep = [&](Candidate candidate) {
@@ -165,7 +166,7 @@ private:
     }
 
     template <typename Keep>
-    void hear_as(Candidate const& candidate, Happening const& one, Keep const& keep) {
+    void hear_as(Candidate const& candidate, Observation const& one, Keep const& keep) {
         if (auto const place = place_in(candidate.untold, one)) {
             auto told = candidate;
             told.untold.erase(told.untold.begin() + static_cast<std::ptrdiff_t>(*place));
@@ -174,11 +175,11 @@ private:
         }
         for (auto const& token : tokens(candidate.state, one.message, one.part))
             if (is_in_time(candidate.state, token, one)) follow(candidate, token, one, keep);
-        if (one.kind == HappeningKind::delay) wait_with_conversation(candidate, one, keep);
+        if (one.kind == ObservationKind::delay) wait_with_conversation(candidate, one, keep);
     }
 
     template <typename Keep>
-    void follow(Candidate const& candidate, Token const& token, Happening const& one, Keep const& keep) {
+    void follow(Candidate const& candidate, Token const& token, Observation const& one, Keep const& keep) {
         for (auto& way : steps_.ways(candidate.state, token, one.at, &one)) {
             auto const place = place_in(way.told, one);
             if (!place) continue;
@@ -193,7 +194,7 @@ private:
 
     // DELAY-1 does not say how long: a message that is sent later may still wait with its conversation.
     template <typename Keep>
-    void wait_with_conversation(Candidate const& candidate, Happening const& one, Keep const& keep) {
+    void wait_with_conversation(Candidate const& candidate, Observation const& one, Keep const& keep) {
         for (auto const& token : tokens(candidate.state, one.message, Part::message)) {
             if (token.waiting) continue;
             Candidate next = candidate;
@@ -208,7 +209,7 @@ private:
             next.state.flights.erase(next.state.flights.begin() + static_cast<std::ptrdiff_t>(token.flight));
             now.follow_database(flight);
             flight.occasion = Occasion::due;
-            now.tell(flight, HappeningKind::delay);
+            now.tell(flight, ObservationKind::delay);
             now.leave_out_what_was_told(flight);
             now.wait(one.at, WaitingFor::matching, std::move(flight));
             if (place_in(now.take(), one)) keep(std::move(next));
@@ -217,7 +218,8 @@ private:
 
     // What has arrived is decided about soon, and what is sent leaves soon. All else has no time that a
     // document gives.
-    [[nodiscard]] bool is_in_time(NetworkState const& state, Token const& token, Happening const& one) const {
+    [[nodiscard]] bool is_in_time(NetworkState const& state, Token const& token,
+                                  Observation const& one) const {
         if (token.waiting) return true;
         auto const& flight = state.flights[token.flight];
         if (!flight.since || flight.to_principal || flight.occasion != Occasion::sent) return true;
@@ -242,7 +244,7 @@ private:
         });
     }
 
-    Candidates after_something_untold(Happening const& one) {
+    Candidates after_something_untold(Observation const& one) {
         constexpr int most = 3;
         auto before = after_silence(candidates_, one);
         for (int i = 0; i < most && !before.empty(); ++i) {
@@ -254,7 +256,7 @@ private:
     }
 
     // What may have happened to the message without being told.
-    Candidates after_silence(Candidates const& candidates, Happening const& one) {
+    Candidates after_silence(Candidates const& candidates, Observation const& one) {
         Candidates result;
         std::unordered_set<std::string> seen;
         for (auto const& candidate : candidates)
@@ -271,13 +273,13 @@ private:
 
     // ---- what is said of a recording that is not permitted
 
-    std::vector<Happening> instead_of(Happening const& one) {
+    std::vector<Observation> instead_of(Observation const& one) {
         constexpr std::size_t most = 20;
-        std::vector<Happening> result;
-        auto const add_new = [&](Happening const& next) {
+        std::vector<Observation> result;
+        auto const add_new = [&](Observation const& next) {
             if (result.size() < most &&
                 std::none_of(result.begin(), result.end(),
-                             [&](Happening const& known) { return is_same(known, next); }))
+                             [&](Observation const& known) { return is_same(known, next); }))
                 result.push_back(next);
         };
         // What is on its way comes before what may be sent again.
@@ -338,11 +340,11 @@ Judge::Group& Judge::group_of(std::size_t conversation) {
     return *group;
 }
 
-bool Judge::hear(Happening const& one) {
+bool Judge::hear(Observation const& one) {
     if (check_) return false;
     auto const event = measure_.index.messages.event(one.message);
     auto instead = event ? group_of(measure_.index.messages.send(*event).conversation).hear(one, *event)
-                         : std::optional<std::vector<Happening>>(std::in_place);
+                         : std::optional<std::vector<Observation>>(std::in_place);
     // A recording without any choice needs a few states for each thing that is told.
     auto const most = measure_.options.states.value_or(100'000 + 100 * place_);
     if (states_ > most)

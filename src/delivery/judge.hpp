@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
-#include "delivery/happening.hpp"
 #include "delivery/measure.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/reading_over_time.hpp"
 #include "delivery/timeline.hpp"
 
@@ -19,11 +19,11 @@ namespace ssbroute::delivery {
 struct Check {
     enum class Verdict : std::uint8_t { permitted, not_permitted, incomplete, too_many_states };
     Verdict verdict = Verdict::permitted;
-    /// The first happening that is not permitted: its place in the history; or its length, where it stops too
-    /// early.
+    /// The first observation that is not permitted: its place in the history; or its length, where it stops
+    /// too early.
     std::size_t place = 0;
     /// What would have been permitted there; or what is missing.
-    std::vector<Happening> instead = {};
+    std::vector<Observation> instead = {};
 };
 
 /// Hears a history one by one, and keeps only what can still matter. Cause and effect are judged: what is
@@ -37,7 +37,7 @@ public:
     Judge& operator=(Judge const&) = delete;
 
     /// False once the verdict is clear.
-    bool hear(Happening const& one);
+    bool hear(Observation const& one);
     [[nodiscard]] Check finish();
 
 private:

@@ -36,8 +36,8 @@ Event sends(Seconds when, std::string message, std::size_t conversation = 0) {
     return {at(when), SendMessage{std::move(message), conversation}};
 }
 
-Happening heard(Seconds when, std::string instance, std::string message, HappeningKind kind,
-                std::string object = {}, Part part = Part::message) {
+Observation heard(Seconds when, std::string instance, std::string message, ObservationKind kind,
+                  std::string object = {}, Part part = Part::message) {
     auto const is_address = entry(kind).object == "address";
     return {at(when),
             std::move(instance),
@@ -48,11 +48,12 @@ Happening heard(Seconds when, std::string instance, std::string message, Happeni
 }
 
 // What is heard of a message that is sent to one at a time, and of its acknowledgement.
-History delivered(Seconds when, std::string const& message, HappeningKind acknowledged = HappeningKind::pin) {
-    bool const pins = acknowledged == HappeningKind::pin;
-    return {heard(when, "here", message, HappeningKind::send, "one"),
-            heard(when, "one", message, HappeningKind::deliver, "Parts"),
-            heard(when, "one", message, HappeningKind::send, "here", Part::acknowledgement),
+History delivered(Seconds when, std::string const& message,
+                  ObservationKind acknowledged = ObservationKind::pin) {
+    bool const pins = acknowledged == ObservationKind::pin;
+    return {heard(when, "here", message, ObservationKind::send, "one"),
+            heard(when, "one", message, ObservationKind::deliver, "Parts"),
+            heard(when, "one", message, ObservationKind::send, "here", Part::acknowledgement),
             heard(when, "here", message, acknowledged, pins ? guid_1 : "", Part::acknowledgement)};
 }
 
@@ -112,30 +113,32 @@ TEST(JudgeTest, EachMessageIsDeliveredOnceAndInItsTurn) {
     auto parts = conversation_by({to_one()});
     parts.parameters.acknowledgements = Acknowledgements::by_event;
     auto const sent = [](Seconds when, std::string message) {
-        return heard(when, "here", std::move(message), HappeningKind::send, "one");
+        return heard(when, "here", std::move(message), ObservationKind::send, "one");
     };
-    auto const arrived = [](Seconds when, std::string message, HappeningKind kind = HappeningKind::deliver) {
+    auto const arrived = [](Seconds when, std::string message,
+                            ObservationKind kind = ObservationKind::deliver) {
         return heard(when, "one", std::move(message), kind, "Parts");
     };
     EXPECT_EQ(
         judged(parts, {sends(0, "m")}, {sent(0, "m"), arrived(0, "m"), sent(4, "m"), arrived(4, "m")}).place,
         3U);
-    EXPECT_EQ(judged(parts, {sends(0, "m")},
-                     {sent(0, "m"), arrived(0, "m"), sent(4, "m"), arrived(4, "m", HappeningKind::duplicate)})
-                  .verdict,
-              Verdict::permitted);
+    EXPECT_EQ(
+        judged(parts, {sends(0, "m")},
+               {sent(0, "m"), arrived(0, "m"), sent(4, "m"), arrived(4, "m", ObservationKind::duplicate)})
+            .verdict,
+        Verdict::permitted);
 
     std::vector<Event> const down = {{at(0), InstanceReach{1, Reach::down}},
                                      sends(0, "m"),
                                      {at(1), InstanceReach{1, Reach::up}},
                                      sends(2, "n"),
                                      {at(9), Advance{}}};
-    auto const waits = heard(0, "here", "m", HappeningKind::unreachable, "one");
+    auto const waits = heard(0, "here", "m", ObservationKind::unreachable, "one");
     EXPECT_EQ(judged(parts, down, {waits, sent(2, "n"), arrived(2, "n")}).place, 2U);
     // That it is held back need not be told.
     History history = {waits, sent(2, "n"), sent(5, "m"), arrived(5, "m"), arrived(5, "n")};
     EXPECT_EQ(judged(parts, down, history).verdict, Verdict::permitted);
-    history.insert(history.begin() + 2, arrived(2, "n", HappeningKind::hold));
+    history.insert(history.begin() + 2, arrived(2, "n", ObservationKind::hold));
     EXPECT_EQ(judged(parts, down, history).verdict, Verdict::permitted);
     history.pop_back();
     EXPECT_EQ(judged(parts, down, history).verdict, Verdict::incomplete);
@@ -147,7 +150,7 @@ TEST(JudgeTest, AMessageThatWaitsIsSentWithinAboutAMinute) {
                                        sends(0, "m"),
                                        {at(10), InstanceReach{1, Reach::up}},
                                        {at(60), Advance{}}};
-    auto const waits = heard(0, "here", "m", HappeningKind::unreachable, "one");
+    auto const waits = heard(0, "here", "m", ObservationKind::unreachable, "one");
     EXPECT_EQ(judged(parts, events, {waits}).verdict, Verdict::permitted);
     auto longer = events;
     longer.back().at = at(200);
@@ -173,32 +176,32 @@ TimelineParts mirrored() {
     for (auto const number : {1U, 2U}) parts.instances[number].mirrored_databases = {{"Parts"}};
     return parts;
 }
-Happening asked(std::string message, HappeningKind kind, std::string name, Seconds when = 0) {
+Observation asked(std::string message, ObservationKind kind, std::string name, Seconds when = 0) {
     return heard(when, "here", std::move(message), kind, std::move(name));
 }
 
 TEST(JudgeTest, WhoClaimsFirstMayBeSentTo) {
-    auto const claim = asked("m", HappeningKind::claims, "one");
-    auto const denial = asked("m", HappeningKind::denies, "two");
-    auto const sent = asked("m", HappeningKind::send, "one");
-    auto const arrived = heard(0, "one", "m", HappeningKind::deliver, "Parts");
+    auto const claim = asked("m", ObservationKind::claims, "one");
+    auto const denial = asked("m", ObservationKind::denies, "two");
+    auto const sent = asked("m", ObservationKind::send, "one");
+    auto const arrived = heard(0, "one", "m", ObservationKind::deliver, "Parts");
     for (auto const& history : std::vector<History>{
              {claim, sent, arrived}, {claim, denial, sent, arrived}, {denial, claim, sent, arrived}})
         EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, history).verdict, Verdict::permitted);
     EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {sent}).place, 0U);
-    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {denial, asked("m", HappeningKind::send, "two")}).place,
+    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {denial, asked("m", ObservationKind::send, "two")}).place,
               1U);
-    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {asked("m", HappeningKind::claims, "two")}).place, 0U);
+    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {asked("m", ObservationKind::claims, "two")}).place, 0U);
 }
 
 TEST(JudgeTest, TheMirrorOfAPrincipalIsLeftAlone) {
-    History history = {asked("m", HappeningKind::claims, "one"), asked("m", HappeningKind::send, "one"),
-                       heard(0, "one", "m", HappeningKind::deliver, "Parts"),
-                       asked("n", HappeningKind::denies, "two", 5)};
+    History history = {asked("m", ObservationKind::claims, "one"), asked("m", ObservationKind::send, "one"),
+                       heard(0, "one", "m", ObservationKind::deliver, "Parts"),
+                       asked("n", ObservationKind::denies, "two", 5)};
     std::vector<Event> const events = {sends(0, "m"), sends(5, "n")};
     EXPECT_EQ(judged(mirrored(), events, history).place, 3U);
-    history.back() = asked("n", HappeningKind::send, "one", 5);
-    history.push_back(heard(5, "one", "n", HappeningKind::deliver, "Parts"));
+    history.back() = asked("n", ObservationKind::send, "one", 5);
+    history.push_back(heard(5, "one", "n", ObservationKind::deliver, "Parts"));
     EXPECT_EQ(judged(mirrored(), events, history).verdict, Verdict::permitted);
 }
 
@@ -217,7 +220,7 @@ TEST(JudgeTest, ALongRecordingNeedsNoMoreForEachMessage) {
     parts.events = {{at(0), many}};
     auto const timeline = Timeline::create(std::move(parts)).value();
     Judge judge(timeline, {}, {.states = 2000 * 10});
-    sample(timeline, 1, {}, [&](Happening const& one) { EXPECT_TRUE(judge.hear(one)); });
+    sample(timeline, 1, {}, [&](Observation const& one) { EXPECT_TRUE(judge.hear(one)); });
     EXPECT_EQ(judge.finish().verdict, Verdict::permitted);
 }
 

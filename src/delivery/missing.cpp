@@ -16,14 +16,14 @@ namespace {
 constexpr Seconds longest_wait = 90;
 
 // What comes again when something is tried again, and may be told again or not.
-bool is_about_a_try(HappeningKind kind) {
+bool is_about_a_try(ObservationKind kind) {
     switch (kind) {
-        case HappeningKind::delay:
-        case HappeningKind::unreachable:
-        case HappeningKind::claims:
-        case HappeningKind::denies:
-        case HappeningKind::no_answer:
-        case HappeningKind::request_route: return true;
+        case ObservationKind::delay:
+        case ObservationKind::unreachable:
+        case ObservationKind::claims:
+        case ObservationKind::denies:
+        case ObservationKind::no_answer:
+        case ObservationKind::request_route: return true;
         default: return false;
     }
 }
@@ -40,7 +40,7 @@ public:
     Rest(CandidateSteps& steps, std::vector<std::size_t> const& conversations, Progress const& progress)
         : steps_(steps), conversations_(conversations), progress_(progress) {}
 
-    std::optional<Happening> first_missing(Candidate candidate) {
+    std::optional<Observation> first_missing(Candidate candidate) {
         if (!candidate.untold.empty()) return candidate.untold.front();
         for (auto const event : events_left(candidate.state)) {
             if (auto found = missing_until(candidate, events()[event].at)) return found;
@@ -95,7 +95,7 @@ private:
         }
     }
 
-    std::optional<Happening> missing_until(Candidate& candidate, UtcTime end) {
+    std::optional<Observation> missing_until(Candidate& candidate, UtcTime end) {
         auto& state = candidate.state;
         while (true) {
             steps_.count_state();
@@ -162,8 +162,8 @@ private:
 
 }  // namespace
 
-std::optional<Happening> first_missing(CandidateSteps& steps, std::vector<std::size_t> const& conversations,
-                                       Progress const& progress, Candidate candidate) {
+std::optional<Observation> first_missing(CandidateSteps& steps, std::vector<std::size_t> const& conversations,
+                                         Progress const& progress, Candidate candidate) {
     return Rest(steps, conversations, progress).first_missing(std::move(candidate));
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "delivery/candidate.hpp"
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "model/message.hpp"
 
 namespace ssbroute::delivery {
@@ -27,7 +27,7 @@ struct Progress {
 
 /// The first thing that had to happen to these conversations until the end of the timeline, and was not
 /// heard.
-std::optional<Happening> first_missing(CandidateSteps& steps, std::vector<std::size_t> const& conversations,
-                                       Progress const& progress, Candidate candidate);
+std::optional<Observation> first_missing(CandidateSteps& steps, std::vector<std::size_t> const& conversations,
+                                         Progress const& progress, Candidate candidate);
 
 }  // namespace ssbroute::delivery

@@ -106,22 +106,23 @@ void Moment::follow_database(Flight& flight) const {
     if (flight.origin) flight.at = configuration().place(*flight.origin, flight.at).instance;
 }
 
-Happening& Moment::tell(Flight const& flight, HappeningKind kind, std::string object, std::string spelled) {
+Observation& Moment::tell(Flight const& flight, ObservationKind kind, std::string object,
+                          std::string spelled) {
     told_.push_back({state.now, timeline.instances()[flight.at].name, message(flight).id, flight.part, kind,
                      std::move(object), std::move(spelled), decided.table, decided.rules, rules_over_time_});
     told_.back().events = state.events;
     return told_.back();
 }
 
-Happening& Moment::tell(Flight const& flight, HappeningKind kind,
-                        std::optional<BrokerIdentifier> const& identifier) {
+Observation& Moment::tell(Flight const& flight, ObservationKind kind,
+                          std::optional<BrokerIdentifier> const& identifier) {
     return identifier ? tell(flight, kind, identifier->canonical(), identifier->text()) : tell(flight, kind);
 }
 
 void Moment::leave_out_what_was_told(Flight& flight) {
     std::string now_told;
-    for (auto const& happening : told_)
-        now_told += fmt::format("{} {};", entry(happening.kind).word, happening.object);
+    for (auto const& observation : told_)
+        now_told += fmt::format("{} {};", entry(observation.kind).word, observation.object);
     if (now_told == flight.last_told) {
         if (steps == Steps::whole)
             told_.clear();
@@ -132,7 +133,7 @@ void Moment::leave_out_what_was_told(Flight& flight) {
 }
 
 History Moment::take() {
-    for (auto& happening : told_) happening.rules_over_time |= rules_over_time_;
+    for (auto& observation : told_) observation.rules_over_time |= rules_over_time_;
     return std::exchange(told_, {});
 }
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "delivery/happening.hpp"
 #include "delivery/network_state.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/reading_over_time.hpp"
 #include "delivery/timeline.hpp"
 #include "routing/arbiter.hpp"
@@ -16,7 +16,7 @@
 namespace ssbroute::delivery {
 
 /// Hears what happens.
-using Listener = std::function<void(Happening const&)>;
+using Listener = std::function<void(Observation const&)>;
 
 /// Whether delays are explained by the status that the transmission queue shows.
 enum class Statuses : std::uint8_t { left_out, explained };
@@ -64,13 +64,13 @@ public:
     void follow_database(Flight& flight) const;
 
     // What is told.
-    Happening& tell(Flight const& flight, HappeningKind kind, std::string object = {},
-                    std::string spelled = {});
-    Happening& tell(Flight const& flight, HappeningKind kind, Address const& address) {
+    Observation& tell(Flight const& flight, ObservationKind kind, std::string object = {},
+                      std::string spelled = {});
+    Observation& tell(Flight const& flight, ObservationKind kind, Address const& address) {
         return tell(flight, kind, address.canonical(), address.text());
     }
-    Happening& tell(Flight const& flight, HappeningKind kind,
-                    std::optional<BrokerIdentifier> const& identifier);
+    Observation& tell(Flight const& flight, ObservationKind kind,
+                      std::optional<BrokerIdentifier> const& identifier);
     void passes(RuleOverTime rule) { rules_over_time_.insert(rule); }
     /// Trying again what was tried is told when something else comes of it.
     void leave_out_what_was_told(Flight& flight);

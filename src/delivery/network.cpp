@@ -142,7 +142,7 @@ bool Network::step(NetworkState& state, Arbiter& arbiter, Listener const& listen
     } else {
         return false;
     }
-    for (auto const& happening : now.take()) listener(happening);
+    for (auto const& observation : now.take()) listener(observation);
     return true;
 }
 
@@ -181,7 +181,7 @@ void send(Moment& now, SendMessage const& event, std::string id) {
             .emplace(number, MessageState{std::move(id), event.conversation, event.sent_by, *from})
             .first;
     if (conversation.ended) {
-        now.tell(flight, HappeningKind::error);
+        now.tell(flight, ObservationKind::error);
         now.state.messages.erase(place);
         return;
     }
@@ -225,7 +225,7 @@ void stop_waiting(Moment& now, Waiting waiting) {
             if (message.conversation != waiting.conversation || now.is_over(message)) continue;
             Flight flight{number, Part::message, message.from.at, message.from.database};
             now.follow_database(flight);
-            now.tell(flight, HappeningKind::expire);
+            now.tell(flight, ObservationKind::expire);
         }
         now.conversation(waiting.conversation).ended = true;
         return;

@@ -16,8 +16,8 @@
 #include "delivery/delay.hpp"
 #include "delivery/dynamic_routing.hpp"
 #include "delivery/forwarding_count.hpp"
-#include "delivery/happening.hpp"
 #include "delivery/mirroring.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/order.hpp"
 #include "routing/rule.hpp"
 
@@ -44,7 +44,7 @@ struct Decided {
 
 /// By a mirrored route: what is still to be sent, and who was asked.
 struct ToPrincipal {
-    HappeningKind kind;
+    ObservationKind kind;
     std::array<Address, 2> addresses;
     Decided decided;
     ForwardingCount forwarded;

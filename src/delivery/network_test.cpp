@@ -107,7 +107,7 @@ Run run(TimelineParts parts, std::vector<Event> events, ProfileOverTime const& p
     Run result{{}, network.start()};
     SamplingArbiter arbiter(1);
     while (network.step(result.state, arbiter,
-                        [&](Happening const& happening) { result.history.push_back(happening); })) {
+                        [&](Observation const& observation) { result.history.push_back(observation); })) {
     }
     return result;
 }
@@ -116,10 +116,11 @@ Run run(TimelineParts parts, std::vector<Event> events, ProfileOverTime const& p
 std::vector<std::string> texts(History const& history) {
     std::vector<std::string> result;
     result.reserve(history.size());
-    for (auto const& happening : history) {
-        auto const object = happening.object.empty() ? "" : " " + happening.object;
-        result.push_back(fmt::format("{} {} {} {}{}", happening.at.unix_seconds() - begin, happening.instance,
-                                     happening.message, entry(happening.kind).word, object));
+    for (auto const& observation : history) {
+        auto const object = observation.object.empty() ? "" : " " + observation.object;
+        result.push_back(fmt::format("{} {} {} {}{}", observation.at.unix_seconds() - begin,
+                                     observation.instance, observation.message, entry(observation.kind).word,
+                                     object));
     }
     return result;
 }
@@ -162,7 +163,7 @@ TEST(NetworkTest, EachDelayTellsItsRuleAndWhenItIsOver) {
     EXPECT_EQ(second.again_at, at(60));
     // Matched again.
     auto const& third = done.history[2];
-    EXPECT_EQ(third.kind, HappeningKind::send);
+    EXPECT_EQ(third.kind, ObservationKind::send);
     EXPECT_TRUE(third.rules_over_time.contains(RuleOverTime::delay_1));
 }
 
@@ -278,8 +279,9 @@ TEST(NetworkTest, WhichOfTwoPrincipalsIsPickedByTheMirrorRules) {
     auto state = network.start();
     RecordingArbiter arbiter;
     History history;
-    while (arbiter.asked.empty() &&
-           network.step(state, arbiter, [&](Happening const& happening) { history.push_back(happening); })) {
+    while (arbiter.asked.empty() && network.step(state, arbiter, [&](Observation const& observation) {
+        history.push_back(observation);
+    })) {
     }
     EXPECT_THAT(arbiter.asked, ElementsAre(Rule::mirror_1));
     EXPECT_THAT(texts(history), Contains("0 here m send tcp://other.example:4022"));
@@ -351,8 +353,8 @@ TEST(NetworkTest, OnlyWhatIsNotOverExpires) {
                                              restored(4, {places::one, "Parts"}),
                                              advance(200)});
     std::vector<std::string> expired;
-    for (auto const& happening : done.history)
-        if (happening.kind == HappeningKind::expire) expired.push_back(happening.message);
+    for (auto const& observation : done.history)
+        if (observation.kind == ObservationKind::expire) expired.push_back(observation.message);
     EXPECT_THAT(expired, ElementsAre("n"));
 }
 

@@ -21,16 +21,16 @@ bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded
 
     now.passes(RuleOverTime::loop_2);
     if (passing == PassingOn::goes_round)
-        now.tell(flight, HappeningKind::go_round);
+        now.tell(flight, ObservationKind::go_round);
     else
-        now.tell(flight, HappeningKind::discard,
+        now.tell(flight, ObservationKind::discard,
                  passing == PassingOn::discarded_for_its_age ? "lifetime" : "forward count");
     return false;
 }
 
 // What gets to the instance that answers at `address`.
 struct Departure {
-    HappeningKind kind{};
+    ObservationKind kind{};
     Address const& address;
     InstanceNumber to{};
     ForwardingCount forwarded;
@@ -47,10 +47,10 @@ void depart(Moment& now, Flight const& flight, Departure const& departure) {
 }
 
 // The word for what was heard of an instance that was asked, or that was to get a message.
-HappeningKind told_of(MirrorEventKind heard, MirrorActionKind action) {
-    if (heard == MirrorEventKind::claims) return HappeningKind::claims;
-    if (heard == MirrorEventKind::denies) return HappeningKind::denies;
-    return action == MirrorActionKind::ask ? HappeningKind::no_answer : HappeningKind::unreachable;
+ObservationKind told_of(MirrorEventKind heard, MirrorActionKind action) {
+    if (heard == MirrorEventKind::claims) return ObservationKind::claims;
+    if (heard == MirrorEventKind::denies) return ObservationKind::denies;
+    return action == MirrorActionKind::ask ? ObservationKind::no_answer : ObservationKind::unreachable;
 }
 
 // Who was not asked yet is asked first; where a message may be sent to both, either gets it.
@@ -68,10 +68,10 @@ std::optional<MirrorAction> next_action(Moment& now, Flight const& flight) {
 
 }  // namespace
 
-void pass_on(Moment& now, Flight flight, HappeningKind kind, Address const& address,
+void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& address,
              std::optional<Address> const& mirror) {
     auto forwarded = flight.forwarded;
-    if (kind == HappeningKind::forward && !count_forward(now, flight, forwarded)) {
+    if (kind == ObservationKind::forward && !count_forward(now, flight, forwarded)) {
         now.release(flight.message);
         return;
     }
@@ -92,7 +92,7 @@ void pass_on(Moment& now, Flight flight, HappeningKind kind, Address const& addr
         keep_for_sending_again(now, std::move(flight));
         return;
     }
-    now.tell(flight, HappeningKind::unreachable, address).status =
+    now.tell(flight, ObservationKind::unreachable, address).status =
         TransmissionStatus{9753, "the target broker cannot be reached"};
     now.leave_out_what_was_told(flight);
     try_again(now, std::move(flight));

@@ -10,7 +10,7 @@
 namespace ssbroute::delivery {
 
 /// `flight` is to go to `address`; with a mirror address, to whichever of the two is the principal.
-void pass_on(Moment& now, Flight flight, HappeningKind kind, Address const& address,
+void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& address,
              std::optional<Address> const& mirror);
 /// Goes on looking for the principal, until it has taken the message or nothing is left to try.
 void pass_on_to_principal(Moment& now, Flight flight);

@@ -11,15 +11,15 @@
 namespace ssbroute::delivery {
 namespace {
 
-std::optional<MirrorAction> action_for(Moment& now, Flight const& flight, Happening const& one) {
+std::optional<MirrorAction> action_for(Moment& now, Flight const& flight, Observation const& one) {
     auto const& pair = pair_of(now, flight);
-    bool const is_sent = one.kind == HappeningKind::send || one.kind == HappeningKind::forward;
+    bool const is_sent = one.kind == ObservationKind::send || one.kind == ObservationKind::forward;
     for (auto const side : {Side::address, Side::mirror_address}) {
         if (flight.to_principal->addresses[static_cast<std::size_t>(side)].canonical() != one.object)
             continue;
         for (auto const& action : pair.permitted(now.profile))
             if (action.side == side && action.kind == MirrorActionKind::send &&
-                (is_sent || one.kind != HappeningKind::claims))
+                (is_sent || one.kind != ObservationKind::claims))
                 return action;
         // A principal that was lost may be retried by sending to it.
         bool const is_lost =
@@ -33,7 +33,7 @@ std::optional<MirrorAction> action_for(Moment& now, Flight const& flight, Happen
 }
 
 // Asks or sends as the recording says, if that is permitted.
-void look_for_principal(Moment& now, Flight flight, Happening const& one) {
+void look_for_principal(Moment& now, Flight flight, Observation const& one) {
     now.decided = flight.to_principal->decided;
     auto const action = action_for(now, flight, one);
     if (!action) {
@@ -71,7 +71,7 @@ std::vector<Token> tokens(NetworkState const& state, std::string const& message,
     return result;
 }
 
-void take(Moment& now, Token const& token, Happening const* heard) {
+void take(Moment& now, Token const& token, Observation const* heard) {
     auto& flights = now.state.flights;
     if (token.waiting) {
         auto const place = now.state.waiting.find(*token.waiting);
@@ -93,7 +93,7 @@ void take(Moment& now, Token const& token, Happening const* heard) {
 }
 
 std::vector<Way> ways(Timeline const& timeline, ProfileOverTime const& profile, NetworkState const& state,
-                      Token const& token, UtcTime at, Happening const* heard) {
+                      Token const& token, UtcTime at, Observation const* heard) {
     std::vector<Way> result;
     PathArbiter arbiter(profile.decision);
     do {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "delivery/happening.hpp"
 #include "delivery/moment.hpp"
 #include "delivery/network_state.hpp"
+#include "delivery/observation.hpp"
 
 namespace ssbroute::delivery {
 
@@ -22,7 +22,7 @@ std::vector<Token> tokens(NetworkState const& state, std::string const& message,
 
 /// The step of a token. Whoever looks for the principal asks or sends as `heard` says, if that is permitted;
 /// without `heard` it does not go on.
-void take(Moment& now, Token const& token, Happening const* heard);
+void take(Moment& now, Token const& token, Observation const* heard);
 
 /// One way of a step.
 struct Way {
@@ -32,6 +32,6 @@ struct Way {
     std::size_t repeated = 0;
 };
 std::vector<Way> ways(Timeline const& timeline, ProfileOverTime const& profile, NetworkState const& state,
-                      Token const& token, UtcTime at, Happening const* heard = nullptr);
+                      Token const& token, UtcTime at, Observation const* heard = nullptr);
 
 }  // namespace ssbroute::delivery

@@ -17,33 +17,35 @@ bool bears_on_network(EventKind const& event) {
     return changes_network(event) || std::holds_alternative<RequestEnded>(event);
 }
 
-bool goes_on(HappeningKind kind) { return kind == HappeningKind::send || kind == HappeningKind::forward; }
+bool goes_on(ObservationKind kind) {
+    return kind == ObservationKind::send || kind == ObservationKind::forward;
+}
 
 // The first hop that took the message to an instance where it had been; if none did, the last.
 std::size_t first_return(History const& hops) {
     std::set<std::string_view> visited;
     auto const found =
-        std::adjacent_find(hops.begin(), hops.end(), [&](Happening const& hop, Happening const& next) {
+        std::adjacent_find(hops.begin(), hops.end(), [&](Observation const& hop, Observation const& next) {
             visited.insert(hop.instance);
             return goes_on(hop.kind) && visited.contains(next.instance);
         });
     return std::min(static_cast<std::size_t>(found - hops.begin()), hops.size() - 1);
 }
 
-Arrival arrival_of(HappeningKind last) {
+Arrival arrival_of(ObservationKind last) {
     switch (last) {
-        case HappeningKind::deliver:
-        case HappeningKind::duplicate:
-        case HappeningKind::pin:
-        case HappeningKind::acknowledge: return Arrival::delivered;
-        case HappeningKind::discard:
-        case HappeningKind::go_round: return Arrival::looping;
-        case HappeningKind::drop:
-        case HappeningKind::stray:
-        case HappeningKind::refuse:
-        case HappeningKind::ignore:
-        case HappeningKind::error:
-        case HappeningKind::expire: return Arrival::dropped;
+        case ObservationKind::deliver:
+        case ObservationKind::duplicate:
+        case ObservationKind::pin:
+        case ObservationKind::acknowledge: return Arrival::delivered;
+        case ObservationKind::discard:
+        case ObservationKind::go_round: return Arrival::looping;
+        case ObservationKind::drop:
+        case ObservationKind::stray:
+        case ObservationKind::refuse:
+        case ObservationKind::ignore:
+        case ObservationKind::error:
+        case ObservationKind::expire: return Arrival::dropped;
         default: return Arrival::waiting;
     }
 }
@@ -51,7 +53,7 @@ Arrival arrival_of(HappeningKind last) {
 Leg leg_of(History const& history, std::string const& message, Part part) {
     Leg leg;
     std::copy_if(history.begin(), history.end(), std::back_inserter(leg.hops),
-                 [&](Happening const& one) { return one.message == message && one.part == part; });
+                 [&](Observation const& one) { return one.message == message && one.part == part; });
     if (leg.hops.empty()) return leg;
     leg.arrival = arrival_of(leg.hops.back().kind);
     if (leg.arrival == Arrival::delivered) return leg;

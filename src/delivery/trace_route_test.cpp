@@ -130,7 +130,7 @@ TEST(TraceRouteTest, WhatGoesRoundIsLoopingToo) {
     auto const found = trace(ring(), 0, profile);
     EXPECT_EQ(found.message.arrival, Arrival::looping);
     EXPECT_EQ(found.message.to_blame, 2U);
-    EXPECT_EQ(found.message.hops.back().kind, HappeningKind::go_round);
+    EXPECT_EQ(found.message.hops.back().kind, ObservationKind::go_round);
 }
 
 TEST(TraceRouteTest, WhatIsAskedWhereAMessageReturnsIsNotToBlame) {

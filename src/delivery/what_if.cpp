@@ -30,7 +30,7 @@ public:
         std::set<Link> links;
         for (auto const* leg : {&trace.message, &trace.acknowledgement, &trace.reply})
             for (auto const& hop : leg->hops) {
-                if (hop.kind != HappeningKind::send && hop.kind != HappeningKind::forward) continue;
+                if (hop.kind != ObservationKind::send && hop.kind != ObservationKind::forward) continue;
                 auto const from = places_.at(hop.instance);
                 auto const to = configuration_.reached(from, Address(hop.object));
                 if (to && *to != from) links.insert(std::minmax(from, *to));

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/reading_over_time.hpp"
 #include "delivery/rule_over_time.hpp"
 #include "delivery/timeline.hpp"

@@ -22,14 +22,14 @@ Expected<Part> read_part(Json const& value) {
     return tl::unexpected(Error{"", expected_but_found("message, acknowledgement or error", value)});
 }
 
-Expected<HappeningKind> read_what(Json const& value) {
-    for (auto const& one : happenings)
+Expected<ObservationKind> read_what(Json const& value) {
+    for (auto const& one : observation_kinds)
         if (value == one.word) return one.kind;
     return tl::unexpected(
         Error{"", expected_but_found("the word for what happened, like send or delay", value)});
 }
 
-std::string canonical_object(HappeningKind kind, std::string text) {
+std::string canonical_object(ObservationKind kind, std::string text) {
     auto const& member = entry(kind).object;
     if (member == "address") return Address(std::move(text)).canonical();
     if (member == "identifier") return BrokerIdentifier(std::move(text)).canonical();
@@ -38,7 +38,7 @@ std::string canonical_object(HappeningKind kind, std::string text) {
 
 }  // namespace
 
-Expected<Happening> read_happening(Json const& value) {
+Expected<Observation> read_observation(Json const& value) {
     ObjectReader reader(
         value, {"at", "instance", "message", "part", "what", "address", "database", "service", "identifier",
                 "because", "table", "rules", "again_at", "transmission_status"});
@@ -57,49 +57,49 @@ Expected<Happening> read_happening(Json const& value) {
     auto object = member.empty() ? std::string() : reader.required_text(member);
     if (reader.fault()) return tl::unexpected(*reader.fault());
     auto canonical = canonical_object(*what, object);
-    return Happening{*at,   std::move(instance),  std::move(message), part,
-                     *what, std::move(canonical), std::move(object)};
+    return Observation{*at,   std::move(instance),  std::move(message), part,
+                       *what, std::move(canonical), std::move(object)};
 }
 
 Expected<History> read_history(Json const& value) {
     if (!value.is_array()) return tl::unexpected(Error{"", expected_but_found("an array", value)});
     History history;
     for (std::size_t i = 0; i < value.size(); ++i) {
-        auto one = read_happening(value[i]);
+        auto one = read_observation(value[i]);
         if (!one) return tl::unexpected(below("/" + std::to_string(i), std::move(one.error())));
         history.push_back(std::move(*one));
     }
     return history;
 }
 
-OrderedJson write_happening(Happening const& happening, Account account) {
+OrderedJson write_observation(Observation const& observation, Account account) {
     OrderedJson value = {
-        {"at", happening.at.text()}, {"instance", happening.instance}, {"message", happening.message}};
-    if (happening.part != Part::message)
-        value["part"] = words_of_parts[static_cast<std::size_t>(happening.part)];
-    auto const& kind = entry(happening.kind);
+        {"at", observation.at.text()}, {"instance", observation.instance}, {"message", observation.message}};
+    if (observation.part != Part::message)
+        value["part"] = words_of_parts[static_cast<std::size_t>(observation.part)];
+    auto const& kind = entry(observation.kind);
     value["what"] = kind.word;
-    if (!kind.object.empty()) value[std::string(kind.object)] = shown_object(happening);
+    if (!kind.object.empty()) value[std::string(kind.object)] = shown_object(observation);
     if (account == Account::observable) return value;
 
-    if (!happening.table.empty()) value["table"] = happening.table;
+    if (!observation.table.empty()) value["table"] = observation.table;
     value["rules"] = OrderedJson::array();
     for (auto const& one : rules)
-        if (happening.rules.contains(one.rule)) value["rules"].push_back(one.id);
+        if (observation.rules.contains(one.rule)) value["rules"].push_back(one.id);
     for (auto const& one : rules_over_time)
-        if (happening.rules_over_time.contains(one.rule) &&
+        if (observation.rules_over_time.contains(one.rule) &&
             std::find(value["rules"].begin(), value["rules"].end(), one.id) == value["rules"].end())
             value["rules"].push_back(one.id);
-    if (happening.again_at) value["again_at"] = happening.again_at->text();
-    if (happening.status)
-        value["transmission_status"] = {{"number", happening.status->number},
-                                        {"meaning", happening.status->meaning}};
+    if (observation.again_at) value["again_at"] = observation.again_at->text();
+    if (observation.status)
+        value["transmission_status"] = {{"number", observation.status->number},
+                                        {"meaning", observation.status->meaning}};
     return value;
 }
 
 OrderedJson write_history(History const& history, Account account) {
     auto value = OrderedJson::array();
-    for (auto const& one : history) value.push_back(write_happening(one, account));
+    for (auto const& one : history) value.push_back(write_observation(one, account));
     return value;
 }
 

@@ -3,19 +3,19 @@
 
 #include <cstdint>
 
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "formats/json_text.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::formats {
 
 /// Something that happened, by what can be observed of it.
-Expected<delivery::Happening> read_happening(Json const& value);
+Expected<delivery::Observation> read_observation(Json const& value);
 Expected<delivery::History> read_history(Json const& value);
 
 /// With what only explains it, or without.
 enum class Account : std::uint8_t { observable, with_rules };
-OrderedJson write_happening(delivery::Happening const& happening, Account account);
+OrderedJson write_observation(delivery::Observation const& observation, Account account);
 OrderedJson write_history(delivery::History const& history, Account account);
 
 }  // namespace ssbroute::formats

@@ -135,10 +135,10 @@ private:
     Expected<void> hear(std::string const& text) {
         auto const json = parse_json(text);
         auto const one =
-            json ? read_happening(*json) : Expected<delivery::Happening>(tl::unexpected(json.error()));
+            json ? read_observation(*json) : Expected<delivery::Observation>(tl::unexpected(json.error()));
         if (!one) return tl::unexpected(below(fmt::format("/history/{}", heard_), one.error()));
         ++heard_;
-        is_over_ = !reader_.happening(*one);
+        is_over_ = !reader_.observation(*one);
         return {};
     }
 

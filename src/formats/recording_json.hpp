@@ -4,7 +4,7 @@
 #include <functional>
 #include <istream>
 
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/timeline.hpp"
 #include "model/error.hpp"
 
@@ -15,7 +15,7 @@ struct RecordingReader {
     /// Comes first, wherever it stands.
     std::function<void(delivery::Timeline)> timeline;
     /// False: no more is needed.
-    std::function<bool(delivery::Happening const&)> happening;
+    std::function<bool(delivery::Observation const&)> observation;
 };
 
 /// `{"timeline": ..., "history": [...]}`. An Error's place is the pointer inside it.

@@ -11,8 +11,8 @@
 namespace ssbroute::interface {
 namespace {
 
-using delivery::HappeningKind;
 using delivery::Leg;
+using delivery::ObservationKind;
 
 std::size_t place_of(formats::Import const& import, std::string const& server) {
     auto const found = std::find_if(import.instances.begin(), import.instances.end(),
@@ -32,7 +32,7 @@ public:
             if (trace.message.to_blame) {
                 // What the sending server itself does is told by its answer.
                 bool const is_told = *trace.message.to_blame == 0 &&
-                                     trace.message.hops.front().kind != HappeningKind::unreachable;
+                                     trace.message.hops.front().kind != ObservationKind::unreachable;
                 if (!is_told) return obstacle(WayPart::message, trace.message, "");
                 continue;
             }
@@ -67,7 +67,7 @@ private:
         auto const& hop = leg.hops[*leg.to_blame];
         auto const server = place_of(import_, hop.instance);
         Obstacle found{part, server, {}, {}};
-        if (hop.kind == HappeningKind::unreachable) {
+        if (hop.kind == ObservationKind::unreachable) {
             found.address = shown_object(hop);
             return found;
         }

@@ -39,7 +39,7 @@ public:
         for (auto const& one : history) {
             add_changes(result, events, one.events);
             auto const from = places_.at(one.instance);
-            bool const goes_on = one.kind == HappeningKind::send || one.kind == HappeningKind::forward;
+            bool const goes_on = one.kind == ObservationKind::send || one.kind == ObservationKind::forward;
             auto const to = goes_on ? at(one.object) : std::nullopt;
             auto const object = to || one.object.empty() ? std::string() : " " + shown_object(one);
             auto const part =

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "delivery/happening.hpp"
+#include "delivery/observation.hpp"
 #include "delivery/timeline.hpp"
 
 namespace ssbroute::picture {

@@ -18,7 +18,7 @@ namespace ssbroute::routing {
 enum class Direction : std::uint8_t { outgoing, incoming };
 
 /// What is worked out once and kept while the same scenario is decided again and again.
-struct Kept {
+struct DecisionCache {
     std::map<std::tuple<Database const*, ExpiryInstant, ExpiredRouteExistingConversation>, RoutesInScope>
         routes_in_scope;
     std::optional<ArrangedRoutes> as_if_local;
@@ -30,7 +30,7 @@ struct Decision {
     Direction direction;
     Arbiter& arbiter;
     Observer& observer;
-    Kept& kept;
+    DecisionCache& cache;
 
     [[nodiscard]] Instance const& instance() const { return scenario.instance(); }
     [[nodiscard]] Message const& message() const { return scenario.message(); }
@@ -42,7 +42,7 @@ struct Decision {
     [[nodiscard]] bool is_outgoing() const { return direction == Direction::outgoing; }
     /// The same decision with the message taken as if it had arrived from outside.
     [[nodiscard]] Decision as_incoming() const {
-        return {scenario, Direction::incoming, arbiter, observer, kept};
+        return {scenario, Direction::incoming, arbiter, observer, cache};
     }
 };
 

@@ -104,7 +104,7 @@ RouteSet match_6(Decision const& decision) {
         decision.observer.handed_on({Rule::match_6, Reason{"no database of the instance has the service"}});
         return {};
     }
-    auto& as_if = decision.kept.as_if_local;
+    auto& as_if = decision.cache.as_if_local;
     if (!as_if) {
         Route const local{"", decision.service(), std::nullopt, std::nullopt, Address("LOCAL"), std::nullopt};
         as_if.emplace(std::vector<Route>{local});

@@ -108,7 +108,7 @@ Outcome route(Decision const& decision) {
     Database const& database = database_with_table_in_scope(decision);
     auto const expiry = ignore_expired_routes(decision, database.routes);
     auto const key = std::tuple(&database, expiry.at_the_instant, expiry.existing_conversation);
-    auto& table = decision.kept.routes_in_scope.try_emplace(key, database.routes, expiry).first->second;
+    auto& table = decision.cache.routes_in_scope.try_emplace(key, database.routes, expiry).first->second;
 
     auto const matching = find_matching_routes(decision, table);
     if (auto const* end = std::get_if<Outcome>(&matching)) return *end;
@@ -118,7 +118,7 @@ Outcome route(Decision const& decision) {
 }  // namespace routing
 
 struct RoutingProcess::State {
-    routing::Kept kept;
+    routing::DecisionCache cache;
 };
 
 RoutingProcess::RoutingProcess(Scenario scenario)
@@ -131,7 +131,7 @@ RoutingProcess::~RoutingProcess() = default;
 Outcome RoutingProcess::run(Arbiter& arbiter, Observer& observer) {
     auto const direction =
         scenario_.origin() != nullptr ? routing::Direction::outgoing : routing::Direction::incoming;
-    return routing::route({scenario_, direction, arbiter, observer, state_->kept});
+    return routing::route({scenario_, direction, arbiter, observer, state_->cache});
 }
 
 }  // namespace ssbroute

@@ -17,7 +17,7 @@ namespace ssbroute::delivery {
 /// What is on its way: a message, its acknowledgement, or the error that a forwarder returned for it.
 enum class Part : std::uint8_t { message, acknowledgement, error };
 
-enum class HappeningKind : std::uint8_t {
+enum class ObservationKind : std::uint8_t {
     // Where a message goes.
     send,
     forward,
@@ -50,46 +50,46 @@ enum class HappeningKind : std::uint8_t {
 };
 
 /// The word for it, and the member that its object is told under; empty: it has no object.
-struct HappeningEntry {
-    HappeningKind kind;
+struct ObservationKindEntry {
+    ObservationKind kind;
     std::string_view word;
     std::string_view object;
 };
 
-inline constexpr HappeningEntry happenings[] = {
-    {HappeningKind::send, "send", "address"},
-    {HappeningKind::forward, "forward", "address"},
-    {HappeningKind::deliver, "deliver", "database"},
-    {HappeningKind::duplicate, "duplicate", "database"},
-    {HappeningKind::delay, "delay", ""},
-    {HappeningKind::drop, "drop", ""},
-    {HappeningKind::discard, "discard", "because"},
-    {HappeningKind::go_round, "go-round", ""},
-    {HappeningKind::unreachable, "unreachable", "address"},
-    {HappeningKind::stray, "stray", "database"},
-    {HappeningKind::hold, "hold", "database"},
-    {HappeningKind::request_route, "request-route", "service"},
-    {HappeningKind::claims, "claims", "address"},
-    {HappeningKind::denies, "denies", "address"},
-    {HappeningKind::no_answer, "no-answer", "address"},
-    {HappeningKind::pin, "pin", "identifier"},
-    {HappeningKind::acknowledge, "acknowledge", ""},
-    {HappeningKind::refuse, "refuse", "identifier"},
-    {HappeningKind::ignore, "ignore", "identifier"},
-    {HappeningKind::error, "error", ""},
-    {HappeningKind::expire, "expire", ""},
+inline constexpr ObservationKindEntry observation_kinds[] = {
+    {ObservationKind::send, "send", "address"},
+    {ObservationKind::forward, "forward", "address"},
+    {ObservationKind::deliver, "deliver", "database"},
+    {ObservationKind::duplicate, "duplicate", "database"},
+    {ObservationKind::delay, "delay", ""},
+    {ObservationKind::drop, "drop", ""},
+    {ObservationKind::discard, "discard", "because"},
+    {ObservationKind::go_round, "go-round", ""},
+    {ObservationKind::unreachable, "unreachable", "address"},
+    {ObservationKind::stray, "stray", "database"},
+    {ObservationKind::hold, "hold", "database"},
+    {ObservationKind::request_route, "request-route", "service"},
+    {ObservationKind::claims, "claims", "address"},
+    {ObservationKind::denies, "denies", "address"},
+    {ObservationKind::no_answer, "no-answer", "address"},
+    {ObservationKind::pin, "pin", "identifier"},
+    {ObservationKind::acknowledge, "acknowledge", ""},
+    {ObservationKind::refuse, "refuse", "identifier"},
+    {ObservationKind::ignore, "ignore", "identifier"},
+    {ObservationKind::error, "error", ""},
+    {ObservationKind::expire, "expire", ""},
 };
-constexpr HappeningEntry const& entry(HappeningKind kind) {
-    return happenings[static_cast<std::size_t>(kind)];
+constexpr ObservationKindEntry const& entry(ObservationKind kind) {
+    return observation_kinds[static_cast<std::size_t>(kind)];
 }
 
 /// One thing that happened. Two are equal when nobody can tell them apart: rules and reasons do not count.
-struct Happening {
+struct Observation {
     UtcTime at;
     std::string instance;
     std::string message;
     Part part = Part::message;
-    HappeningKind kind = HappeningKind::delay;
+    ObservationKind kind = ObservationKind::delay;
     /// In the spelling that equal addresses and identifiers share.
     std::string object = {};
 
@@ -106,18 +106,18 @@ struct Happening {
     /// How many events of the timeline had happened before.
     std::size_t events = 0;
 
-    friend bool operator==(Happening const& a, Happening const& b) {
+    friend bool operator==(Observation const& a, Observation const& b) {
         return a.at == b.at && a.kind == b.kind && a.part == b.part && a.message == b.message &&
                a.instance == b.instance && a.object == b.object;
     }
 };
 
 /// What is shown of its object.
-inline std::string const& shown_object(Happening const& one) {
+inline std::string const& shown_object(Observation const& one) {
     return one.spelled.empty() ? one.object : one.spelled;
 }
 
 /// What happened, in order.
-using History = std::vector<Happening>;
+using History = std::vector<Observation>;
 
 }  // namespace ssbroute::delivery
