@@ -137,7 +137,7 @@ std::string Implementation::mistake_in_line(Error const& error) {
     auto const first = line_;
     auto const shown = shortened(first);
     if (formats::parse_json(first))
-        return fmt::format("wrote what is no answer: {}: {}", formats::place_and_message(error), shown);
+        return fmt::format("wrote an invalid answer: {}: {}", formats::place_and_message(error), shown);
     auto text = first;
     for (int i = 1; i < most_lines_of_an_answer && read(next_line_wait) == Waited::line; ++i) {
         if (read_reply(line_, subject_) || read_greeting(line_)) break;

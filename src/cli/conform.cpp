@@ -126,12 +126,15 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--errors", errors_, "Test inputs that have to be refused instead of decisions");
     command_->add_flag("--laws", laws_, "Test with many routes whether the answers agree with each other");
     command_->add_option("--jobs", jobs_, "Number of processes that run at the same time")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1024}));
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
     command_->add_option("--timeout", timeout_, "Seconds to wait for an answer")->check(seconds_up_to(a_day));
     command_->add_option("--repeat", repeat_, "Ask each case N times and show which permitted outcomes occur")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000}));
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000}).description(""));
     command_->add_option("--max-failures", most_failures_, "Stop after N failures")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}));
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""));
     command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
     auto* known = command_
                       ->add_option("--known", known_,

@@ -178,16 +178,14 @@ Decide::Decide(CLI::App& program)
         ->add_option("FILE", files_,
                      "Scenarios and golden groups; - is standard input, a directory is searched")
         ->required();
-    command_->add_flag("--json", json_, "Print an answer a line");
-    command_->add_flag("--explain", explain_, "Add why each other route was not taken");
-    command_->add_option("--case", case_, "Only this case of golden groups")->type_name("ID");
-    diagram_.add_to(*command_,
-                    "the way of one question to its first permitted outcome, or to that of --sample,",
+    command_->add_flag("--json", json_, "Print one line of JSON for each answer");
+    command_->add_flag("--explain", explain_, "Explain why the other routes are not used");
+    command_->add_option("--case", case_, "Decide only this golden case")->type_name("ID");
+    diagram_.add_to(*command_, "the decision (its first permitted outcome, or that of --sample)",
                     {".svg", ".mmd", ".dot"});
     options_.add_to(*command_);
     add_whole_number(*command_, "--explanations",
-                     fmt::format("With --explain and --json refuse an answer with more than N outcomes times "
-                                 "routes; default {}",
+                     fmt::format("Limit for --explain and --json: outcomes times routes; default {}",
                                  options_.limits.explanations),
                      [this](std::uint64_t number) { options_.limits.explanations = number; });
 }

@@ -259,7 +259,7 @@ Diff::Diff(CLI::App& program)
     : command_(program.add_subcommand("diff", "Show which messages two configurations treat differently")) {
     command_->add_option("A", first_, "A script, an export, or an instance as JSON; - is standard input")
         ->required();
-    command_->add_option("B", second_, "The other")->required();
+    command_->add_option("B", second_, "The configuration to compare it with")->required();
     command_->add_flag("--json", json_, "Print JSON");
     command_->add_flag("--contested", contested_,
                        "Also compare what only another reading of the documents permits");

@@ -49,15 +49,12 @@ void ImportOptions::add_reading_to(CLI::App& command) {
         ->take_all()
         ->expected(1)
         ->allow_extra_args(false);
-    command
-        .add_option(
-            "--database", database,
-            "The database that scripts start in, and that exports without a column database_name are of")
+    command.add_option("--database", database, "Database to use when the input names none")
         ->type_name("DATABASE");
     command.add_option("--now", now, "The time of the decision (RFC 3339); by default the system's clock")
         ->type_name("TIME");
     command.add_flag("--lenient", lenient,
-                     "Accept what the server would refuse, and leave out rows that cannot be read");
+                     "Accept statements that SQL Server would reject, and skip unreadable rows");
 }
 
 Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text) {

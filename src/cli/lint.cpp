@@ -102,7 +102,7 @@ Lint::Lint(CLI::App& program)
         ->check(CLI::IsMember({"text", "json", "sarif"}));
     command_
         ->add_option("--fail-on", fail_on_,
-                     "Exit with 1 from this severity on: note, warning or error (default)")
+                     "Lowest severity that gives exit status 1: note, warning or error (default)")
         ->type_name("SEVERITY")
         ->check(CLI::IsMember({"note", "warning", "error"}));
     command_
@@ -111,11 +111,9 @@ Lint::Lint(CLI::App& program)
         ->take_all()
         ->expected(1)
         ->allow_extra_args(false);
-    command_
-        ->add_option("--soon", soon_days_,
-                     "A route that expires within so many days expires soon (default 7)")
+    command_->add_option("--soon", soon_days_, "Report routes that expire within this many days (default 7)")
         ->type_name("DAYS");
-    command_->add_flag("--list", list_, "List what can be found");
+    command_->add_flag("--list", list_, "List all checks");
     options_.add_to(*command_);
 }
 

@@ -52,7 +52,7 @@ std::vector<MessageVerdict> MessageVerdicts::all() const {
 MessageVerdict MessageVerdicts::unheard(SendMessage const& send) const {
     auto const& conversation = timeline_.conversations()[send.conversation];
     if (send.sent_by == SentBy::target)
-        return {send.message, "not sent: its sender has got no message of the conversation"};
+        return {send.message, "not sent: its sender has received no message of the conversation"};
     return {send.message, fmt::format("still waits: {} is down",
                                       timeline_.instances()[conversation.initiator.instance].name)};
 }

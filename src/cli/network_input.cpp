@@ -53,7 +53,8 @@ Expected<std::vector<NamedTimeline>> timelines_in(Json const& document, formats:
 }  // namespace
 
 void NetworkInput::add_to(CLI::App& command, std::string const& what) {
-    command.add_option("TIMELINE", file_, what + ", or what import reads and prints; - is standard input");
+    command.add_option("TIMELINE", file_,
+                       what + ", a script, an export, or the output of import; - is standard input");
     command
         .add_option("--instance", import_.files_of_instances,
                     "FILE is a script or an export of the instance NAME; may be given several times")
@@ -120,7 +121,7 @@ Expected<delivery::Timeline> NetworkInput::network(
     tell(import->reported, formats::Severity::warning);
     for (auto const& assumed : network->assumed) complain({"", assumed});
     for (auto const& one : network->elsewhere)
-        complain({one.server, fmt::format("route {} of {} leads to {}, which is of no server that is given",
+        complain({one.server, fmt::format("route {} of {} leads to {}, which is none of the given servers",
                                           one.route, one.database, one.address.text())});
     auto sent = interface::conversations_of(*import, reading->now);
     for (auto const& remark : sent.remarks) complain({"", remark});

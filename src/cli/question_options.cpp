@@ -19,7 +19,7 @@ void QuestionOptions::add_to(CLI::App& command) {
         ->type_name("SEED");
     command
         .add_option("--reading", fixed_readings,
-                    "Make ANSWER the preferred answer of the reading ID (see `ssbroute rules`)")
+                    "Answer the open question ID with ANSWER; `ssbroute rules` lists them")
         ->type_name("ID=ANSWER")
         ->take_all()
         ->expected(1);

@@ -72,7 +72,7 @@ bool is_blank(std::string const& line) { return line.find_first_not_of(" \t\r") 
 }  // namespace
 
 Serve::Serve(CLI::App& program)
-    : command_(program.add_subcommand("serve", "Answer scenarios from standard input, a line each")) {
+    : command_(program.add_subcommand("serve", "Answer scenarios from standard input, one per line")) {
     options_.add_to(*command_);
 }
 

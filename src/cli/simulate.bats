@@ -107,7 +107,7 @@ SQL
     ssbroute import --instance shop=shop.sql --instance store=store.sql >network.json
     run --separate-stderr ssbroute trace-route --from shop/Shop --to Stock network.json
     [ "$status" -eq 1 ]
-    [[ $stderr == *'route ToStock of Shop leads to TCP://listener:4022, which is of no server that is given'* ]]
+    [[ $stderr == *'route ToStock of Shop leads to TCP://listener:4022, which is none of the given servers'* ]]
     run --separate-stderr ssbroute simulate --alias listener=store network.json
     [ "$status" -eq 0 ] && [ "$output" = "nothing is sent" ]
     run --separate-stderr ssbroute trace-route network.json
@@ -122,7 +122,7 @@ SQL
     printf '%s\n' database_name,to_service_name,from_service_name,is_initiator,transmission_status Shop,Stock,Orders,1, Shop,Bills,Orders,0, >queue.csv
     run --separate-stderr ssbroute simulate queue.csv
     contains "Stock from Shop: still waits"
-    [[ $stderr == *'Bills from Shop: left out, for the beginning of its conversation is not given'* ]]
+    [[ $stderr == *'Bills from Shop: left out, because the input does not begin its conversation'* ]]
 }
 
 @test "what a broken link costs" {

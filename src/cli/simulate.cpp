@@ -26,9 +26,10 @@ ExitStatus complain_of_bound(NamedTimeline const& named, delivery::Histories con
     if (found.end == delivery::Histories::End::too_many_states)
         complain(
             {named.id,
-             fmt::format("more than {} states can be reached; --states N goes on, --sample SEED shows one "
-                         "history",
-                         bounds.states)});
+             fmt::format(
+                 "more than {} states can be reached; --states N raises the limit, --sample SEED shows one "
+                 "history",
+                 bounds.states)});
     else
         complain(
             {named.id, fmt::format("there are more than the {} histories shown; --histories N shows more",
@@ -84,18 +85,18 @@ std::vector<delivery::History> filtered(std::vector<delivery::History> const& hi
 }  // namespace
 
 Simulate::Simulate(CLI::App& program)
-    : command_(program.add_subcommand("simulate", "Show what becomes of messages over time and instances")) {
-    input_.add_to(*command_, "A timeline, or a group of golden timelines, of which each case is shown");
+    : command_(program.add_subcommand("simulate", "Follow messages over time and across instances")) {
+    input_.add_to(*command_, "A timeline, a group of golden timelines");
     command_->add_option("--case", case_, "Only the case ID of the group")->type_name("ID");
     command_->add_option("--conversation", conversation_, "Only the conversation ID")->type_name("ID");
-    auto* all = command_->add_flag(
-        "--all", all_, "Every permitted history; those of conversations that are independent one by one");
-    add_whole_number(*command_, "--sample", "The permitted history drawn from SEED (by default 0)",
+    auto* all = command_->add_flag("--all", all_,
+                                   "Show every permitted history, separately for independent conversations");
+    add_whole_number(*command_, "--sample", "Show one permitted history, drawn from SEED (default 0)",
                      [this](std::uint64_t number) { seed_ = number; })
         ->type_name("SEED")
         ->excludes(all);
     command_->add_flag("--json", json_,
-                       "Print what happens, one a line; with --all or a golden group a history a line");
+                       "Print JSON: one step per line; with --all or a golden group, one history per line");
     diagram_.add_to(*command_, "a sequence diagram", {".svg", ".mmd"});
     add_whole_number(*command_, "--states", "With --all: look at no more than N states",
                      [this](std::uint64_t number) { bounds_.states = number; });

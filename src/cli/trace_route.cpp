@@ -92,22 +92,19 @@ bool arrives(delivery::RouteTrace const& trace) {
 TraceRoute::TraceRoute(CLI::App& program)
     : command_(
           program.add_subcommand("trace-route", "Follow one message to its target, and the reply back")) {
-    input_.add_to(*command_, "A timeline, of which the network matters");
+    input_.add_to(*command_, "The network: a timeline");
     auto* conversation =
         command_->add_option("--conversation", conversation_, "The conversation; by default the first")
             ->type_name("ID");
-    auto* const from =
-        command_->add_option("--from", from_, "Where a conversation begins that the timeline does not have")
-            ->type_name("INSTANCE/DATABASE")
-            ->excludes(conversation);
+    auto* const from = command_->add_option("--from", from_, "Begin a new conversation in this database")
+                           ->type_name("INSTANCE/DATABASE")
+                           ->excludes(conversation);
     command_
         ->add_option("--from-service", from_service_,
-                     "The service that begins it; not needed if the database has only one")
+                     "The initiating service; not needed if the database has only one")
         ->type_name("NAME")
         ->needs(from);
-    command_->add_option("--to", to_, "The service that it is with")
-        ->type_name("NAME")
-        ->excludes(conversation);
+    command_->add_option("--to", to_, "The target service")->type_name("NAME")->excludes(conversation);
     command_->add_option("--identifier", identifier_, "The broker instance that BEGIN DIALOG names")
         ->type_name("GUID")
         ->needs(from);
@@ -115,7 +112,7 @@ TraceRoute::TraceRoute(CLI::App& program)
         ->type_name("TIME");
     command_
         ->add_option("--what-if", what_if_,
-                     "Instead: link-down, which conversations of the timeline stop if a link fails")
+                     "link-down: for each link, show which conversations stop if it fails")
         ->type_name("FAILURE")
         ->check(CLI::IsMember({link_down}))
         ->excludes(conversation)

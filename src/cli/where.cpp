@@ -45,7 +45,7 @@ Where::Where(CLI::App& program)
     auto* const summary =
         command_->add_flag("--summary", summary_, "Group the messages by cause, the most frequent first");
     command_->add_option("--fix", repairs_, "Write all repairs to FILE, as a script")->type_name("FILE");
-    command_->add_flag("--json", json_, "Print an answer a line, as JSON");
+    command_->add_flag("--json", json_, "Print one line of JSON for each answer");
     for (auto const* option : {"--expected", "--explain"}) summary->excludes(command_->get_option(option));
     command_
         ->add_option(

@@ -38,7 +38,7 @@ ImportedConversations conversations_of(formats::Import const& import, UtcTime at
         if (auto const count = ++named[id]; count > 1) id += fmt::format(" ({})", count);
         auto const& message = one.message;
         if (!message.origin_database || message.sent_by == SentBy::target) {
-            result.remarks.push_back(id + ": left out, for the beginning of its conversation is not given");
+            result.remarks.push_back(id + ": left out, because the input does not begin its conversation");
             continue;
         }
         auto const instance =
@@ -47,8 +47,8 @@ ImportedConversations conversations_of(formats::Import const& import, UtcTime at
         auto from = one.from_service_name;
         if (!from) from = only_service(*instance->instance.database(*message.origin_database));
         if (!from)
-            result.remarks.push_back(
-                id + ": the service that sends it is not known, so what comes back does not arrive");
+            result.remarks.push_back(id +
+                                     ": the service that sends it is not known, so replies do not arrive");
         result.events.push_back({at, delivery::SendMessage{id, result.conversations.size()}});
         result.conversations.push_back(
             {std::move(id),

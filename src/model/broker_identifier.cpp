@@ -11,7 +11,7 @@ bool is_hexadecimal_digit(char c) {
     return (c >= '0' && c <= '9') || (ascii::lower(c) >= 'a' && ascii::lower(c) <= 'f');
 }
 
-// The digits and hyphens of a GUID in lower case; empty if `text` is no GUID.
+// The digits and hyphens of a GUID in lower case; empty if `text` is not a GUID.
 std::string canonical_guid(std::string_view text) {
     constexpr std::string_view shape = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     if (text.size() == shape.size() + 2 && text.front() == '{' && text.back() == '}')

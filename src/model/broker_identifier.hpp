@@ -17,7 +17,7 @@ class BrokerIdentifier {
 public:
     explicit BrokerIdentifier(std::string text);
 
-    /// An identifier that is a GUID, with or without braces; nothing if `text` is no GUID.
+    /// An identifier that is a GUID, with or without braces; nothing if `text` is not a GUID.
     static std::optional<BrokerIdentifier> from_guid(std::string text);
 
     /// As it was written.

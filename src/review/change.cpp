@@ -49,7 +49,7 @@ bool names_an_unknown_server(std::optional<Address> const& address) {
     return address && address->text().find(fmt::format("//{}:", unknown_server)) != std::string::npos;
 }
 
-constexpr std::string_view put_in_the_server = "for SERVER put in the server that has the service";
+constexpr std::string_view put_in_the_server = "replace SERVER with the server that has the service";
 
 std::vector<Route> routes_of(Database const& database) {
     std::vector<Route> routes;

@@ -18,8 +18,7 @@ struct Refused {
 // DEFINE-1 to DEFINE-10, in the order of the rules.
 constexpr std::array refused = {
     Refused{DefinitionRule::define_1, Kind::empty_option, "Leave the option out: NULL matches any."},
-    Refused{DefinitionRule::define_2, Kind::overlong_option,
-            "Shorten it: what is longer than its column cannot be stored."},
+    Refused{DefinitionRule::define_2, Kind::overlong_option, "Shorten it to fit its column."},
     Refused{DefinitionRule::define_3, Kind::incomplete_mirrored_route,
             "Give SERVICE_NAME and BROKER_INSTANCE, the service_broker_guid of the mirrored database."},
     Refused{DefinitionRule::define_4, Kind::identifier_without_service_name,
@@ -77,7 +76,7 @@ void check_identifier(Table const& table, Route const& route, Findings& findings
     auto const& identifier = route.broker_instance;
     if (!identifier || identifier->is_guid() || identifier->text().empty()) return;
     findings.add(Kind::identifier_is_no_guid, table, {&route},
-                 fmt::format("route {} has the identifier {}, which is no GUID", in_quotes(route.name),
+                 fmt::format("route {} has the identifier {}, which is not a GUID", in_quotes(route.name),
                              in_quotes(identifier->text())),
                  "Copy service_broker_guid from sys.databases of the instance that has the service.");
 }

@@ -13,11 +13,11 @@ constexpr std::string_view compare_names =
 constexpr std::string_view create_a_route =
     "In the sending database: CREATE ROUTE with the service's exact name and the address of its server.";
 constexpr std::string_view look_at_the_way =
-    "See that the server of the route's ADDRESS runs, that Service Broker listens at this port there, and "
+    "Check that the server of the route's ADDRESS runs, that Service Broker listens at this port there, and "
     "that "
     "no firewall is between them.";
 constexpr std::string_view look_at_the_endpoint =
-    "See that sys.service_broker_endpoints has an endpoint and that it is STARTED; else CREATE ENDPOINT or "
+    "Check that sys.service_broker_endpoints has an endpoint and that it is STARTED; else CREATE ENDPOINT or "
     "ALTER "
     "ENDPOINT ... STATE = STARTED.";
 constexpr std::string_view let_the_server_in =
@@ -41,7 +41,7 @@ constexpr std::string_view switch_the_queue_on =
     "for the message that its reader cannot take.";
 constexpr std::string_view try_again = "Wait: the message is tried again.";
 constexpr std::string_view end_it = "Let the application end the conversation: END CONVERSATION.";
-constexpr std::string_view look_at_the_mirror = "See that both servers of the route's addresses run.";
+constexpr std::string_view look_at_the_mirror = "Check that both servers of the route's addresses run.";
 
 // Of two that a text has, the first counts.
 constexpr std::array known_statuses = {
@@ -51,7 +51,7 @@ constexpr std::array known_statuses = {
                 compare_names},
     KnownStatus{9770, "locating routes", GoesWith::its_own_reason,
                 "a route is asked of the dynamic routing service",
-                "See that the service SQL/ServiceBroker/BrokerConfiguration answers, or create the route."},
+                "Check that the service SQL/ServiceBroker/BrokerConfiguration answers, or create the route."},
     KnownStatus{9785, "invalid address specified", GoesWith::its_own_reason, "the address is not valid",
                 "ALTER ROUTE ... WITH ADDRESS = 'TCP://server:port'."},
     KnownStatus{9789, "broker is disabled in msdb", GoesWith::its_own_reason,
@@ -88,14 +88,14 @@ constexpr std::array known_statuses = {
                 let_the_server_in},
     KnownStatus{9754, "connection attempt failed", GoesWith::network, "no connection is made",
                 look_at_the_way},
-    KnownStatus{
-        9755, "error occurred while receiving data", GoesWith::network, "the connection broke",
-        "See why the other server closes the connection: its error log, its endpoint's authentication and "
-        "encryption."},
+    KnownStatus{9755, "error occurred while receiving data", GoesWith::network, "the connection broke",
+                "Find out why the other server closes the connection: its error log, its endpoint's "
+                "authentication and "
+                "encryption."},
     KnownStatus{9756, "connecting to an adjacent broker", GoesWith::network, "no connection is made",
                 look_at_the_way},
     KnownStatus{9757, "network protocol error", GoesWith::network, "the connection broke",
-                "See that the port is that of Service Broker, and no other program's."},
+                "Check that the port is that of Service Broker, and no other program's."},
     KnownStatus{9758, "login protocol negotiation", GoesWith::network, "the connection is not authenticated",
                 "Give both endpoints the same AUTHENTICATION and ENCRYPTION."},
     KnownStatus{9759, "error occurred while sending data", GoesWith::network, "the connection broke",
@@ -110,7 +110,7 @@ constexpr std::array known_statuses = {
                 "the certificate of the connection is not valid", renew_the_certificate_of_the_endpoint},
     KnownStatus{
         9783, "dns lookup failed", GoesWith::network, "the name of the host is not found",
-        "See that the server's name in the route's ADDRESS is right and that this server can resolve it."},
+        "Check that the server's name in the route's ADDRESS is right and that this server can resolve it."},
 
     KnownStatus{9787, "processing broker mirroring routes", GoesWith::mirrored,
                 "a mirrored route cannot be used", look_at_the_mirror},
@@ -175,7 +175,7 @@ constexpr std::array known_statuses = {
     KnownStatus{9790, "in single user mode", GoesWith::any, "msdb is in single-user mode",
                 "ALTER DATABASE msdb SET MULTI_USER."},
     KnownStatus{9788, "routing information is not available", GoesWith::any, "msdb is not available",
-                "See why msdb is not online: state_desc of sys.databases."},
+                "Find out why msdb is not online: state_desc of sys.databases."},
     KnownStatus{9797, "routing information is currently being updated", GoesWith::any,
                 "the routes are being changed", try_again},
     KnownStatus{9798, "could not be classified", GoesWith::any, "the message could not be classified",

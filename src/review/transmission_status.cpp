@@ -113,7 +113,7 @@ StatusComparison compare_status(std::string_view transmission_status,
             "transmission_status is a text that is not known here; its words are compared in English only"};
     auto const says = what_it_says(*status);
     if (status->goes_with == GoesWith::any)
-        return {Agreement::says_nothing, status->number, says + "; that tells nothing about where it goes"};
+        return {Agreement::says_nothing, status->number, says + "; that says nothing about where it goes"};
 
     auto const matching = [&](Permission permission) {
         return std::find_if(answer.begin(), answer.end(), [&](ExplainedOutcome const& found) {

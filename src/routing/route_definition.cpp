@@ -147,7 +147,7 @@ public:
     void define_10() {
         if (definition_.service_name != dynamic_routing_service || !definition_.broker_instance) return;
         refuse(DefinitionRule::define_10, std::nullopt,
-               fmt::format("a route to {} goes with no BROKER_INSTANCE, found {}", dynamic_routing_service,
+               fmt::format("a route to {} must not have a BROKER_INSTANCE, found {}", dynamic_routing_service,
                            in_quotes(*definition_.broker_instance)));
     }
 

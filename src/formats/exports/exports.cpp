@@ -30,10 +30,9 @@ std::vector<Column> required_columns(CatalogueView view, Nulls nulls) {
 }
 
 std::string_view why_required(Column column) {
-    if (column == Column::remote_service_name)
-        return ", without which each route would be one to any service";
+    if (column == Column::remote_service_name) return ", without which each route would match any service";
     if (column == Column::broker_instance)
-        return ", the identifier, without which each route would be one to any database";
+        return ", the identifier, without which each route would match any database";
     return "";
 }
 
@@ -221,9 +220,8 @@ private:
         if (!row.text(Column::to_service_name)) {
             if (!is_missing_service_reported_)
                 report(row.position(), Severity::warning,
-                       "sys.transmission_queue: a message without to_service_name has no way to ask about; "
-                       "it is left "
-                       "out, and others like it");
+                       "sys.transmission_queue: messages without to_service_name cannot be routed and are "
+                       "left out");
             is_missing_service_reported_ = true;
             return;
         }

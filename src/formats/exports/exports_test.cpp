@@ -193,11 +193,9 @@ TEST(ExportedRoutes, NeedTheirColumns) {
                 ElementsAre("1:1 error: sys.routes: expected a column address"));
     EXPECT_THAT(faults_of_export(R"([{"name":"R","route_id":1}])"),
                 ElementsAre("1:1 error: sys.routes: expected a column address"));
-    EXPECT_THAT(
-        faults_of_export("name,broker_instance,address\nR,NULL,LOCAL\n"),
-        ElementsAre(
-            "1:1 error: sys.routes: expected a column remote_service_name, without which each route would "
-            "be one to any service"));
+    EXPECT_THAT(faults_of_export("name,broker_instance,address\nR,NULL,LOCAL\n"),
+                ElementsAre("1:1 error: sys.routes: expected a column remote_service_name, without which "
+                            "each route would match any service"));
     EXPECT_THAT(faults_of_export("name,remote_service_name,address\nR,NULL,LOCAL\n"),
                 ElementsAre(HasSubstr("expected a column broker_instance")));
 }
@@ -225,7 +223,7 @@ TEST(ExportedRoutes, HaveNamesThatDifferInADatabase) {
 }
 
 TEST(ExportedRoutes, KeepWhatTheServerKeeps) {
-    // What is no GUID and no valid address, too: lint has to say so, not the reader.
+    // What is not a GUID and no valid address, too: lint has to say so, not the reader.
     EXPECT_THAT(
         routes(read("name,remote_service_name,broker_instance,address\n\" R\",\" Svc \",x,nowhere\n", "A"),
                "A"),

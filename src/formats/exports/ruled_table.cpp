@@ -229,9 +229,9 @@ public:
                 table.rows.push_back(row_of(*pieces, line, faults));
             else
                 faults.push_back(
-                    {line.position(), fmt::format("cannot tell the {} columns apart in '{}'; as CSV or "
-                                                  "JSON they are told apart",
-                                                  divider_.columns(), shortened(line.text))});
+                    {line.position(),
+                     fmt::format("cannot tell the {} columns apart in '{}'; export them as CSV or JSON",
+                                 divider_.columns(), shortened(line.text))});
         }
     }
 

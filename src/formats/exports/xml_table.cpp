@@ -175,7 +175,7 @@ private:
 
     void end_element() {
         skip_past(">");
-        if (open_.empty()) return fail("no valid XML: an element ends that has not begun");
+        if (open_.empty()) return fail("no valid XML: an end tag has no start tag");
         close();
     }
 

@@ -183,7 +183,7 @@ void Writer::write_route(Route const& route) {
             return;
         }
         if (seconds > longest_lifetime)
-            leave_out(fmt::format("route '{}' lives until {}, longer than LIFETIME can say", route.name,
+            leave_out(fmt::format("route '{}' lives until {}, beyond the largest LIFETIME", route.name,
                                   route.lifetime->text()));
         options.push_back(fmt::format("LIFETIME = {}", std::min(seconds, longest_lifetime)));
     }

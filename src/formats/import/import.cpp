@@ -181,7 +181,8 @@ void Importer::leave_out_lost_messages() {
         if (!is_here)
             result_.reported.push_back(
                 {message.place, Severity::note,
-                 fmt::format("the message to '{}' is left out: its database '{}' is not there in the end",
+                 fmt::format("the message to '{}' is left out: its database '{}' does not exist at the end "
+                             "of the script",
                              message.message.to_service_name.text(), origin.value_or(""))});
         return !is_here;
     };

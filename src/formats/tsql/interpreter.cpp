@@ -452,9 +452,8 @@ Flow Interpreter::operator()(SetEndpoint const& one) {
     }
     bool const is_for_another = one.purpose == SetEndpoint::Purpose::not_said && !is_known;
     if (is_for_another) {
-        note(*place_,
-             fmt::format("endpoint {} may be for something else than SERVICE_BROKER; nothing is changed",
-                         in_quotes(name)));
+        note(*place_, fmt::format("endpoint {} may not be a SERVICE_BROKER endpoint; nothing is changed",
+                                  in_quotes(name)));
         return Flow::goes_on;
     }
     if (!is_known) note(*place_, fmt::format("endpoint {} is assumed to exist", in_quotes(name)));

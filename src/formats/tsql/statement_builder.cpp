@@ -145,7 +145,7 @@ private:
         if (if_exists == nullptr) return Absent::is_refused;
         if (node.kind != Kind::drop_database)
             remark(*if_exists, Severity::warning,
-                   fmt::format("the documented {} has no IF EXISTS; it is taken as it is meant",
+                   fmt::format("the documented {} has no IF EXISTS; it is accepted here",
                                node.kind == Kind::drop_route ? "DROP ROUTE" : "DROP SERVICE"));
         return Absent::is_passed_over;
     }

@@ -83,8 +83,8 @@ Expected<std::string> from_windows_1252(std::string_view bytes) {
             return tl::unexpected(Error{
                 "",
                 fmt::format(
-                    "line {}: expected UTF-8, UTF-16 or Windows-1252, found the byte {:#x}, which is in no "
-                    "such text; sqlcmd writes UTF-16 with -u, and else what the console has",
+                    "line {}: expected UTF-8, UTF-16 or Windows-1252, found the byte {:#x}, which is valid "
+                    "in none of them; sqlcmd writes UTF-16 with -u, otherwise the console's code page",
                     line_of(bytes, i), value)});
         append(text, code);
     }
@@ -127,10 +127,9 @@ Expected<DecodedText> decode(std::string_view bytes) {
     auto result = decoded(bytes);
     if (!result) return result;
     if (auto const zero = result->text.find('\0'); zero != std::string::npos)
-        return tl::unexpected(
-            Error{"", fmt::format("line {}: expected text, found a zero byte: the file is no text, or "
-                                  "one of UTF-8 and UTF-16 joined",
-                                  line_of(result->text, zero))});
+        return tl::unexpected(Error{"", fmt::format("line {}: expected text, found a zero byte: the file is "
+                                                    "binary, or UTF-8 and UTF-16 files were joined",
+                                                    line_of(result->text, zero))});
     // `copy a.csv+b.csv c.csv` ends files as CP/M did.
     if (result->text.ends_with('\x1A')) result->text.pop_back();
     take_out_byte_order_marks(result->text);
