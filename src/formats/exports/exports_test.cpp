@@ -391,7 +391,7 @@ TEST(ExportedMessages, WithoutATargetServiceDoNotHideTheOthers) {
     auto const found = read("to_service_name,from_service_name\nNULL,Me\nSvc,Me\nNULL,Me\n", "A");
     EXPECT_THAT(
         reported(found.exported),
-        ElementsAre(HasSubstr("2:1 warning: sys.transmission_queue: a message without to_service_name")));
+        ElementsAre(HasSubstr("2:1 warning: sys.transmission_queue: messages without to_service_name")));
     EXPECT_THAT(messages(found), ElementsAre("A -> Svc (NULL) by initiator: NULL"));
 }
 
