@@ -218,11 +218,17 @@ class Network:
     def route_altered(self, event):
         self.route_dropped(event, [event["route"]])
 
+    def awaited_route(self, what, arguments):
+        """Where a queued step waits for a route, and to which service. A sender's messages move with its database."""
+        if what not in (self.match_out, self.match_on) or arguments[-1] is None:
+            return None
+        instance, service = arguments[-1]
+        return (self.home(arguments[0].database)[0] if what == self.match_out else instance), service
+
     def request_ended(self, event):
         if event["service"] in self.requests[event["instance"]]:
             self.requests[event["instance"]].remove(event["service"])
-            waiting = [one for one in self.queue if one[3] in (self.match_out, self.match_on)
-                       and one[4][-1] == (event["instance"], event["service"])]
+            waiting = [one for one in self.queue if self.awaited_route(*one[3:]) == (event["instance"], event["service"])]
             for one in sorted(waiting):
                 self.queue.remove(one)
                 heapq.heapify(self.queue)

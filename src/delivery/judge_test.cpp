@@ -63,6 +63,21 @@ Check judged(TimelineParts parts, std::vector<Event> events, History const& hist
     return check(Timeline::create(std::move(parts)).value(), {}, history, options);
 }
 
+TEST(JudgeTest, AMessageIsDueAsSoonAsTheRequestForItsRouteEnds) {
+    auto const parts = conversation_by(
+        {route("Dynamic").to("SQL/ServiceBroker/BrokerConfiguration").at(address_of("directory"))});
+    std::vector<Event> const events = {sends(0, "m"),
+                                       {at(5), RouteCreated{{0, "Shop"}, to_one()}},
+                                       {at(6), RequestEnded{0, ServiceName("OrderParts")}},
+                                       {at(10), Advance{}}};
+    History history = {heard(0, "here", "m", ObservationKind::delay),
+                       heard(0, "here", "m", ObservationKind::request_route, "OrderParts")};
+    EXPECT_EQ(judged(parts, events, history).verdict, Verdict::incomplete);
+
+    for (auto const& one : delivered(6, "m")) history.push_back(one);
+    EXPECT_EQ(judged(parts, events, history).verdict, Verdict::permitted);
+}
+
 TEST(JudgeTest, AHistoryIsPermittedOrNotFromSomePlaceOnOrStopsTooEarly) {
     auto const parts = conversation_by({to_one()});
     auto history = delivered(0, "m");
