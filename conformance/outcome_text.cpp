@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "conformance/match.hpp"
+#include "model/match.hpp"
 #include "model/outcome_words.hpp"
 #include "model/utf_8.hpp"
 

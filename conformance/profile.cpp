@@ -8,9 +8,9 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/match.hpp"
 #include "formats/files.hpp"
 #include "formats/object_reader.hpp"
+#include "model/match.hpp"
 
 namespace ssbroute::conformance {
 namespace {

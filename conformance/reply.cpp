@@ -7,11 +7,11 @@
 #include <set>
 #include <utility>
 
-#include "conformance/match.hpp"
 #include "formats/answer_json.hpp"
 #include "formats/history_json.hpp"
 #include "formats/object_reader.hpp"
 #include "formats/protocol_json.hpp"
+#include "model/match.hpp"
 
 namespace ssbroute::conformance {
 namespace {

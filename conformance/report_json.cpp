@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/match.hpp"
 #include "conformance/printable.hpp"
 #include "formats/object_reader.hpp"
+#include "model/match.hpp"
 
 namespace ssbroute::conformance {
 namespace {

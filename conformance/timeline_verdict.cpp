@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "conformance/match.hpp"
 #include "conformance/outcome_text.hpp"
 #include "delivery/judge.hpp"
 #include "formats/history_json.hpp"
+#include "model/match.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "conformance/match.hpp"
 #include "conformance/outcome_text.hpp"
+#include "model/match.hpp"
 
 namespace ssbroute::conformance {
 namespace {

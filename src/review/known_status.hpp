@@ -32,11 +32,6 @@ struct KnownStatus {
     std::string_view meaning;
     /// What to do or to look at next, in sentences.
     std::string_view next;
-
-    /// Whether routes are the cause.
-    [[nodiscard]] bool is_about_routes() const {
-        return goes_with == GoesWith::its_own_reason || goes_with == GoesWith::nothing_found;
-    }
 };
 
 /// Texts are known by telling parts of the English messages; nullptr: this one is not known.

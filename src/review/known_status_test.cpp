@@ -45,13 +45,6 @@ TEST(KnownStatus, HasTheNumberOfTheMessage) {
     for (auto const& [text, number] : texts) EXPECT_EQ(number_of(text), number) << text;
 }
 
-TEST(KnownStatus, SaysWhetherRoutesAreTheCause) {
-    EXPECT_TRUE(known_status("No route matches the destination service name ...")->is_about_routes());
-    EXPECT_TRUE(known_status("The target service name could not be found. ...")->is_about_routes());
-    EXPECT_FALSE(known_status("The service queue \"Q\" is currently disabled.")->is_about_routes());
-    EXPECT_FALSE(known_status("DNS lookup failed with error: '11001(...)'.")->is_about_routes());
-}
-
 TEST(KnownStatus, KnowsNoTextInAnotherLanguage) { EXPECT_EQ(known_status("Keine Route ..."), nullptr); }
 
 }  // namespace

@@ -166,11 +166,6 @@ std::size_t Server::count_routes(std::string_view database) const {
     return entry == nullptr ? 0 : entry->routes.size();
 }
 
-std::size_t Server::count_services(std::string_view database) const {
-    auto const* entry = databases_.find(database);
-    return entry == nullptr ? 0 : entry->services.size();
-}
-
 bool Server::any_route(std::string_view database, std::function<bool(Route const&)> const& test) const {
     auto const* entry = databases_.find(database);
     return entry != nullptr && entry->routes.any(test);

@@ -171,7 +171,7 @@ TEST(Server, WhatIsInAnUnknownDatabaseIsRefused) {
     EXPECT_EQ(server.identifier("X"), std::nullopt);
     EXPECT_EQ(server.broker("X"), std::nullopt);
     EXPECT_EQ(server.count_routes("X"), 0U);
-    EXPECT_EQ(server.count_services("X"), 0U);
+    EXPECT_FALSE(server.has_service("X", "Orders"));
 }
 
 // --- brokers ---
@@ -230,7 +230,6 @@ TEST(Server, ServicesAreComparedByteByByte) {
     EXPECT_THAT(services(server, "Sales"), ElementsAre("Orders", "orders"));
     EXPECT_TRUE(server.has_service("SALES", "Orders"));
     EXPECT_FALSE(server.has_service("Sales", "ORDERS"));
-    EXPECT_EQ(server.count_services("Sales"), 2U + built_in_services.size());
 }
 
 TEST(Server, ServicesAreDropped) {
