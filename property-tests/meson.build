@@ -39,6 +39,8 @@ property_tests = executable(
         'support/property.cpp',
         'terms_and_values_test.cpp',
     ),
+    # The linker keeps the first copy of a template's function: the optimized one, not that of the tests.
+    objects: [reading_first, ssbroute_library.extract_all_objects(recursive: false), generation_library.extract_all_objects(recursive: false)],
     dependencies: [generators_dep, conformance_dep, dependency('gtest')],
     override_options: 'optimization=0',
 )

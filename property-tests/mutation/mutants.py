@@ -1,6 +1,6 @@
-"""Finds the mutants of the C++ sources, on the compiler's own syntax tree.
+"""Finds the mutants of the rules' C++ code, on the compiler's own syntax tree.
 
-A mutant is a small change of meaning: a condition negated, a comparison shifted, a call dropped, a constant or
+A mutant is a small change of meaning: a rule skipped, a condition negated, a comparison shifted, a call dropped, a constant or
 an enumerator exchanged. All mutants of a file are written into one copy of it, each behind a question
 `ssbroute_mutant(N)`, so that one build holds them all and an environment variable chooses one.
 """
@@ -79,10 +79,18 @@ class File:
             self.rules = self._rules_above(cursor.extent.start.line)
             for child in cursor.get_children():
                 if child.kind == Kind.COMPOUND_STMT:
+                    self._skip(cursor, child)
                     self._inside(child, parent=cursor)
             return
         for child in cursor.get_children():
             self._outside(child)
+
+    def _skip(self, function: clang.cindex.Cursor, body: clang.cindex.Cursor) -> None:
+        """The function of a rule returns at once, with an empty result."""
+        result = function.result_type.spelling
+        if self.rules and not result.endswith("&"):
+            brace = body.extent.start.offset
+            self._add(body, "skipped", "return;" if result == "void" else "return {};", brace, brace + 1)
 
     def _rules_above(self, line):
         """The rules whose ids stand in the comment above a line."""
@@ -94,13 +102,15 @@ class File:
         return tuple(sorted(found))
 
     def _rules_here(self, line):
-        """Inside a function without a rule above it: the rule whose comment stands last before the line."""
+        """Inside a function without a rule above it: the rule that the line calls, or else the last one named in a comment."""
         if self.rules:
             return self.rules
+        if called := tuple(rule for rule in self.rule_ids if f"{rule.lower().replace('-', '_')}(" in self.lines[line - 1]):
+            return called
         for at in range(line - 1, -1, -1):
             if self.lines[at] and not self.lines[at].startswith(" "):
                 return ()
-            found = [rule for rule in self.rule_ids if re.search(rf"// {rule}\. ", self.lines[at])]
+            found = [rule for rule in self.rule_ids if re.search(rf"//.* {rule}\b", self.lines[at])]
             if found:
                 return tuple(found)
         return ()
@@ -113,9 +123,8 @@ class File:
         end = cursor.extent.end.offset if end is None else end
         original = " ".join(self.source[begin:end].decode().split())
         line = cursor.extent.start.line
-        self.mutants.append(
-            Mutant(self.name, line, begin, end, operator, original, text, self.function, self._rules_here(line))
-        )
+        if rules := self._rules_here(line):
+            self.mutants.append(Mutant(self.name, line, begin, end, operator, original, text, self.function, rules))
 
     def _inside(self, cursor, parent):
         """Statements and expressions of a function."""
@@ -197,10 +206,10 @@ class File:
     def rewritten(self, disabled):
         """The file with its mutants in it, but for the `disabled` ones."""
         active = [m for m in self.mutants if m.number not in disabled]
-        return _apply(self.source.decode(), self.source, active, 0, len(self.source))
+        return _apply(self.source, active, 0, len(self.source))
 
 
-def _apply(_text, source, mutants, begin, end):
+def _apply(source, mutants, begin, end):
     """The source from `begin` to `end` with the mutants that lie within, the outer ones around the inner."""
     result, at = "", begin
     inside = sorted((m for m in mutants if begin <= m.begin and m.end <= end), key=lambda m: (m.begin, -m.end))
@@ -210,10 +219,12 @@ def _apply(_text, source, mutants, begin, end):
         within = [m for m in inside if m not in same and m.begin >= outer.begin and m.end <= outer.end]
         inside = [m for m in inside if m not in same and m not in within]
         result += source[at : outer.begin].decode()
-        text = _apply(None, source, within, outer.begin, outer.end)
+        text = _apply(source, within, outer.begin, outer.end)
         for mutant in same:
             if mutant.operator == "dropped":
                 text = f"if (!::ssbroute_mutant({mutant.number})) {text}"
+            elif mutant.operator == "skipped":
+                text += f" if (::ssbroute_mutant({mutant.number})) {mutant.text}"
             else:
                 text = f"(::ssbroute_mutant({mutant.number}) ? ({mutant.text}) : ({text}))"
         result += text
@@ -228,7 +239,7 @@ def find(root, folders, arguments):
     files, number = [], 0
     for folder in folders:
         for path in sorted((root / folder).rglob("*.[ch]pp")):
-            if path.name.endswith("_test.cpp"):
+            if path.name.endswith("_test.cpp") or not re.search(r"// [A-Z]+-\d+\. ", path.read_text()):
                 continue
             file = File(root, str(path.relative_to(root)), ids, arguments)
             for mutant in file.mutants:

@@ -2,9 +2,9 @@
 """Measures what notices a wrong rule: mutate.py [--only PATH] [--survivors FILE]
 
 Every mutant of a rule's code (see mutants.py) is put to the golden corpus alone, to the properties alone and to the declarative model
-alone. Prints for each rule how many of its mutants each of them notices; `-` where no model can be asked. A mutant that none notices must
-stand in equivalent.json, with the reason why nothing can tell it from the original; what stands there must be noticed by none.
-The last line is `N passed, M failed`.
+alone. Prints for each rule how many of its mutants each of them notices; `-` where no model can be asked. What these three miss, mostly a
+change to an explanation, is put to the unit tests. A mutant that survives them too needs an entry in equivalent.json that says why.
+The last line has the totals.
 """
 import argparse
 import collections
@@ -39,8 +39,9 @@ constexpr bool ssbroute_mutant(int number) {
     return number == ssbroute_active_mutant;
 }
 """
+UNIT_TESTS = ["src/unit-tests", "src/delivery/delivery-tests"]
 PROGRAMS = ["ssbroute", "golden/corpus-test", "golden/timeline-test", "golden/definition-test", "property-tests/property-tests",
-            "src/generation/random-scenarios"]
+            "src/generation/random-scenarios", *UNIT_TESTS]
 
 # Whether something notices the mutant of this number; 0 is none.
 Judge = Callable[[int], bool]
@@ -148,16 +149,26 @@ def differs_from_model() -> Judge:
     return judge
 
 
+def breaks_a_property(*filters: str) -> Judge:
+    """Runs the properties of each GoogleTest filter in turn, until one fails."""
+    return lambda number: any(fails("property-tests/property-tests", f"--gtest_filter={one}")(number) for one in filters)
+
+
+def fails_a_unit_test(number: int) -> bool:
+    return any(fails(program)(number) for program in UNIT_TESTS)
+
+
 def judges() -> dict[str, dict[str, Judge]]:
     """Who is asked, for the mutants of decisions, of definitions and over time."""
-    properties = fails("property-tests/property-tests")
+    # The laws take longest, so they come last.
+    properties = breaks_a_property("-laws.*:over_time.*:route_definitions.*", "laws.*")
     definitions = [sys.executable, str(ROOT / "spec/model/check_definitions.py"), str(BUILD / "ssbroute")]
     golden = str(ROOT / "golden")
     return {
         "decisions": {"golden": fails("golden/corpus-test", golden), "properties": properties, "model": differs_from_model()},
-        "definitions": {"golden": fails("golden/definition-test", golden), "properties": properties,
+        "definitions": {"golden": fails("golden/definition-test", golden), "properties": breaks_a_property("route_definitions.*"),
                         "model": lambda number: output_of(number, definitions) is None},
-        "time": {"golden": fails("golden/timeline-test", golden), "properties": properties},
+        "time": {"golden": fails("golden/timeline-test", golden), "properties": breaks_a_property("over_time.*")},
     }
 
 
@@ -170,13 +181,14 @@ def subject_of(file: str) -> str:
 def put_to_all(chosen: list[mutants.Mutant]) -> dict[int, set[str]]:
     """For each mutant who notices it."""
     asked = judges()
-    for subject in asked.values():
+    for subject in [*asked.values(), {"unit tests": fails_a_unit_test}]:
         for name, judge in subject.items():
             if judge(0):
                 sys.exit(f"without a mutant, the {name} fail")
 
     def noticed_by(mutant: mutants.Mutant) -> set[str]:
-        return {name for name, judge in asked[subject_of(mutant.file)].items() if judge(mutant.number)}
+        names = {name for name, judge in asked[subject_of(mutant.file)].items() if judge(mutant.number)}
+        return {"unit tests"} if not names and fails_a_unit_test(mutant.number) else names
 
     verdicts = {}
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -206,6 +218,15 @@ def table(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]]) -> Iterab
         yield f"| {rule} | {len(members)} | {' | '.join(counts)} |"
 
 
+def totals(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]], unexplained: int) -> str:
+    killed = collections.Counter(name for verdict in verdicts.values() for name in verdict)
+    modeled = sum(subject_of(mutant.file) != "time" for mutant in chosen)
+    equivalent = sum(not verdict for verdict in verdicts.values()) - unexplained
+    return (f"{len(chosen)} mutants: golden cases kill {killed['golden']}, properties {killed['properties']}, "
+            f"the model {killed['model']} of the {modeled} that it covers; only unit tests kill {killed['unit tests']}, "
+            f"{equivalent} are equivalent, {unexplained} survive")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", default="src", metavar="PATH", help="only the mutants of this file, or of the files below this folder")
@@ -215,16 +236,17 @@ def main() -> int:
     files = mutants.find(ROOT, FOLDERS, ["-std=c++20", f"-I{ROOT / 'src'}"])
     disabled = build(files)
     chosen = [mutant for file in files if pathlib.PurePath(file.name).is_relative_to(arguments.only)
-              for mutant in file.mutants if mutant.rules and mutant.number not in disabled]
+              for mutant in file.mutants if mutant.number not in disabled]
     verdicts = put_to_all(chosen)
     print("\n".join(table(chosen, verdicts)))
 
     fields = ("file", "function", "operator", "original", "text")
-    explained = {tuple(entry[field] for field in fields) for entry in json.loads(EQUIVALENT.read_text())}
+    explained = collections.Counter(tuple(entry[field] for field in fields) for entry in json.loads(EQUIVALENT.read_text()))
     survivors = [mutant for mutant in chosen if not verdicts[mutant.number]]
-    unexplained = [mutant for mutant in survivors if mutant.key() not in explained]
-    alive = {mutant.key() for mutant in survivors}
-    noticed = [key for key in explained if key not in alive and pathlib.PurePath(key[0]).is_relative_to(arguments.only)]
+    # Mutants of one function may look alike: an entry excuses only one of them.
+    alive = collections.Counter(mutant.key() for mutant in survivors)
+    unexplained = [mutant for mutant in survivors if mutant.key() in alive - explained]
+    noticed = [key for key in explained - alive if pathlib.PurePath(key[0]).is_relative_to(arguments.only)]
     for mutant in unexplained:
         print(f"noticed by none: {mutant.file}:{mutant.line}: {mutant.operator}: {mutant.original} -> {mutant.text}")
     for key in noticed:
@@ -232,7 +254,7 @@ def main() -> int:
     if arguments.survivors:
         entries = [dict(zip(fields, mutant.key()), why="") for mutant in unexplained]
         arguments.survivors.write_text(json.dumps(entries, indent=2) + "\n")
-    print(f"{len(chosen) - len(unexplained)} passed, {len(unexplained) + len(noticed)} failed")
+    print(totals(chosen, verdicts, len(unexplained)))
     return 1 if unexplained or noticed or not chosen else 0
 
 
