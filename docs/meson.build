@@ -1,5 +1,5 @@
-# Sanitized libraries do not link into a program that is not.
-if get_option('b_sanitize') == 'none'
+# A library that is sanitized, or built with the tests' precompiled header, does not link into an ordinary program.
+if get_option('b_sanitize') == 'none' and not get_option('precompile')
     test(
         'installed library',
         find_program('library/check_installed.sh'),

@@ -5,7 +5,6 @@ an enumerator exchanged. All mutants of a file are written into one copy of it, 
 `ssbroute_mutant(N)`, so that one build holds them all and an environment variable chooses one.
 """
 import dataclasses
-import pathlib
 import re
 
 import clang.cindex
