@@ -9,7 +9,6 @@ linked = executable(
         '--no-entry',
         '-sALLOW_MEMORY_GROWTH',
         '-sFILESYSTEM=0',
-        '-sMALLOC=emmalloc',
         '-sTOTAL_STACK=1MB',
         '-sEXPORTED_FUNCTIONS=_malloc,_free',
     ],
