@@ -6,8 +6,8 @@
 #include <iostream>
 #include <string>
 
-#include "delivery/histories.hpp"
-#include "delivery/timeline.hpp"
+#include "delivery/history/histories.hpp"
+#include "delivery/simulation/timeline.hpp"
 
 namespace {
 

@@ -1,6 +1,6 @@
 // Every golden case, as a test of its own: what the documents say of it is what the oracle answers, and the
 // rules that it names are those passed on the way to its permitted outcomes.
-#include "formats/corpus.hpp"
+#include "json/corpus.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "formats/answer_json.hpp"
+#include "json/answer_json.hpp"
 #include "oracle/answer.hpp"
 #include "routing/rule.hpp"
 

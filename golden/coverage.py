@@ -12,7 +12,7 @@ import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 RULES = [path for path in sorted(ROOT.glob("src/routing/*.cpp")) if not path.stem.endswith("_test")] + [
-    ROOT / f"src/delivery/{name}.cpp" for name in ("acknowledgement", "delay", "dynamic_routing", "forwarding_count", "mirroring")]
+    ROOT / f"src/delivery/rules/{name}.cpp" for name in ("acknowledgement", "delay", "dynamic_routing", "forwarding_count", "mirroring")]
 # Blocks that no timeline reaches, by their first line. Links take no time there, so a principal is never lost before the first delivery,
 # and no delivery is reported after it was lost; and a timeline begins without pending requests. The delivery tests, the properties and
 # the comparison with spec/model/mirroring.pml run these blocks.

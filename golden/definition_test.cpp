@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-#include "formats/tsql/interpreter.hpp"
+#include "import/tsql/interpreter.hpp"
 
 namespace {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "formats/corpus.hpp"
+#include "json/corpus.hpp"
 #include "oracle/explanation.hpp"
 #include "oracle/follow.hpp"
 #include "picture/decision_picture.hpp"

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "delivery/histories.hpp"
-#include "delivery/judge.hpp"
-#include "formats/golden_timeline_json.hpp"
-#include "formats/history_json.hpp"
+#include "delivery/history/histories.hpp"
+#include "delivery/history/judge.hpp"
+#include "json/golden_timeline_json.hpp"
+#include "json/history_json.hpp"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // spec/two-routes.md: what holds of tables with many routes and instances with many databases.
-#include "conformance/laws.hpp"
+#include "conformance/fuzz/laws.hpp"
 
 #include "support/asking.hpp"
 #include "support/generators.hpp"

@@ -9,13 +9,13 @@
 #include <variant>
 #include <vector>
 
-#include "delivery/dynamic_routing.hpp"
-#include "delivery/forwarding_count.hpp"
-#include "delivery/histories.hpp"
-#include "delivery/independence.hpp"
-#include "delivery/judge.hpp"
-#include "delivery/mirroring.hpp"
-#include "formats/timeline_json.hpp"
+#include "delivery/history/histories.hpp"
+#include "delivery/history/independence.hpp"
+#include "delivery/history/judge.hpp"
+#include "delivery/rules/dynamic_routing.hpp"
+#include "delivery/rules/forwarding_count.hpp"
+#include "delivery/rules/mirroring.hpp"
+#include "json/timeline_json.hpp"
 #include "support/generators.hpp"
 #include "support/networks.hpp"
 #include "support/property.hpp"

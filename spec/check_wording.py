@@ -24,7 +24,7 @@ def stated_in(folders: list[pathlib.Path]) -> dict[str, list[tuple[str, str]]]:
     """For each rule the places where the code states it, with the words."""
     found: dict[str, list[tuple[str, str]]] = collections.defaultdict(list)
     for folder in folders:
-        for path in sorted(folder.glob("*.[ch]pp")):
+        for path in sorted(folder.rglob("*.[ch]pp")):
             code = path.read_text(encoding="utf-8")
             for match in IN_CODE.finditer(code):
                 line = code.count("\n", 0, match.start()) + 1

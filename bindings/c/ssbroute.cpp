@@ -1,15 +1,15 @@
-// The C interface over src/interface.
+// The C interface over src/api.
 #include "ssbroute.h"
 
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "formats/json_text.hpp"
-#include "interface/catalogue.hpp"
-#include "interface/message_answer.hpp"
-#include "interface/oracle.hpp"
-#include "interface/routing_tables.hpp"
+#include "api/catalogue.hpp"
+#include "api/message_answer.hpp"
+#include "api/oracle.hpp"
+#include "api/routing_tables.hpp"
+#include "json/json_text.hpp"
 #include "model/utf_8.hpp"
 #include "version.hpp"
 

@@ -39,7 +39,7 @@ over_instances = static_library('over-instances', sources_over_instances, depend
 command = executable(
     'command',
     package_commands,
-    files('../../src/formats/files.cpp', '../../src/formats/import/included_files.cpp'),
+    files('../../src/files/files.cpp', '../../src/import/included_files.cpp'),
     name_suffix: 'js',
     cpp_args: with_exceptions,
     dependencies: [interface_dep, system_dep, cli11],

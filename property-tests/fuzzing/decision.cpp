@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "bytes_as_dice.hpp"
-#include "conformance/implementation.hpp"
+#include "conformance/runner/implementation.hpp"
 #include "expect.hpp"
-#include "formats/answer_json.hpp"
-#include "formats/scenario_json.hpp"
 #include "generation/drawing.hpp"
+#include "json/answer_json.hpp"
+#include "json/scenario_json.hpp"
 #include "model/outcome.hpp"
 #include "oracle/answer.hpp"
 

@@ -5,9 +5,9 @@
 #include <string>
 
 #include "expect.hpp"
-#include "formats/import/emit_tsql.hpp"
-#include "formats/import/import.hpp"
-#include "formats/scenario_json.hpp"
+#include "import/emit_tsql.hpp"
+#include "import/import.hpp"
+#include "json/scenario_json.hpp"
 
 using namespace ssbroute;
 

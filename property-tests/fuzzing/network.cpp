@@ -4,8 +4,8 @@
 #include <cstdint>
 
 #include "bytes_as_dice.hpp"
-#include "delivery/histories.hpp"
-#include "delivery/judge.hpp"
+#include "delivery/history/histories.hpp"
+#include "delivery/history/judge.hpp"
 #include "expect.hpp"
 #include "support/networks.hpp"
 

@@ -3,7 +3,7 @@
 #include <cstdlib>
 
 #include "expect.hpp"
-#include "formats/scenario_json.hpp"
+#include "json/scenario_json.hpp"
 
 using namespace ssbroute;
 

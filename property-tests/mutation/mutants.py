@@ -233,7 +233,7 @@ def _apply(source, mutants, begin, end):
 
 def find(root, folders, arguments):
     """The files below `folders` that have mutants, numbered through from 1."""
-    tables = ("src/routing/rule.hpp", "src/routing/route_definition.cpp", "src/delivery/rule_over_time.hpp")
+    tables = ("src/routing/rule.hpp", "src/routing/route_definition.cpp", "src/delivery/rules/rule_over_time.hpp")
     ids = sorted({id for table in tables for id in re.findall(r'"([A-Z]+-\d+)"', (root / table).read_text())})
     files, number = [], 0
     for folder in folders:

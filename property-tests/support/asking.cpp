@@ -4,7 +4,7 @@
 #include <array>
 #include <iterator>
 
-#include "formats/answer_json.hpp"
+#include "json/answer_json.hpp"
 
 namespace ssbroute::testing {
 namespace {

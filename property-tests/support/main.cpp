@@ -7,9 +7,9 @@
 #include <sstream>
 #include <string_view>
 
-#include "delivery/reading_over_time.hpp"
-#include "delivery/rule_over_time.hpp"
-#include "formats/json_text.hpp"
+#include "delivery/rules/reading_over_time.hpp"
+#include "delivery/rules/rule_over_time.hpp"
+#include "json/json_text.hpp"
 #include "routing/reading.hpp"
 #include "routing/route_definition.hpp"
 #include "routing/rule.hpp"

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "delivery/timeline.hpp"
+#include "delivery/simulation/timeline.hpp"
 #include "generation/drawing.hpp"
 
 namespace ssbroute::testing {

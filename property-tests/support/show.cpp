@@ -2,8 +2,8 @@
 
 #include <ostream>
 
-#include "formats/answer_json.hpp"
-#include "formats/scenario_json.hpp"
+#include "json/answer_json.hpp"
+#include "json/scenario_json.hpp"
 
 namespace ssbroute::generation {
 

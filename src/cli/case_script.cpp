@@ -6,11 +6,11 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/outcome_text.hpp"
-#include "formats/catalogue/lifetime.hpp"
-#include "formats/catalogue/servers.hpp"
-#include "formats/import/emit_tsql.hpp"
+#include "conformance/reports/outcome_text.hpp"
 #include "generation/scenario_parts.hpp"
+#include "import/catalog/lifetime.hpp"
+#include "import/catalog/servers.hpp"
+#include "import/emit_tsql.hpp"
 #include "model/ascii.hpp"
 #include "model/outcome_words.hpp"
 #include "model/tsql_text.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "formats/golden_json.hpp"
+#include "json/golden_json.hpp"
 
 namespace ssbroute::cli {
 

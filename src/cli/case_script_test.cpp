@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 
 #include "cli/corpus.hpp"
-#include "formats/corpus.hpp"
-#include "formats/import/import.hpp"
+#include "import/import.hpp"
+#include "json/corpus.hpp"
 #include "oracle/answer.hpp"
 
 namespace ssbroute::cli {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "formats/source.hpp"
+#include "files/source.hpp"
 
 namespace ssbroute::cli {
 

@@ -1,7 +1,7 @@
 // Ctrl-C ends a run, not the program.
 #pragma once
 
-#include "conformance/stop.hpp"
+#include "conformance/runner/stop.hpp"
 
 namespace ssbroute::cli {
 

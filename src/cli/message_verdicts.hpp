@@ -6,9 +6,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "delivery/message_index.hpp"
-#include "delivery/observation.hpp"
-#include "delivery/timeline.hpp"
+#include "delivery/simulation/message_index.hpp"
+#include "delivery/simulation/observation.hpp"
+#include "delivery/simulation/timeline.hpp"
 
 namespace ssbroute::cli {
 

@@ -8,7 +8,7 @@
 
 #include "cli/commit.hpp"
 #include "cli/exit_status.hpp"
-#include "cli/output.hpp"
+#include "cli/text/output.hpp"
 #include "system/system.hpp"
 
 namespace ssbroute::cli {

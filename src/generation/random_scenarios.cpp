@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "formats/scenario_json.hpp"
 #include "generation/drawing.hpp"
+#include "json/scenario_json.hpp"
 
 namespace ssbroute::generation {
 namespace {

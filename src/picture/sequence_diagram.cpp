@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "delivery/event_words.hpp"
+#include "delivery/simulation/event_words.hpp"
 #include "picture/escape.hpp"
 #include "picture/typesetting.hpp"
 

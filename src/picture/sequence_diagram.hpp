@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "delivery/observation.hpp"
-#include "delivery/timeline.hpp"
+#include "delivery/simulation/observation.hpp"
+#include "delivery/simulation/timeline.hpp"
 
 namespace ssbroute::picture {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "formats/import/import.hpp"
+#include "import/import.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::test {

@@ -1,4 +1,4 @@
-// For tests: the texts of src/formats/inputs, each as a test of its own. spec/schema/check_schemas.py holds
+// For tests: the texts of src/json/inputs, each as a test of its own. spec/schema/check_schemas.py holds
 // the schemas to the same texts.
 #pragma once
 
@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "formats/files.hpp"
-#include "formats/json_text.hpp"
+#include "files/files.hpp"
+#include "json/json_text.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::test {

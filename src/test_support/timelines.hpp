@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "delivery/timeline.hpp"
+#include "delivery/simulation/timeline.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::test {

@@ -2,8 +2,8 @@
 #include <iostream>
 #include <string>
 
-#include "formats/answer_json.hpp"
-#include "formats/protocol_json.hpp"
+#include "json/answer_json.hpp"
+#include "json/protocol_json.hpp"
 #include "oracle/sample.hpp"
 
 using namespace ssbroute;

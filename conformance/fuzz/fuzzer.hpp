@@ -1,0 +1,63 @@
+// Random scenarios against an implementation, and the smallest ones at which it is wrong.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/runner/implementation.hpp"
+#include "conformance/verdicts/profile.hpp"
+#include "conformance/verdicts/verdict.hpp"
+#include "json/golden_json.hpp"
+
+namespace ssbroute::conformance {
+
+struct FuzzOptions {
+    std::string command;
+    /// Crashes are looked for: none is one too many.
+    Implementation::Limits limits{.crashes_at_first = std::numeric_limits<std::size_t>::max()};
+    PartialProfile declared;
+    std::size_t cases = 10'000;
+    /// The first case is that of the seed itself; the others have seeds drawn from it. Each is repeated with
+    /// its own seed and one case.
+    std::uint64_t seed = 0;
+    std::optional<std::chrono::milliseconds> time;
+    /// Whether to go on after a disagreement, for others.
+    enum class AfterDisagreement : std::uint8_t { go_on, stop } after_disagreement = AfterDisagreement::go_on;
+};
+
+/// A scenario with a wrong answer, shrunk for as long as the implementation was wrong in the same way.
+struct Disagreement {
+    std::uint64_t seed;
+    formats::GoldenCase golden;
+    Judgement judgement;
+    std::string error_tail;
+};
+
+struct FuzzResult {
+    Identity implementation;
+    std::size_t asked = 0;
+    std::size_t unsupported = 0;
+    /// Answers with the verdict of a failure, shown below or not.
+    std::size_t wrong = 0;
+    /// One for each set of rules passed.
+    std::vector<Disagreement> disagreements;
+    /// Cases are named by their seeds.
+    ReadingProfile profile;
+};
+
+struct FuzzWatcher {
+    std::function<void(std::size_t asked, std::size_t wrong)> progress;
+    std::function<void(Disagreement const&)> found;
+};
+
+/// Asks until there were enough cases, the time is over or `stop` is requested. A Fault if the implementation
+/// does not start.
+OrFault<FuzzResult> fuzz(FuzzOptions const& options, Stop const& stop, FuzzWatcher const& watcher);
+
+}  // namespace ssbroute::conformance

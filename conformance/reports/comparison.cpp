@@ -1,0 +1,136 @@
+#include "conformance/reports/comparison.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+
+#include "conformance/reports/html.hpp"
+#include "conformance/reports/outcome_text.hpp"
+#include "conformance/reports/printable.hpp"
+#include "conformance/reports/question_html.hpp"
+#include "json/answer_json.hpp"
+#include "model/utf_8.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::OrderedJson;
+
+constexpr std::size_t widest_column = 60;
+
+std::string name_of(Report const& report) {
+    return printable(fmt::format("{} {}", report.implementation.name, report.implementation.version));
+}
+
+std::string outcomes_text(OrderedJson const& values) {
+    std::vector<Outcome> outcomes;
+    for (auto const& value : values)
+        if (auto outcome = formats::read_outcome(formats::Json(value)))
+            outcomes.push_back(std::move(*outcome));
+    return text(std::span<Outcome const>(outcomes));
+}
+
+// `violates: drop`.
+std::string entry(CaseReport const* one) {
+    if (one == nullptr) return "not asked";
+    auto const answer = printable(answer_text(*one));
+    return answer.empty() ? std::string(id(one->verdict)) : fmt::format("{}: {}", id(one->verdict), answer);
+}
+
+bool is_different(ComparedCase const& compared) {
+    auto const& reports = compared.reports;
+    return std::any_of(reports.begin(), reports.end(), [&](CaseReport const* one) {
+        return one == nullptr || one->verdict != Verdict::conforms || reports.front() == nullptr ||
+               answer_text(*one) != answer_text(*reports.front());
+    });
+}
+
+std::string counts(Report const& report) {
+    auto const conforming =
+        std::count_if(report.cases.begin(), report.cases.end(),
+                      [](CaseReport const& one) { return one.verdict == Verdict::conforms; });
+    return fmt::format("{} of {} conform", conforming, report.cases.size());
+}
+
+std::string padded(std::string const& text, std::size_t width) {
+    return fmt::format("{:<{}}  ", text, width);
+}
+
+}  // namespace
+
+std::string answer_text(CaseReport const& one) {
+    if (one.seen.empty()) return "";
+    auto const& response = one.seen.front().response;
+    if (response.contains("outcome")) return outcomes_text(OrderedJson::array({response["outcome"]}));
+    if (response.contains("permitted")) return outcomes_text(response["permitted"]);
+    if (response.contains("history") || response.contains("histories")) return formats::to_line(response);
+    return "";  // the verdict says it
+}
+
+std::vector<ComparedCase> differing_cases(std::span<Report const> reports) {
+    std::map<std::size_t, ComparedCase> by_position;
+    for (std::size_t i = 0; i < reports.size(); ++i)
+        for (auto const& one : reports[i].cases) {
+            auto& compared = by_position[one.position];
+            compared.id = one.id;
+            compared.reports.resize(reports.size());
+            compared.reports[i] = &one;
+        }
+    std::vector<ComparedCase> result;
+    for (auto& [position, compared] : by_position)
+        if (is_different(compared)) result.push_back(std::move(compared));
+    return result;
+}
+
+std::string comparison_text(std::span<Report const> reports) {
+    std::vector<std::vector<std::string>> lines = {{""}};
+    for (auto const& report : reports) lines.front().push_back(name_of(report));
+    for (auto const& compared : differing_cases(reports)) {
+        lines.push_back({printable(compared.id)});
+        for (auto const* one : compared.reports) lines.back().push_back(shortened(entry(one), widest_column));
+    }
+    lines.push_back({""});
+    for (auto const& report : reports) lines.back().push_back(counts(report));
+
+    std::string text;
+    for (auto const& line : lines) {
+        std::string padded_line;
+        for (std::size_t column = 0; column < line.size(); ++column) {
+            std::size_t width = 0;
+            for (auto const& other : lines) width = std::max(width, other[column].size());
+            padded_line += padded(line[column], width);
+        }
+        text += padded_line.substr(0, padded_line.find_last_not_of(' ') + 1) + "\n";
+    }
+    return text;
+}
+
+std::string comparison_html(std::span<Report const> reports) {
+    std::vector<std::string> names = {"case"};
+    for (auto const& report : reports) names.push_back(name_of(report));
+    auto rows = header({names.begin(), names.end()});
+    std::string sections;
+    for (auto const& compared : differing_cases(reports)) {
+        rows += fmt::format("<tr><th scope=\"row\">{}</th>", link_to(compared.id));
+        CaseReport const* asked = nullptr;
+        for (auto const* one : compared.reports) {
+            rows += fmt::format("<td>{}</td>",
+                                badge(one == nullptr ? "open" : class_of(one->verdict), entry(one)));
+            if (one != nullptr) asked = one;
+        }
+        rows += "</tr>\n";
+        sections += fmt::format("<details><summary>{}<br>{}</summary><div id=\"{}\">\n", escaped(asked->id),
+                                escaped(asked->title), escaped(asked->id));
+        for (std::size_t i = 0; i < reports.size(); ++i)
+            if (auto const* one = compared.reports[i])
+                sections +=
+                    fmt::format("<p>{}: {}</p>\n", escaped(name_of(reports[i])), escaped(one->explanation));
+        sections += question_html(*asked, reports.front().suite) + "</div></details>\n";
+    }
+    rows += "<tr><td></td>";
+    for (auto const& report : reports) rows += fmt::format("<td>{}</td>", counts(report));
+    return page("Implementations compared", "<h1>Implementations compared</h1>\n" + table(rows + "</tr>\n") +
+                                                "<h2>Cases</h2>\n" + sections);
+}
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,104 @@
+#include "conformance/reports/html.hpp"
+
+#include <fmt/format.h>
+
+#include "conformance/reports/printable.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+// Light and dark, and a table that scrolls by itself where a phone is too narrow for it.
+constexpr std::string_view style = R"(
+:root { color-scheme: light dark; --ground: #fff; --ink: #1b1f24; --line: #d0d7de; --faint: #57606a; --panel: #f6f8fa;
+  --good: #116329; --open: #7d4e00; --bad: #a40e26; --good-ground: #dafbe1; --open-ground: #fff8c5; --bad-ground: #ffebe9; }
+@media (prefers-color-scheme: dark) { :root { --ground: #0d1117; --ink: #e6edf3; --line: #30363d; --faint: #9198a1;
+  --panel: #161b22; --good: #56d364; --open: #e3b341; --bad: #ff7b72; --good-ground: #12261e; --open-ground: #272115;
+  --bad-ground: #2d1418; } }
+* { box-sizing: border-box; }
+body { margin: 0 auto; padding: 1rem; max-width: 70rem; background: var(--ground); color: var(--ink);
+  font: 16px/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
+h1 { font-size: 1.5rem; } h2 { font-size: 1.2rem; margin-top: 2rem; } h4 { margin: 1rem 0 .3rem; font-size: .95rem; }
+.scroll { overflow-x: auto; }
+table { border-collapse: collapse; font-size: .9rem; }
+th, td { border: 1px solid var(--line); padding: .25rem .5rem; text-align: left; vertical-align: top;
+  overflow-wrap: normal; }
+th { background: var(--panel); }
+td.number { text-align: right; font-variant-numeric: tabular-nums; }
+.none { color: var(--faint); }
+code, pre { font: .85rem/1.45 ui-monospace, monospace; }
+pre { background: var(--panel); border: 1px solid var(--line); padding: .5rem; overflow-x: auto; white-space: pre-wrap; }
+details { border: 1px solid var(--line); border-radius: 6px; margin: .4rem 0; }
+summary { padding: .5rem .75rem; cursor: pointer; }
+details > div { padding: 0 .75rem .75rem; }
+.badge { display: inline-block; padding: 0 .5rem; border-radius: 1rem; font-size: .85rem; font-weight: 600; }
+.good { color: var(--good); background: var(--good-ground); } .open { color: var(--open); background: var(--open-ground); }
+.bad { color: var(--bad); background: var(--bad-ground); }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: .1rem 1rem; } dd { margin: 0; }
+dt { color: var(--faint); }
+@media (max-width: 40rem) { dl { grid-template-columns: 1fr; } dd { margin-bottom: .4rem; } }
+)";
+
+}  // namespace
+
+std::string escaped(std::string_view text) {
+    std::string result;
+    for (char const c : printable(text)) {
+        if (c == '&')
+            result += "&amp;";
+        else if (c == '<')
+            result += "&lt;";
+        else if (c == '>')
+            result += "&gt;";
+        else if (c == '"')
+            result += "&quot;";
+        else if (c == '\'')
+            result += "&#39;";
+        else
+            result += c;
+    }
+    return result;
+}
+
+std::string_view class_of(Verdict verdict) {
+    if (verdict == Verdict::conforms) return "good";
+    return is_failure(verdict) ? "bad" : "open";
+}
+
+std::string badge(std::string_view style_class, std::string_view words) {
+    return fmt::format("<span class=\"badge {}\">{}</span>", style_class, escaped(words));
+}
+
+std::string header(std::vector<std::string_view> const& names) {
+    std::string text = "<tr>";
+    for (auto const name : names) text += fmt::format("<th scope=\"col\">{}</th>", escaped(name));
+    return text + "</tr>\n";
+}
+
+std::string table(std::string const& rows) {
+    return "<div class=\"scroll\"><table>\n" + rows + "</table></div>\n";
+}
+
+std::string entry_of(std::string_view name, std::string_view value) {
+    return fmt::format("<dt>{}</dt><dd>{}</dd>\n", escaped(name), escaped(value));
+}
+
+std::string cell(std::optional<std::string> const& value) {
+    if (!value) return "<td class=\"none\">NULL</td>";
+    return fmt::format("<td>{}</td>", escaped(*value));
+}
+
+std::string link_to(std::string_view case_id) {
+    return fmt::format("<a href=\"#{0}\">{0}</a>", escaped(case_id));
+}
+
+std::string page(std::string_view title, std::string_view body) {
+    return fmt::format(
+        "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+        "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
+        "style-src 'unsafe-inline'\">\n<title>{}</title>\n<style>{}</style>\n</head>\n<body>\n{}</body>\n"
+        "</html>\n",
+        escaped(title), style, body);
+}
+
+}  // namespace ssbroute::conformance

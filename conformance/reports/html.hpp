@@ -1,0 +1,31 @@
+// What the pages of reports are built from.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/verdicts/verdict.hpp"
+
+namespace ssbroute::conformance {
+
+/// Everything that comes from outside goes through here.
+std::string escaped(std::string_view text);
+
+/// `good`, `open` or `bad`.
+std::string_view class_of(Verdict verdict);
+std::string badge(std::string_view style_class, std::string_view words);
+/// A row of headings, a cell, and rows as a table that scrolls by itself.
+std::string header(std::vector<std::string_view> const& names);
+std::string cell(std::optional<std::string> const& value);
+std::string table(std::string const& rows);
+/// An entry of a <dl>.
+std::string entry_of(std::string_view name, std::string_view value);
+/// Leads to the case on the same page.
+std::string link_to(std::string_view case_id);
+
+/// A whole page without scripts, that loads nothing.
+std::string page(std::string_view title, std::string_view body);
+
+}  // namespace ssbroute::conformance

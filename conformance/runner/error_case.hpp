@@ -1,0 +1,23 @@
+// Inputs that are errors and not decisions (spec/routing.md, "Input of a decision").
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "json/json_text.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::conformance {
+
+struct ErrorCase {
+    std::string id;
+    /// What is wrong, as a sentence.
+    std::string title;
+    /// As it is asked, on one line: JSON that may repeat a member.
+    std::string scenario;
+};
+
+/// From `{"cases": [{"id": "errors/no-msdb", "title": ..., "scenario": "{...}"}, ...]}`.
+Expected<std::vector<ErrorCase>> read_error_cases(formats::Json const& value);
+
+}  // namespace ssbroute::conformance

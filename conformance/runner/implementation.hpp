@@ -1,0 +1,99 @@
+// An implementation that is asked over the protocol, one question at a time, and started anew when it fails.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <utility>
+
+#include "conformance/runner/process.hpp"
+#include "conformance/runner/reply.hpp"
+#include "conformance/runner/stop.hpp"
+
+namespace ssbroute::conformance {
+
+/// How an implementation can fail to answer at all.
+enum class Lost : std::uint8_t {
+    /// It ended, or closed its output.
+    crash,
+    /// It wrote nothing for longer than it may.
+    timeout,
+    /// What it wrote is no answer to the question.
+    garbage,
+};
+
+struct Fault {
+    Lost kind;
+    /// What it did, so that it can stand behind "the implementation".
+    std::string why;
+    /// The end of its standard error.
+    std::string error_tail;
+    /// It wrote more than one answer to the question before: the fault is that question's, and this one was
+    /// not answered.
+    bool is_about_previous = false;
+    /// False once the implementation has been given up.
+    bool was_asked = true;
+};
+
+template <typename T>
+using OrFault = tl::expected<T, Fault>;
+
+class Implementation {
+public:
+    struct Limits {
+        /// How long it may write nothing while a question is open.
+        std::chrono::milliseconds timeout{10'000};
+        /// How often one that has never answered may crash.
+        std::size_t crashes_at_first = 20;
+    };
+    enum class IdForm : std::uint8_t { integer, string };
+
+    /// `stop` must live as long as this. All questions are about `subject`.
+    Implementation(std::string command, Limits limits, Stop const& stop, Subject subject = Subject::scenario)
+        : command_(std::move(command)), limits_(limits), stop_(stop), subject_(subject) {}
+
+    /// Starts a process and greets it, unless one is running. Nothing: the run was stopped.
+    OrFault<std::optional<Identity>> start();
+    /// Sends a line that is no request and waits for the refusal. What it did instead, if it did not refuse;
+    /// then the process is ended.
+    std::optional<Fault> try_unknown_request();
+    /// Asks one question, in a fresh process if the last one failed. Nothing: the run was stopped. One that
+    /// cannot be started again, crashes at every question or runs out of time again and again is given up: it
+    /// is not asked any more.
+    OrFault<std::optional<Response>> ask(std::string_view question, IdForm form = IdForm::integer);
+    /// Ends its input and the process. What it still writes is a fault of the last question.
+    std::optional<Fault> finish();
+
+private:
+    using Id = std::int64_t;
+
+    OrFault<std::optional<Identity>> start_and_greet();
+    Waited read(std::chrono::milliseconds patience);
+    OrFault<Response> check_id(Reply reply, IdForm form);
+    std::string mistake_in_line(Error const& error);
+    Fault fail(Lost kind, std::string why);
+    Fault fail(Waited waited, std::string_view instead_of);
+    bool was_one_too_many(Lost kind);
+    std::string silence(std::string_view instead_of);
+
+    std::string command_;
+    Limits limits_;
+    Stop const& stop_;
+    Subject subject_;
+    std::optional<Process> process_;
+    std::optional<Identity> identity_;
+    Id last_id_ = 0;
+    Id first_id_of_process_ = 1;
+    std::size_t failed_starts_in_a_row_ = 0;
+    std::size_t timeouts_in_a_row_ = 0;
+    std::size_t crashes_ = 0;
+    bool has_ever_answered_ = false;
+    std::optional<Fault> given_up_after_;
+    std::string line_;
+};
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,184 @@
+#include <csignal>
+#include <gmock/gmock.h>
+#include <map>
+#include <set>
+
+#include "conformance/runner/asking.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using std::chrono::milliseconds;
+using ::testing::AllOf;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+// A shell program that speaks the protocol. $id is the id of a question, $n its number in this process,
+// from 1.
+std::string speaking(std::string const& on_question) {
+    return "n=0; while read -r line; do case $line in "
+           "*protocol*) echo '{\"protocol\": 1, \"implementation\": \"shell\", \"version\": \"1\"}';; "
+           "*) n=$((n+1)); id=${line#*: }; id=${id%%,*}; " +
+           on_question + ";; esac; done";
+}
+std::string const drop = R"(echo "{\"id\": $id, \"outcome\": {\"outcome\": \"drop\"}}")";
+
+struct Told {
+    std::set<std::size_t> answers;
+    std::map<std::size_t, Fault> faults;
+};
+
+class NumberedQuestions {
+public:
+    explicit NumberedQuestions(std::size_t count) : count_(count) {}
+
+    std::optional<std::size_t> next() { return next_ < count_ ? std::optional(next_++) : std::nullopt; }
+    static std::string question(std::size_t number) { return std::to_string(number); }
+    void put(std::size_t number, OrFault<Response> answer, double /*seconds*/) {
+        told.answers.erase(number);
+        if (answer)
+            told.answers.insert(number);
+        else
+            EXPECT_TRUE(told.faults.emplace(number, std::move(answer.error())).second) << number;
+    }
+
+    Told told;
+
+private:
+    std::size_t count_;
+    std::size_t next_ = 0;
+};
+
+class ImplementationTest : public ::testing::Test {
+protected:
+    ImplementationTest() { std::signal(SIGPIPE, SIG_IGN); }
+
+    Told asked(std::string const& command, std::size_t count, Implementation::Limits limits = {}) {
+        NumberedQuestions questions(count);
+        Implementation implementation(command, limits, stop);
+        ask_all(questions, implementation);
+        EXPECT_EQ(questions.told.answers.size() + questions.told.faults.size(), count);
+        return std::move(questions.told);
+    }
+    // Why the first question gets no answer.
+    std::string fault_of(std::string const& command, milliseconds timeout = milliseconds(10'000)) {
+        auto const answer = Implementation(command, {timeout}, stop).ask("0");
+        return answer ? "none" : answer.error().why;
+    }
+
+    Stop stop;
+};
+
+std::vector<std::size_t> numbers(std::map<std::size_t, Fault> const& faults) {
+    std::vector<std::size_t> result;
+    result.reserve(faults.size());
+    for (auto const& [number, fault] : faults) result.push_back(number);
+    return result;
+}
+
+TEST_F(ImplementationTest, EveryQuestionIsAnswered) {
+    auto const told = asked(speaking(drop), 500);
+    EXPECT_EQ(told.answers.size(), 500U);
+}
+
+TEST_F(ImplementationTest, TheQuestionAtWhichItCrashesIsFound) {
+    auto const told =
+        asked(speaking("case $line in *'scenario\": 37}') echo sorry >&2; exit 3;; esac; " + drop), 100);
+    ASSERT_THAT(numbers(told.faults), ElementsAre(37U));
+    EXPECT_EQ(told.faults.at(37).kind, Lost::crash);
+    EXPECT_THAT(told.faults.at(37).why, HasSubstr("status 3"));
+    EXPECT_EQ(told.faults.at(37).error_tail, "sorry\n");
+}
+
+TEST_F(ImplementationTest, SilenceIsATimeout) {
+    auto const told =
+        asked(speaking("case $line in *'scenario\": 7}') continue;; esac; " + drop), 20, {milliseconds(300)});
+    ASSERT_THAT(numbers(told.faults), ElementsAre(7U));
+    EXPECT_EQ(told.faults.at(7).kind, Lost::timeout);
+}
+
+TEST_F(ImplementationTest, OneThatNeverAnswersIsGivenUp) {
+    auto const told = asked(speaking("continue"), 1000, {milliseconds(20)});
+    EXPECT_EQ(told.faults.size(), 1000U);
+    EXPECT_THAT(told.faults.at(999).why, HasSubstr("was not asked any more"));
+}
+
+TEST_F(ImplementationTest, OneThatCrashesAtEveryQuestionIsGivenUp) {
+    auto const told = asked(speaking("exit 3"), 22);
+    EXPECT_EQ(told.faults.size(), 22U);
+    EXPECT_TRUE(told.faults.at(19).was_asked);
+    EXPECT_FALSE(told.faults.at(20).was_asked);
+    EXPECT_EQ(told.faults.at(20).kind, Lost::crash);
+    EXPECT_THAT(told.faults.at(20).why, AllOf(HasSubstr("was not asked any more"), HasSubstr("status 3")));
+}
+
+TEST_F(ImplementationTest, OneThatAnswersAtTimesIsAskedEveryQuestion) {
+    auto const told = asked(speaking("case $line in *'scenario\": 0}') " + drop + ";; *) exit 3;; esac"), 30);
+    EXPECT_EQ(told.faults.size(), 29U);
+    EXPECT_TRUE(told.faults.at(29).was_asked);
+}
+
+TEST_F(ImplementationTest, ARepeatedAnswerSpoilsItself) {
+    auto const told = asked(speaking(drop + "; case $line in *'scenario\": 5}') " + drop + ";; esac"), 20);
+    ASSERT_THAT(numbers(told.faults), ElementsAre(5U));
+    EXPECT_EQ(told.faults.at(5).kind, Lost::garbage);
+}
+
+TEST_F(ImplementationTest, ARepeatedAnswerToTheLastQuestionIsSeenToo) {
+    auto const told = asked(speaking(drop + "; case $line in *'scenario\": 19}') " + drop + ";; esac"), 20);
+    EXPECT_THAT(numbers(told.faults), ElementsAre(19U));
+}
+
+TEST_F(ImplementationTest, AnIdThatWasNotAskedIsGarbage) {
+    auto const told = asked(speaking("case $line in *'scenario\": 5}') id=99999;; esac; " + drop), 20);
+    ASSERT_THAT(numbers(told.faults), ElementsAre(5U));
+    EXPECT_THAT(told.faults.at(5).why, HasSubstr("not asked"));
+}
+
+TEST_F(ImplementationTest, AnErrorWithoutIdBelongsToItsQuestion) {
+    auto const told = asked(
+        speaking(R"(case $line in *'scenario": 5}') echo '{"error": "no"}';; *) )" + drop + ";; esac"), 20);
+    EXPECT_THAT(told.faults, IsEmpty());
+}
+
+TEST_F(ImplementationTest, NothingIsAskedOnceStopped) {
+    stop.request();
+    auto const answer = Implementation("sleep 100", {}, stop).ask("0");
+    ASSERT_TRUE(answer);
+    EXPECT_FALSE(*answer);
+}
+
+TEST_F(ImplementationTest, ANoteOnStandardOutputIsNamed) {
+    EXPECT_THAT(fault_of("echo Loading routes; " + speaking(drop)),
+                AllOf(HasSubstr("log to standard error"), HasSubstr("Loading routes")));
+    EXPECT_THAT(fault_of(speaking("echo '[debug] asked'; " + drop)), HasSubstr("log to standard error"));
+}
+
+TEST_F(ImplementationTest, AnAnswerOverSeveralLinesIsNamed) {
+    EXPECT_THAT(fault_of(speaking(R"(printf '{\n "id": %s,\n "outcome": {"outcome": "drop"}\n}\n' $id)")),
+                HasSubstr("spread an answer over 4 lines"));
+}
+
+TEST_F(ImplementationTest, ANumberThatComesBackAsTextIsNamed) {
+    EXPECT_THAT(fault_of(speaking(R"(echo "{\"id\": \"$id\", \"outcome\": {\"outcome\": \"drop\"}}")")),
+                HasSubstr("under the id \"1\" instead of 1"));
+}
+
+// Both answer too late; only one of them answers once its input has ended.
+TEST_F(ImplementationTest, ABufferIsToldFromASlowAnswer) {
+    EXPECT_THAT(fault_of("{ " + speaking(drop) + "; } | tac | tac", milliseconds(200)),
+                HasSubstr("its output is buffered"));
+    EXPECT_THAT(fault_of(speaking("sleep 0.6; " + drop), milliseconds(400)),
+                HasSubstr("took longer than 0.4 s"));
+}
+
+TEST_F(ImplementationTest, SingleQuestionsGoOnAfterAFault) {
+    Implementation implementation(speaking("[ $n = 2 ] && exit 1; " + drop), {}, stop);
+    EXPECT_TRUE(implementation.ask("1").has_value());
+    EXPECT_FALSE(implementation.ask("2").has_value());
+    EXPECT_TRUE(implementation.ask("3").has_value());
+}
+
+}  // namespace
+}  // namespace ssbroute::conformance

@@ -1,0 +1,101 @@
+#include "conformance/runner/process.hpp"
+
+#include <algorithm>
+#include <thread>
+
+namespace ssbroute::conformance {
+namespace {
+
+using std::chrono::milliseconds;
+using system::Child;
+
+// How often a waiter looks whether the run is to end.
+constexpr milliseconds longest_nap{100};
+// What a process that has closed its output gets to end by itself, so that its status can be told.
+constexpr milliseconds grace{200};
+
+}  // namespace
+
+Expected<Process> Process::start(std::string const& command) {
+    return Child::start(command).map([](Child child) { return Process(std::move(child)); });
+}
+
+void Process::finish_input() {
+    input_ends_ = true;
+    if (written_ == unwritten_.size()) child_.close_input();
+}
+
+Waited Process::read_line(std::string& line, Clock::time_point deadline, Stop const& stop) {
+    for (;;) {
+        if (take_line(line)) return line.size() > longest_line ? Waited::too_long : Waited::line;
+        if (unread_.size() - taken_ > longest_line) return Waited::too_long;
+        if (!child_.is_open(Child::Stream::output)) return Waited::closed;
+        if (stop.requested()) return Waited::stopped;
+        auto const left = std::chrono::duration_cast<milliseconds>(deadline - Clock::now());
+        if (left.count() <= 0) return Waited::timed_out;
+        exchange(std::min(left, longest_nap));
+    }
+}
+
+bool Process::take_line(std::string& line) {
+    auto const end = unread_.find('\n', searched_);
+    if (end == std::string::npos) {
+        // What was handed out is dropped only now: dropping it line by line would move the rest each time.
+        unread_.erase(0, taken_);
+        taken_ = 0;
+        searched_ = unread_.size();
+        return false;
+    }
+    line.assign(unread_, taken_, end - taken_);
+    taken_ = searched_ = end + 1;
+    return true;
+}
+
+// Moves bytes in all directions; returns when some were moved, or after `longest`.
+void Process::exchange(milliseconds longest) {
+    auto const has_more = [&] { return child_.has_input() && written_ < unwritten_.size(); };
+    // The pipe mostly takes a question at once.
+    if (has_more()) write_some();
+    child_.wait(has_more() ? Child::Writing::yes : Child::Writing::no, longest);
+    read_errors();
+    if (child_.is_open(Child::Stream::output)) child_.read(Child::Stream::output, unread_);
+}
+
+// Whether it matters that the process reads no more is told by what it writes.
+void Process::write_some() {
+    written_ += child_.write(std::string_view(unwritten_).substr(written_));
+    if (written_ < unwritten_.size()) return;
+    unwritten_.clear();
+    written_ = 0;
+    if (input_ends_) child_.close_input();
+}
+
+void Process::read_errors() {
+    if (!child_.is_open(Child::Stream::errors)) return;
+    child_.read(Child::Stream::errors, error_tail_);
+    if (error_tail_.size() > longest_tail) error_tail_.erase(0, error_tail_.size() - longest_tail);
+}
+
+std::string Process::end() {
+    child_.close_input();
+    auto const until = Clock::now() + grace;
+    // A process that has ended may have left words behind, which are read first.
+    bool ended = child_.has_ended();
+    while (!ended && Clock::now() < until) {
+        if (child_.is_open(Child::Stream::output) || child_.is_open(Child::Stream::errors))
+            exchange(milliseconds(5));
+        else
+            std::this_thread::sleep_for(milliseconds(1));
+        if (unread_.size() > longest_line) break;
+        ended = child_.has_ended();
+    }
+    for (auto before = std::string::npos;
+         child_.is_open(Child::Stream::errors) && error_tail_.size() != before;) {
+        before = error_tail_.size();
+        read_errors();
+    }
+    auto const how = child_.end();
+    return ended ? how : "had not ended and was killed";
+}
+
+}  // namespace ssbroute::conformance

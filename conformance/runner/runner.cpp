@@ -1,0 +1,206 @@
+#include "conformance/runner/runner.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "conformance/runner/asking.hpp"
+#include "conformance/verdicts/self_checks.hpp"
+#include "system/system.hpp"
+#include "version.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::OrderedJson;
+
+// How often a watcher is told.
+constexpr std::chrono::milliseconds tick{100};
+
+struct Answer {
+    OrFault<Response> what;
+    Judgement judgement;
+    double seconds;
+};
+
+// Hands out the questions of all cases to the jobs, and collects the answers.
+class Questions {
+public:
+    using Number = std::size_t;
+
+    Questions(std::span<SelectedCase const> cases, RunOptions const& options)
+        : cases_(cases), options_(options), answers_(cases.size() * options.repeat) {}
+
+    std::optional<Number> next() {
+        if (has_failed_enough()) return std::nullopt;
+        auto const number = next_.fetch_add(1);
+        return number < answers_.size() ? std::optional(number) : std::nullopt;
+    }
+    [[nodiscard]] std::string question(Number number) const { return asked(number).question(); }
+    void put(Number number, OrFault<Response> what, double seconds) {
+        auto judgement = judge(number, what);
+        std::lock_guard const lock(mutex_);
+        auto& kept = answers_[number];
+        if (!kept) ++done_;
+        if (kept && counts(number, kept->judgement)) --failures_;
+        if (counts(number, judgement)) ++failures_;
+        kept = Answer{std::move(what), std::move(judgement), seconds};
+    }
+
+    [[nodiscard]] bool has_failed_enough() const {
+        return options_.most_failures && failures_ >= *options_.most_failures;
+    }
+    [[nodiscard]] Progress progress() const { return {done_, failures_, answers_.size()}; }
+    // Once all jobs have ended.
+    [[nodiscard]] std::span<std::optional<Answer> const> answers_to(std::size_t place) const {
+        return std::span(answers_).subspan(place * options_.repeat, options_.repeat);
+    }
+
+private:
+    [[nodiscard]] SuiteCase const& asked(Number number) const {
+        return *cases_[number / options_.repeat].suite_case;
+    }
+    // With --repeat most answers are the same as the one before, which is judged already.
+    [[nodiscard]] Judgement judge(Number number, OrFault<Response> const& what) {
+        if (!what) return asked(number).judge(what.error());
+        if (number % options_.repeat != 0) {
+            std::lock_guard const lock(mutex_);
+            auto const& before = answers_[number - 1];
+            if (before && before->what && *before->what == *what) return before->judgement;
+        }
+        return asked(number).judge(*what);
+    }
+    [[nodiscard]] bool counts(Number number, Judgement const& judgement) const {
+        return is_failure(judgement.verdict) && !options_.known.contains(cases_[number / options_.repeat].id);
+    }
+
+    std::span<SelectedCase const> cases_;
+    RunOptions const& options_;
+    std::mutex mutex_;
+    std::vector<std::optional<Answer>> answers_;  // all repetitions of a case behind each other
+    std::atomic<Number> next_{0};
+    std::atomic<std::size_t> done_{0};
+    std::atomic<std::size_t> failures_{0};
+};
+
+// Runs all jobs to their end, and tells how far they are meanwhile.
+void run_jobs(Questions& questions, RunOptions const& options, Stop const& stop,
+              std::function<void(Progress const&)> const& watch) {
+    std::mutex mutex;
+    std::condition_variable changed;
+    std::size_t running = std::min(options.jobs, questions.progress().all);
+    std::vector<std::thread> jobs;
+    for (std::size_t i = running; i > 0; --i)
+        jobs.emplace_back([&] {
+            Implementation implementation(options.command, options.limits, stop, subject_of(options.suite));
+            ask_all(questions, implementation);
+            std::lock_guard const lock(mutex);
+            --running;
+            changed.notify_one();
+        });
+    {
+        std::unique_lock lock(mutex);
+        while (running > 0) {
+            changed.wait_for(lock, tick);
+            watch(questions.progress());
+        }
+    }
+    for (auto& job : jobs) job.join();
+    watch(questions.progress());
+}
+
+bool is_same(Answer const& one, Answer const& other) {
+    if (one.what && other.what) return *one.what == *other.what;
+    return !one.what && !other.what && one.judgement.verdict == other.judgement.verdict &&
+           one.what.error().why == other.what.error().why;
+}
+
+OrderedJson text_of(Answer const& answer) {
+    if (answer.what) return write_response(*answer.what);
+    return {{std::string(id(answer.judgement.verdict)), answer.what.error().why}};
+}
+
+// The worst of the answers counts, and every one of them is evidence.
+std::optional<CaseReport> report_of(SelectedCase const& selected,
+                                    std::span<std::optional<Answer> const> answers) {
+    Answer const* worst = nullptr;
+    std::vector<std::pair<Answer const*, std::size_t>> different;
+    double seconds = 0;
+    for (auto const& answer : answers) {
+        if (!answer) continue;
+        if (worst == nullptr || answer->judgement.verdict > worst->judgement.verdict) worst = &*answer;
+        seconds += answer->seconds;
+        auto const found = std::find_if(different.begin(), different.end(),
+                                        [&](auto const& one) { return is_same(*one.first, *answer); });
+        if (found != different.end())
+            ++found->second;
+        else
+            different.emplace_back(&*answer, 1);
+    }
+    if (worst == nullptr) return std::nullopt;
+
+    auto report = selected.suite_case->report();
+    report.position = selected.position;
+    report.verdict = worst->judgement.verdict;
+    report.explanation = worst->judgement.explanation;
+    if (!worst->what) {
+        report.error_tail = worst->what.error().error_tail;
+        report.was_asked = worst->what.error().was_asked;
+    }
+    report.seconds = seconds;
+    for (auto const& [answer, times] : different) {
+        report.seen.push_back({text_of(*answer), times});
+        auto const shown = answer->what ? selected.suite_case->evidence(*answer->what) : std::nullopt;
+        if (shown &&
+            std::find(report.evidence.begin(), report.evidence.end(), *shown) == report.evidence.end())
+            report.evidence.push_back(*shown);
+    }
+    return report;
+}
+
+}  // namespace
+
+std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<std::string> const& globs,
+                                Shard shard) {
+    std::vector<std::size_t> places;
+    std::size_t matching = 0;
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+        bool const wanted =
+            globs.empty() || std::any_of(globs.begin(), globs.end(), [&](std::string const& glob) {
+                return system::matches(glob, ids[i]);
+            });
+        if (wanted && matching++ % shard.of == shard.number - 1) places.push_back(i);
+    }
+    return places;
+}
+
+OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop,
+                    std::function<void(Progress const&)> const& watch) {
+    auto self_checks = run_self_checks(options.command, options.limits, stop, subject_of(options.suite));
+    if (!self_checks) return tl::unexpected(std::move(self_checks.error()));
+    Report report;
+    report.suite = options.suite;
+    report.suite_version = version;
+    report.platform = system::description();
+    report.command = options.command;
+    report.repeat = options.repeat;
+    report.declared = options.declared;
+    report.selected = cases.size();
+    report.implementation = std::move(self_checks->implementation);
+    report.checks = std::move(self_checks->checks);
+
+    Questions questions(cases, options);
+    run_jobs(questions, options, stop, watch);
+    for (std::size_t i = 0; i < cases.size(); ++i)
+        if (auto one = report_of(cases[i], questions.answers_to(i))) report.cases.push_back(std::move(*one));
+    bool const is_complete = !stop.requested() && questions.progress().done == questions.progress().all;
+    if (!is_complete) report.ending = Ending::interrupted;
+    return report;
+}
+
+}  // namespace ssbroute::conformance

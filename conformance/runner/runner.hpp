@@ -1,0 +1,57 @@
+// Runs cases against an implementation.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "conformance/reports/report.hpp"
+#include "conformance/runner/implementation.hpp"
+#include "conformance/runner/suite_case.hpp"
+
+namespace ssbroute::conformance {
+
+struct RunOptions {
+    std::string command;
+    Suite suite = Suite::decisions;
+    Implementation::Limits limits;
+    /// How many processes work at a time.
+    std::size_t jobs = 1;
+    std::size_t repeat = 1;
+    /// What the cases are judged under, for the report.
+    PartialProfile declared;
+    /// The run ends after so many failures, of cases that are not among `known`.
+    std::optional<std::size_t> most_failures;
+    std::set<std::string, std::less<>> known;
+};
+
+/// The places of the ids that match one of the globs (any, if there are none), of these every N-th for a
+/// shard K/N.
+std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<std::string> const& globs,
+                                Shard shard);
+
+/// A case that is to be run, and its place in the corpus.
+struct SelectedCase {
+    std::size_t position;
+    std::string id;
+    std::unique_ptr<SuiteCase> suite_case;
+};
+
+struct Progress {
+    std::size_t done;
+    std::size_t failures;
+    std::size_t all;
+};
+
+/// Runs the checks of the run itself, then asks every case. The implementation is started once a job and
+/// kept, and asked one question at a time. `watch` is told now and then how far it is. Of cases that were not
+/// answered when the run ends early nothing is reported. A Fault if the implementation does not start.
+OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop,
+                    std::function<void(Progress const&)> const& watch);
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,146 @@
+#include "conformance/runner/suite_case.hpp"
+
+#include <fmt/format.h>
+#include <utility>
+#include <vector>
+
+#include "conformance/reports/outcome_text.hpp"
+#include "conformance/verdicts/timeline_verdict.hpp"
+#include "json/answer_json.hpp"
+#include "json/explanation_json.hpp"
+#include "json/history_json.hpp"
+#include "oracle/explanation.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::OrderedJson;
+
+template <typename Rules>
+std::vector<std::string_view> ids_of(Rules const& rules) {
+    std::vector<std::string_view> ids;
+    ids.reserve(rules.size());
+    for (auto const rule : rules) ids.push_back(id(rule));
+    return ids;
+}
+
+// What it says of a case of either kind.
+template <typename Golden>
+CaseReport report_of(Golden const& golden) {
+    CaseReport report;
+    report.id = golden.id;
+    report.title = golden.title;
+    report.source = golden.source;
+    report.rules = ids_of(golden.rules);
+    return report;
+}
+
+OrderedJson write_histories(std::vector<delivery::History> const& histories) {
+    auto value = OrderedJson::array();
+    for (auto const& one : histories)
+        value.push_back(formats::write_history(one, formats::Account::observable));
+    return value;
+}
+
+OrderedJson write_readings(delivery::ProfileOverTime const& profile) {
+    auto value = OrderedJson::object();
+    for (auto const& [reading, answer] : other_answers(profile)) value[std::string(reading)] = answer;
+    return value;
+}
+
+}  // namespace
+
+// ---- decisions
+
+DecisionCase::DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Traces traces)
+    : golden_(golden),
+      question_(formats::to_line(golden.scenario_json)),
+      declared_(declared),
+      traces_(traces) {}
+
+Expectation const& DecisionCase::expectation() const {
+    std::call_once(once_, [this] { expectation_.emplace(golden_.scenario); });
+    return *expectation_;
+}
+
+Judgement DecisionCase::judge(Response const& response) const {
+    return conformance::judge(golden_, expectation(), declared_, response);
+}
+
+Judgement DecisionCase::judge(Fault const& fault) const {
+    return conformance::judge(golden_, declared_, fault);
+}
+
+std::optional<Evidence> DecisionCase::evidence(Response const& response) const {
+    return expectation().evidence(response);
+}
+
+CaseReport DecisionCase::report() const {
+    auto const golden = under(declared_, golden_);
+    auto report = report_of(golden);
+    report.question = golden.scenario_json;
+    report.permitted = OrderedJson::array();
+    for (auto const& one : golden.permitted) report.permitted.push_back(formats::write_outcome(one));
+    if (traces_ == Traces::told) report.permitted = permitted_with_traces();
+    report.contested = OrderedJson::array();
+    for (auto const& one : golden.contested)
+        report.contested.push_back(formats::write_outcome(one.outcome, one.readings, {}));
+    return report;
+}
+
+OrderedJson DecisionCase::permitted_with_traces() const {
+    auto result = OrderedJson::array();
+    auto const profile = profile_of(declared_.answers);
+    RoutingProcess process(golden_.scenario);
+    for (auto const& found : explained_answer(process, profile, OtherReadings::left_out))
+        result.push_back(formats::write_outcome(found, profile));
+    return result;
+}
+
+// ---- timelines
+
+std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
+
+Judgement TimelineCase::judge(Response const& response) const {
+    return conformance::judge(golden_, response);
+}
+
+Judgement TimelineCase::judge(Fault const& fault) const { return conformance::judge(golden_, fault); }
+
+CaseReport TimelineCase::report() const {
+    auto contested = OrderedJson::array();
+    for (auto const& other : golden_.otherwise)
+        contested.push_back(
+            {{"readings", write_readings(other.profile)}, {"permitted", write_histories(other.permitted)}});
+    auto report = report_of(golden_);
+    report.question = golden_.timeline_json;
+    report.permitted = write_histories(golden_.permitted);
+    report.contested = std::move(contested);
+    return report;
+}
+
+// ---- errors
+
+Judgement RefusalCase::judge(Response const& response) const {
+    auto const explanation = fmt::format("expected an error ({}), got {}", input_.title, text(response));
+    if (std::holds_alternative<Refused>(response)) return {Verdict::conforms, explanation};
+    if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
+    return {Verdict::violates, explanation};
+}
+
+Judgement RefusalCase::judge(Fault const& fault) const {
+    return {verdict_of(fault), fmt::format("expected an error ({}), but it {}", input_.title, fault.why)};
+}
+
+CaseReport RefusalCase::report() const {
+    CaseReport report;
+    report.id = input_.id;
+    report.title = input_.title;
+    report.source = "spec/routing.md, Input of a decision";
+    report.question = input_.scenario;
+    report.permitted = OrderedJson::array();
+    report.contested = OrderedJson::array();
+    return report;
+}
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,95 @@
+// A case of the suite as a run sees it: what is asked, and what an answer is worth.
+#pragma once
+
+#include <mutex>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "conformance/reports/report.hpp"
+#include "conformance/runner/error_case.hpp"
+#include "conformance/runner/implementation.hpp"
+#include "conformance/runner/reply.hpp"
+#include "conformance/verdicts/evidence.hpp"
+#include "conformance/verdicts/verdict.hpp"
+#include "json/golden_json.hpp"
+#include "json/golden_timeline_json.hpp"
+
+namespace ssbroute::conformance {
+
+/// Several threads may ask one case at a time.
+class SuiteCase {
+public:
+    /// The scenario or timeline, as JSON on one line.
+    [[nodiscard]] virtual std::string question() const = 0;
+    [[nodiscard]] virtual Judgement judge(Response const& response) const = 0;
+    [[nodiscard]] virtual Judgement judge(Fault const& fault) const = 0;
+    /// What the answer tells about the readings that are followed.
+    [[nodiscard]] virtual std::optional<Evidence> evidence(Response const& /*response*/) const {
+        return std::nullopt;
+    }
+    /// What a report says of the case before any answer.
+    [[nodiscard]] virtual CaseReport report() const = 0;
+
+    SuiteCase() = default;
+    SuiteCase(SuiteCase const&) = delete;
+    SuiteCase& operator=(SuiteCase const&) = delete;
+    virtual ~SuiteCase() = default;
+};
+
+/// Whether the way to each permitted outcome is put into the report.
+enum class Traces : std::uint8_t { left_out, told };
+
+/// A decision. `golden` must live as long as this.
+class DecisionCase final : public SuiteCase {
+public:
+    DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Traces traces);
+
+    [[nodiscard]] std::string question() const override { return question_; }
+    [[nodiscard]] Judgement judge(Response const& response) const override;
+    [[nodiscard]] Judgement judge(Fault const& fault) const override;
+    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
+    [[nodiscard]] CaseReport report() const override;
+
+private:
+    [[nodiscard]] Expectation const& expectation() const;
+    [[nodiscard]] formats::OrderedJson permitted_with_traces() const;
+
+    formats::GoldenCase const& golden_;
+    std::string question_;
+    PartialProfile declared_;
+    Traces traces_;
+    // Explored for the first answer.
+    mutable std::once_flag once_;
+    mutable std::optional<Expectation> expectation_;
+};
+
+/// Conversations over time. `golden` must live as long as this.
+class TimelineCase final : public SuiteCase {
+public:
+    explicit TimelineCase(formats::GoldenTimeline const& golden) : golden_(golden) {}
+
+    [[nodiscard]] std::string question() const override;
+    [[nodiscard]] Judgement judge(Response const& response) const override;
+    [[nodiscard]] Judgement judge(Fault const& fault) const override;
+    [[nodiscard]] CaseReport report() const override;
+
+private:
+    formats::GoldenTimeline const& golden_;
+};
+
+/// An input that has to be refused. `input` must live as long as this.
+class RefusalCase final : public SuiteCase {
+public:
+    explicit RefusalCase(ErrorCase const& input) : input_(input) {}
+
+    [[nodiscard]] std::string question() const override { return input_.scenario; }
+    [[nodiscard]] Judgement judge(Response const& response) const override;
+    [[nodiscard]] Judgement judge(Fault const& fault) const override;
+    [[nodiscard]] CaseReport report() const override;
+
+private:
+    ErrorCase const& input_;
+};
+
+}  // namespace ssbroute::conformance

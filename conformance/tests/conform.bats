@@ -1,0 +1,208 @@
+#!/usr/bin/env bats
+# ssbroute conform: its verdicts, and which cases it asks.
+
+load conform
+
+# ---- Verdicts ------------------------------------------------------------------------------------------------
+
+@test "the oracle conforms to the whole corpus, and follows the preferred readings" {
+    run conform --impl "'$SSBROUTE' serve" --cases "$golden"
+    [ "$status" -eq 0 ]
+    shows_not 'not the preferred|inconsistent'
+    # It makes a difference only together with another reading.
+    [ "$(grep 'not seen' <<<"$output")" = '  not seen: only-route' ]
+    shows '^passed$'
+}
+
+@test "the sample implementation conforms, with one outcome, all of them, and several jobs" {
+    local answer
+    for answer in outcome permitted contested; do
+        run conform --impl "$router --answer $answer" --cases "$golden" --jobs 2
+        [ "$status" -eq 0 ]
+        shows '^passed$'
+        shows ' cases, [0-9]+ conforms$'
+    done
+}
+
+@test "violates: with the expected set, the rules and what came" {
+    judged 1 "$drops"
+    shows '^violates examples/1-default-configuration/'
+    shows 'expected deliver to .*, got drop \(SCOPE-1, .*\); permitted under no reading'
+    shows '^failed$'
+}
+
+@test "contested: the reading is named, and it is no failure" {
+    absent
+    run conform --impl "$(always '{"outcome": {"outcome": "delay"}}')" --cases corpus
+    [ "$status" -eq 0 ]
+    shows '^contested one/absent'
+    shows 'permitted only under absent-service-incoming=delay'
+    shows 'absent-service-incoming: delay, not the preferred answer \(one/absent\)'
+}
+
+@test "unsupported is no failure" {
+    judged 0 "$(always '{"unsupported": "everything"}')"
+    shows '^unsupported 20 cases: everything$'
+    shows ' 20 cases, 20 unsupported$'
+    shows '^passed; 20 of 20 cases were not answered$'
+    judged 1 "$(always '{"unsupported": "everything"}')" --strict
+    shows '^failed; 20 of 20 cases were not answered$'
+}
+
+@test "error" {
+    judged 1 "$(always '{"error": "/instance: too hard"}')"
+    shows ' 20 cases, 20 error$'
+}
+
+@test "incomplete: outcomes are missing in a whole set" {
+    two_outcomes
+    run conform --impl "$(always '{"permitted": [{"outcome": "forward", "address": "tcp://A:1/x"}]}')" --cases corpus
+    [ "$status" -eq 1 ]
+    shows '^incomplete two/either'
+    shows 'outcomes are missing'
+}
+
+@test "a whole set in any order and spelling conforms; one outcome too many violates" {
+    two_outcomes
+    local a='{"outcome": "forward", "address": "tcp://A:1/x"}' b='{"outcome": "forward", "address": "TCP://b:1"}'
+    run conform --impl "$(always "{\"permitted\": [$b, $a]}")" --cases corpus
+    [ "$status" -eq 0 ]
+    run conform --impl "$(always "{\"permitted\": [$b, $a, {\"outcome\": \"drop\"}]}")" --cases corpus
+    [ "$status" -eq 1 ]
+    shows '^violates two/either'
+}
+
+@test "a whole set under another reading is contested" {
+    absent
+    run conform --impl "$(always '{"permitted": [{"outcome": "delay"}]}')" --cases corpus
+    [ "$status" -eq 0 ]
+    shows '^contested one/absent'
+}
+
+@test "zero cases are an error" {
+    run --separate-stderr conform --impl "$drops" --cases "$examples" --filter nothing/here
+    [ "$status" -eq 2 ]
+    [[ $stderr == *'expected at least one case to run, found none'* ]]
+}
+
+# ---- What leads to the mistake -------------------------------------------------------------------------------
+
+@test "the guilty rule of a typical mistake is the first that is named" {
+    local name rule found=0 all=0
+    while read -r name rule; do
+        run conform --impl "$router --deviate $name --pick first"
+        [ "$status" -eq 1 ]
+        all=$((all + 1))
+        if [[ ${lines[1]} == "$rule "* ]]; then found=$((found + 1)); else echo "$name: ${lines[1]}"; fi
+    done < <($router --list-deviations | python3 -c 'import json, sys
+for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "rule")))')
+    # Ten of a dozen.
+    [ "$all" -ge 12 ]
+    [ "$found" -ge $((all * 10 / 12)) ]
+}
+
+@test "the likely cause comes with what it is like, and with its simplest case" {
+    run conform --impl "$router --deviate names-without-case"
+    [ "${lines[0]}" = 'Likely cause, the likeliest first; `ssbroute rules ID` prints a rule:' ]
+    shows '^NAME-1  It answers as if letter case did not count in service names: that explains 6 of 6 failing cases\.$'
+    run conform --impl "$router --deviate send-1-without-mirror"
+    shows 'expected send to (TCP[^ ]+) with mirror_address TCP[^ ]+, got send to \1 without mirror_address'
+    run conform --impl "$router"
+    shows_not 'Likely cause'
+}
+
+@test "several implementations side by side" {
+    run conform --impl "$router" --impl "$drops" --cases "$examples" --filter 'examples/1-*' --report html=r.html
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ ${lines[0]} == *'always 1' ]]
+    shows '^examples/1-[^ ]+ +conforms: de[^ ]+ .*violates: drop$'
+    shows '20 of 20 conform +[0-9]+ of 20 conform$'
+    grep -q 'Implementations compared' r.html
+    run --separate-stderr conform --impl "$router" --impl "$drops" --report json=r.json
+    [ "$status" -eq 2 ]
+}
+
+@test "inputs that have to be refused" {
+    run conform --errors --impl "$router"
+    [ "$status" -eq 0 ]
+    run conform --errors --impl "'$SSBROUTE' serve" --report json=r.json
+    [ "$status" -eq 0 ]
+    shows ': 2[0-9] cases, 2[0-9] conforms$'
+    run conform --errors --impl "$drops"
+    [ "$status" -eq 1 ]
+    shows '^violates errors/no-msdb$'
+    shows 'expected an error \(there is no msdb\), got drop'
+}
+
+# ---- Cases as text -------------------------------------------------------------------------------------------
+
+@test "a folder that is called golden is not taken for the cases" {
+    mkdir golden
+    echo '{}' >golden/none.json
+    run conform --list
+    [ "$status" -eq 0 ]
+    [ "${#lines[@]}" -gt 400 ]
+}
+
+@test "cases: a line each, or a script each" {
+    run "$SSBROUTE" cases
+    [ "${#lines[@]}" -gt 400 ]
+    python3 -c 'import json, sys; assert json.loads(sys.argv[1])["scenario"]["message"]' "${lines[0]}"
+    run "$SSBROUTE" cases --format tsql --filter readings/absent-service-outgoing/outgoing-service-absent
+    [ "$status" -eq 0 ]
+    shows '^-- Expected: delay \('
+    shows '^-- Or, if absent-service-outgoing is drop: drop$'
+    shows '^BEGIN DIALOG CONVERSATION '
+    "$SSBROUTE" cases --format tsql --filter readings/absent-service-outgoing/outgoing-service-absent >case.sql
+    run "$SSBROUTE" where case.sql
+    shows ': delay$'
+    run "$SSBROUTE" cases --filter 'nothing/*'
+    [ "$status" -eq 2 ]
+}
+
+# ---- Choosing cases ------------------------------------------------------------------------------------------
+
+@test "list prints ids and runs nothing" {
+    run conform --cases "$examples" --list --filter '*/outgoing-*' --impl 'exit 1'
+    [ "$status" -eq 0 ]
+    shows '^examples/1-default-configuration/outgoing-'
+    shows_not 'incoming'
+}
+
+@test "shards part the cases: none is missing, none is twice" {
+    conform --cases "$examples" --list | sort >all
+    for k in 1 2 3; do conform --cases "$examples" --list --shard $k/3; done | sort >parts
+    diff all parts
+}
+
+@test "bad arguments are refused" {
+    local arguments
+    for arguments in '--shard 0/3' '--shard 4/3' '--shard x' '--jobs 0' '--timeout 0' '--timeout nan' '--repeat 0' '--report pdf=x' \
+        '--report json' '--report tap=- --report json=-' '--profile none.json' '--known none.txt' \
+        '--max-failures 0' '--errors --timelines' '--errors --profile x' '--known x --update-known x'; do
+        # shellcheck disable=SC2086
+        run --separate-stderr conform --impl "$drops" --cases "$examples" $arguments
+        echo "$arguments: $status $stderr"
+        [ "$status" -ne 0 ]
+        [ "$status" -ne 1 ]
+    done
+    run conform --cases "$examples"
+    [ "$status" -eq 2 ]
+}
+
+# ---- Adapters ------------------------------------------------------------------------------------------------
+
+@test "the adapter in a compiled language conforms" {
+    [ -n "$ADAPTER" ] || skip 'not built'
+    run conform --impl "'$ADAPTER'" --cases "$golden"
+    [ "$status" -eq 0 ]
+}
+
+@test "the adapter for Node.js is honest: nothing violates, and much is unsupported" {
+    command -v node || skip 'node is not installed'
+    run conform --impl "node $root/conformance/implementations/node/adapter.mjs" --cases "$golden"
+    echo "$output" | tail -3
+    [ "$status" -eq 0 ]
+    shows ' cases, [0-9]{2,} conforms, .*[0-9]+ unsupported$'
+}

@@ -1,0 +1,57 @@
+#!/usr/bin/env bats
+# The tutorial, README.md: its commands, in an empty folder, with the program as installed.
+
+load conform
+
+# block KIND N: the N-th block of a kind.
+block() {
+    awk -v kind="$1" -v number="$2" '
+        $0 == "```" && inside { inside = 0 }
+        inside && count == number { print }
+        $0 == "```" kind { inside = 1; count++ }
+    ' "$root/conformance/README.md"
+}
+
+# Each line of the N-th block of text is in the output, with whatever numbers.
+shows_block() {
+    block text "$1" | while read -r line; do
+        grep -qF -- "$(without_numbers <<<"$line")" < <(without_numbers <<<"$output") || { echo "not shown: $line"; exit 1; }
+    done
+}
+without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
+
+@test "every command of the tutorial does what it says there" {
+    mkdir bin empty
+    ln -s "$SSBROUTE" bin/ssbroute
+    PATH=$PWD/bin:$PATH
+    cd empty
+    block python 1 >adapter.py
+    block json 1 >profile.json
+
+    # The adapter that knows nothing, and the one that answers something.
+    run sh -c "$(block sh 1)"
+    printf '%s\n' "$output"
+    [ "$status" -eq 0 ]
+    shows_block 1
+    { sed '/^def route/,$d' adapter.py; block python 2; echo; sed -n '/^for line/,$p' adapter.py; } >second.py
+    mv second.py adapter.py
+    run sh -c "$(block sh 1)"
+    printf '%s\n' "$output"
+    [ "$status" -eq 1 ]
+    shows_block 2
+
+    # No command is refused.
+    local number=1 command count=0
+    while number=$((number + 1)) && [ -n "$(block sh "$number")" ]; do
+        while read -r command; do
+            # Laws are for implementations that answer with all permitted outcomes.
+            [[ $command == *--laws* ]] && continue
+            run --separate-stderr sh -c "${command/--time 60/--time 1}"
+            printf '%s: %s\n' "$command" "$status"
+            [ "$status" -le 1 ] || { printf '%s\n' "$output" "$stderr"; return 1; }
+            count=$((count + 1))
+        done < <(block sh "$number")
+    done
+    [ "$count" -ge 10 ]
+    for file in report.html found known-failures.txt conformance.xml conformance.json comparison.html; do [ -s "$file" ]; done
+}

@@ -1,0 +1,43 @@
+// Failures that are known, so that a run tells only of changes.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/reports/report.hpp"
+#include "conformance/verdicts/verdict.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::conformance {
+
+/// A line of the file: `VERDICT CASE`, or `unsupported PATTERN`; `#` begins a comment.
+struct KnownFailure {
+    std::size_t line;
+    Verdict verdict;
+    /// An id; of `unsupported` a glob for ids.
+    std::string cases;
+};
+
+struct KnownFailures {
+    std::string file;
+    std::vector<KnownFailure> failures;
+};
+
+/// Every id of the corpus, whether it is run or not.
+using CaseIds = std::set<std::string, std::less<>>;
+
+/// An Error's place is the file and the line.
+Expected<KnownFailures> read_known_failures(std::string const& path);
+
+/// Marks the report's known failures, and adds to it each line of the file that is to change: a listed case
+/// that now conforms, fails differently or does not exist, and a failure that is not listed. A list with an
+/// `unsupported` line holds for all unsupported cases. Of listed cases that exist but were not run, nothing
+/// is said.
+void apply(KnownFailures const& known, CaseIds const& existing, Report& report);
+
+/// The text of the file with the lines that the report asks for: comments and lines that still hold stay.
+std::string updated(std::string_view text, CaseIds const& existing, Report const& report);
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,86 @@
+#include "conformance/verdicts/known_failures.hpp"
+
+#include <gmock/gmock.h>
+
+namespace ssbroute::conformance {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+Report report_of_verdicts(std::vector<std::pair<std::string, Verdict>> const& verdicts) {
+    Report report;
+    for (auto const& [id, verdict] : verdicts) {
+        report.cases.emplace_back();
+        report.cases.back().id = id;
+        report.cases.back().verdict = verdict;
+    }
+    report.selected = report.cases.size();
+    return report;
+}
+
+// The lines to change.
+std::vector<std::string> applied(std::vector<KnownFailure> failures, CaseIds const& existing,
+                                 Report& report) {
+    apply({"k", std::move(failures)}, existing, report);
+    return report.ratchet;
+}
+
+TEST(KnownFailures, AreMarkedAndRatchetBothWays) {
+    auto report = report_of_verdicts({{"a/same", Verdict::violates},
+                                      {"a/mended", Verdict::conforms},
+                                      {"a/other", Verdict::crash},
+                                      {"a/new", Verdict::error}});
+    auto const lines = applied({{1, Verdict::violates, "a/same"},
+                                {2, Verdict::violates, "a/mended"},
+                                {3, Verdict::violates, "a/other"},
+                                {4, Verdict::violates, "a/gone"},
+                                {5, Verdict::violates, "a/not-run"}},
+                               {"a/same", "a/mended", "a/other", "a/new", "a/not-run"}, report);
+    EXPECT_EQ(report.cases[0].known, Known::yes);
+    EXPECT_THAT(lines, ElementsAre("k:2: remove `violates a/mended`: the verdict is conforms now",
+                                   "k:3: change `violates a/other` to `crash a/other`",
+                                   "k:4: remove `violates a/gone`: there is no such case",
+                                   "k: add `error a/new`, or mend it"));
+}
+
+TEST(KnownFailures, WithoutAnUnsupportedLineNothingIsSaidOfUnsupportedCases) {
+    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}});
+    EXPECT_THAT(applied({}, {"a/b"}, report), IsEmpty());
+    EXPECT_FALSE(report.is_strict);
+}
+
+TEST(KnownFailures, AnUnsupportedLineStandsForAllOfThem) {
+    CaseIds const existing = {"a/1", "a/2", "b/1"};
+    auto const lines = [&](char const* pattern, Verdict a2, Verdict b1) {
+        auto report = report_of_verdicts({{"a/1", Verdict::unsupported}, {"a/2", a2}, {"b/1", b1}});
+        return applied({{1, Verdict::unsupported, pattern}}, existing, report);
+    };
+    EXPECT_THAT(lines("a/*", Verdict::unsupported, Verdict::conforms), IsEmpty());
+    EXPECT_THAT(lines("a/*", Verdict::unsupported, Verdict::unsupported),
+                ElementsAre("k: add `unsupported b/1`, or mend it"));
+    EXPECT_THAT(lines("a/*", Verdict::conforms, Verdict::conforms),
+                ElementsAre("k:1: narrow `unsupported a/*`: a/2 is answered now"));
+    EXPECT_THAT(lines("a/*", Verdict::violates, Verdict::conforms),
+                ElementsAre("k: add `violates a/2`, or mend it"));
+    EXPECT_THAT(lines("c/*", Verdict::conforms, Verdict::conforms),
+                ElementsAre("k:1: remove `unsupported c/*`: there is no such case",
+                            "k: add `unsupported a/1`, or mend it"));
+}
+
+TEST(KnownFailures, AreUpdated) {
+    auto report = report_of_verdicts({{"a/same", Verdict::violates},
+                                      {"a/mended", Verdict::conforms},
+                                      {"a/new", Verdict::crash},
+                                      {"a/x", Verdict::unsupported}});
+    report.is_strict = true;
+    CaseIds const existing = {"a/same", "a/mended", "a/new", "a/x", "a/not-run"};
+    auto const text =
+        updated("# why\nviolates a/same # a reason\nviolates a/mended\nviolates a/gone\n\nerror a/not-run\n",
+                existing, report);
+    EXPECT_EQ(text, "# why\nviolates a/same # a reason\n\nerror a/not-run\ncrash a/new\nunsupported a/x\n");
+    EXPECT_EQ(updated(text, existing, report), text);
+}
+
+}  // namespace
+}  // namespace ssbroute::conformance

@@ -1,0 +1,166 @@
+#include "conformance/verdicts/likely_cause.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <set>
+#include <utility>
+
+#include "conformance/verdicts/usual_mistakes.hpp"
+#include "json/answer_json.hpp"
+#include "json/scenario_json.hpp"
+#include "oracle/answer.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::Json;
+
+constexpr std::ptrdiff_t most_causes = 3;
+// Of the strength of the first; what goes with failure less than that is beside the point.
+constexpr double least_share = 0.5;
+
+constexpr double most_of_all = 0.9;
+
+double ochiai(std::size_t failing, std::size_t all_failing, std::size_t covered) {
+    if (failing == 0) return 0;
+    return static_cast<double>(failing) / std::sqrt(static_cast<double>(all_failing * covered));
+}
+
+std::size_t size_of(CaseReport const& one) { return formats::to_line(one.question).size(); }
+
+CaseReport const* simplest(std::vector<CaseReport const*> const& cases) {
+    return *std::min_element(cases.begin(), cases.end(), [](CaseReport const* a, CaseReport const* b) {
+        return size_of(*a) < size_of(*b);
+    });
+}
+
+// Whether the case tells anything new of the implementation.
+bool counts(CaseReport const& one) {
+    return one.known == Known::no && one.verdict != Verdict::unsupported && one.was_asked;
+}
+
+Cause cause_by_cases(std::string_view rule, Report const& report, std::size_t all_failing) {
+    Cause cause{.rule = rule, .all_failing = all_failing};
+    std::vector<CaseReport const*> failing;
+    std::size_t all = 0;
+    for (auto const& one : report.cases) {
+        if (!counts(one)) continue;
+        ++all;
+        if (std::find(one.rules.begin(), one.rules.end(), rule) == one.rules.end()) continue;
+        ++cause.cases;
+        if (is_failure(one.verdict)) failing.push_back(&one);
+    }
+    cause.failing = failing.size();
+    // A rule that nearly all cases pass goes with anything.
+    bool const tells_cases_apart = static_cast<double>(cause.cases) < static_cast<double>(all) * most_of_all;
+    if (tells_cases_apart) cause.strength = ochiai(cause.failing, all_failing, cause.cases);
+    if (!failing.empty()) cause.simplest = simplest(failing)->id;
+    return cause;
+}
+
+// A case with what was answered to it.
+struct AnsweredCase {
+    CaseReport const* report;
+    bool is_wrong;
+    generation::ScenarioParts scenario;
+    std::vector<std::string> answers;  // canonical
+};
+
+std::vector<std::string> answers_of(CaseReport const& one) {
+    std::vector<std::string> answers;
+    auto const add = [&](formats::OrderedJson const& outcome) {
+        if (auto const read = formats::read_outcome(Json(outcome))) answers.push_back(canonical(*read));
+    };
+    for (auto const& seen : one.seen) {
+        if (seen.response.contains("outcome")) add(seen.response["outcome"]);
+        if (seen.response.contains("permitted"))
+            for (auto const& outcome : seen.response["permitted"]) add(outcome);
+    }
+    return answers;
+}
+
+std::vector<AnsweredCase> answered_cases(Report const& report) {
+    std::vector<AnsweredCase> result;
+    if (report.suite != Suite::decisions) return result;
+    for (auto const& one : report.cases) {
+        auto answers = answers_of(one);
+        auto const scenario = formats::read_scenario(Json(one.question));
+        if (answers.empty() || !scenario || !counts(one)) continue;
+        result.push_back(
+            {&one, is_failure(one.verdict), generation::ScenarioParts::of(*scenario), std::move(answers)});
+    }
+    return result;
+}
+
+// Whether a router that makes this mistake may answer so.
+bool explains(UsualMistake const& mistake, AnsweredCase const& one) {
+    auto seen = one.scenario;
+    if (mistake.see != nullptr) mistake.see(seen);
+    auto const scenario = seen.build();
+    if (!scenario) return false;
+    RoutingProcess process(*scenario);
+    auto all = answer(process);
+    for (auto& contested : all.contested) all.permitted.push_back(std::move(contested.outcome));
+    std::set<std::string> possible;
+    for (auto& outcome : all.permitted) {
+        if (mistake.tell != nullptr) mistake.tell(outcome);
+        possible.insert(canonical(outcome));
+    }
+    return std::all_of(one.answers.begin(), one.answers.end(),
+                       [&](std::string const& response) { return possible.contains(response); });
+}
+
+// Lets a mistake speak for its rule, if it explains the answers better than the rule alone.
+void consider(UsualMistake const& mistake, std::vector<AnsweredCase> const& cases, std::size_t all_failing,
+              Cause& cause) {
+    std::vector<CaseReport const*> explained;
+    for (auto const& one : cases)
+        if (one.is_wrong && explains(mistake, one)) explained.push_back(one.report);
+    // What is answered right although the mistake would get it wrong can only weaken it.
+    if (ochiai(explained.size(), all_failing, explained.size()) <= cause.strength) return;
+    auto const contradicting = std::count_if(cases.begin(), cases.end(), [&](AnsweredCase const& one) {
+        return !one.is_wrong && !explains(mistake, one);
+    });
+    auto const strength =
+        ochiai(explained.size(), all_failing, explained.size() + static_cast<std::size_t>(contradicting));
+    if (strength <= cause.strength) return;
+    cause.strength = strength;
+    cause.as_if = mistake.what;
+    cause.explained = explained.size();
+    cause.simplest = simplest(explained)->id;
+}
+
+}  // namespace
+
+std::vector<Cause> likely_causes(Report const& report) {
+    auto const all_failing = static_cast<std::size_t>(
+        std::count_if(report.cases.begin(), report.cases.end(),
+                      [](CaseReport const& one) { return counts(one) && is_failure(one.verdict); }));
+    if (all_failing == 0) return {};
+    std::vector<Cause> causes;
+    for (auto const rule : rule_ids()) causes.push_back(cause_by_cases(rule, report, all_failing));
+    auto const cases = answered_cases(report);
+    for (auto const& mistake : usual_mistakes()) {
+        auto const cause = std::find_if(causes.begin(), causes.end(),
+                                        [&](Cause const& one) { return one.rule == id(mistake.rule); });
+        consider(mistake, cases, all_failing, *cause);
+    }
+    std::stable_sort(causes.begin(), causes.end(),
+                     [](Cause const& a, Cause const& b) { return a.strength > b.strength; });
+    auto const first_weak = std::find_if(causes.begin(), causes.end(), [&](Cause const& one) {
+        return one.strength <= causes.front().strength * least_share;
+    });
+    causes.erase(std::min(first_weak, causes.begin() + most_causes), causes.end());
+    return causes;
+}
+
+std::string in_words(Cause const& cause) {
+    if (!cause.as_if.empty())
+        return fmt::format("It answers as if {}: that explains {} of {} failing cases.", cause.as_if,
+                           cause.explained, cause.all_failing);
+    return fmt::format("{} of {} failing cases involve this rule; {} of all {} cases that do so fail.",
+                       cause.failing, cause.all_failing, cause.failing, cause.cases);
+}
+
+}  // namespace ssbroute::conformance

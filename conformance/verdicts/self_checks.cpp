@@ -1,0 +1,100 @@
+#include "conformance/verdicts/self_checks.hpp"
+
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+#include "conformance/reports/outcome_text.hpp"
+#include "conformance/runner/suite_case.hpp"
+#include "json/golden_json.hpp"
+#include "json/timeline_json.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::GoldenCase;
+
+// No database has this name, so nobody may conform to these cases.
+constexpr std::string_view canary_database = "ssbroute canary: no database has this name";
+
+GoldenCase canary_case() {
+    auto const group = fmt::format(R"({{"group": "canary", "source": "",
+        "instance": {{"databases": [{{"name": "msdb", "routes": [{{"name": "AutoCreatedLocal", "address": "LOCAL"}}]}}]}},
+        "cases": [{{"id": "canary", "title": "", "message": {{"to_service_name": "Canary"}}, "rules": ["SCOPE-2"],
+                   "permitted": [{{"outcome": "deliver", "database": "{}"}}], "contested": []}}]}})",
+                                   canary_database);
+    return formats::parse_json(group).and_then(formats::read_golden_group).value().front();
+}
+
+// A network in which nothing happens.
+constexpr std::string_view canary_timeline = R"({"start": "2026-01-01T00:00:00Z",
+    "instances": [{"name": "here", "instance": {"databases": [{"name": "msdb"}]}}],
+    "conversations": [], "events": []})";
+
+formats::GoldenTimeline canary_of_timelines() {
+    auto json = formats::parse_json(canary_timeline).value();
+    auto timeline = formats::read_timeline(json).value();
+    delivery::Observation const impossible{timeline.start(),
+                                           "here",
+                                           "message",
+                                           delivery::Part::message,
+                                           delivery::ObservationKind::deliver,
+                                           std::string(canary_database)};
+    return {"canary", "", "", std::move(timeline), std::move(json), {}, {{impossible}}, {}};
+}
+
+Check check(std::string name, std::optional<Fault> const& fault, std::string held) {
+    if (!fault) return {std::move(name), Held::yes, std::move(held)};
+    auto const tail = fault->error_tail.empty() ? "" : "; standard error ends: " + fault->error_tail;
+    return {std::move(name), Held::no, "the implementation " + fault->why + tail};
+}
+
+template <typename T>
+std::optional<Fault> fault_of(OrFault<T> const& result) {
+    return result ? std::nullopt : std::optional(result.error());
+}
+
+// An implementation that fails has not passed the case either.
+Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> const& answer) {
+    bool const is_passed = answer && *answer && canary.judge(**answer).verdict == Verdict::conforms;
+    if (!is_passed) return {"canary", Held::yes, "a case that nobody can pass was not passed"};
+    return {"canary", Held::no,
+            fmt::format("the suite is at fault: it accepts '{}' for a case that nobody can pass",
+                        text(**answer))};
+}
+
+OrFault<SelfChecks> run_with(SuiteCase const& canary, Implementation& implementation, Stop const& stop) {
+    SelfChecks result;
+    auto const started = implementation.start();
+    if (!started) return tl::unexpected(started.error());
+    if (!*started) return result;
+    result.implementation = **started;
+    result.checks.push_back({"handshake", Held::yes, "the implementation says who it is"});
+
+    auto const question = canary.question();
+    result.checks.push_back(check_canary(canary, implementation.ask(question)));
+    if (stop.requested()) return result;
+    auto const answer = implementation.ask(question, Implementation::IdForm::string);
+    result.checks.push_back(
+        check("string-id", fault_of(answer), "an id that is a string comes back as it was"));
+    auto fault = implementation.try_unknown_request();
+    if (!fault) fault = fault_of(implementation.ask(question));
+    result.checks.push_back(
+        check("unknown-request", fault, "an unknown request is refused, and the next question answered"));
+    return result;
+}
+
+}  // namespace
+
+OrFault<SelfChecks> run_self_checks(std::string const& command, Implementation::Limits const& limits,
+                                    Stop const& stop, Subject subject) {
+    Implementation implementation(command, limits, stop, subject);
+    if (subject == Subject::timeline) {
+        auto const golden = canary_of_timelines();
+        return run_with(TimelineCase(golden), implementation, stop);
+    }
+    auto const golden = canary_case();
+    return run_with(DecisionCase(golden, {}, Traces::left_out), implementation, stop);
+}
+
+}  // namespace ssbroute::conformance

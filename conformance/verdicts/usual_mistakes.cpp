@@ -1,0 +1,157 @@
+#include "conformance/verdicts/usual_mistakes.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "model/ascii.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using generation::ScenarioParts;
+using Routes = std::vector<Route>;
+
+template <typename Change>
+void change_routes(ScenarioParts& parts, Change change) {
+    for (auto& database : parts.databases) change(database.routes);
+}
+
+template <typename IsRemoved>
+void remove_routes(ScenarioParts& parts, IsRemoved is_removed) {
+    change_routes(parts, [&](Routes& routes) {
+        auto const all = routes;
+        routes.clear();
+        std::copy_if(all.begin(), all.end(), std::back_inserter(routes),
+                     [&](Route const& route) { return !is_removed(route, all); });
+    });
+}
+
+// Routes that match the same messages.
+bool are_equally_good(Route const& a, Route const& b) {
+    return a.remote_service_name == b.remote_service_name && a.broker_instance == b.broker_instance;
+}
+
+enum class Kind : std::uint8_t { local, network, transport };
+
+Kind kind_of(Route const& route) {
+    if (route.address.is_local()) return Kind::local;
+    return route.address.is_transport() ? Kind::transport : Kind::network;
+}
+
+// Where a route of this kind matches, no equally good one of another kind is seen.
+template <Kind kind>
+void see_first(ScenarioParts& parts) {
+    remove_routes(parts, [](Route const& route, Routes const& all) {
+        return kind_of(route) != kind && std::any_of(all.begin(), all.end(), [&](Route const& other) {
+                   return kind_of(other) == kind && are_equally_good(route, other);
+               });
+    });
+}
+
+void see_the_first_route_alone(ScenarioParts& parts) {
+    remove_routes(parts, [](Route const& route, Routes const& all) {
+        auto const first = std::find_if(all.begin(), all.end(),
+                                        [&](Route const& other) { return are_equally_good(route, other); });
+        return first->name != route.name;
+    });
+}
+
+void see_routes_for_any_service_first(ScenarioParts& parts) {
+    auto const is_for_any = [](Route const& route) {
+        return !route.remote_service_name && !route.broker_instance;
+    };
+    remove_routes(parts, [&](Route const& route, Routes const& all) {
+        return !is_for_any(route) && std::any_of(all.begin(), all.end(), is_for_any);
+    });
+}
+
+void see_no_lifetimes(ScenarioParts& parts) {
+    change_routes(parts, [](Routes& routes) {
+        for (auto& route : routes) route.lifetime.reset();
+    });
+}
+
+void see_small_letters(ScenarioParts& parts) {
+    auto const small = [](ServiceName const& name) {
+        bool const is_dynamic_routing = ascii::equal_without_case(name.text(), dynamic_routing_service);
+        return ServiceName(is_dynamic_routing ? dynamic_routing_service : ascii::lower(name.text()));
+    };
+    for (auto& database : parts.databases) {
+        for (auto& service : database.services) service = small(service);
+        for (auto& route : database.routes)
+            if (route.remote_service_name) route.remote_service_name = small(*route.remote_service_name);
+    }
+    parts.message.to_service_name = small(parts.message.to_service_name);
+}
+
+void see_the_table_of_msdb(ScenarioParts& parts) {
+    auto const routes = parts.database("msdb").routes;
+    change_routes(parts, [&](Routes& others) { others = routes; });
+}
+
+// The addresses of an outcome that has a pair of them.
+std::pair<Address*, std::optional<Address>*> pair_of(Outcome& outcome) {
+    if (auto* send = std::get_if<Send>(&outcome)) return {&send->address, &send->mirror_address};
+    if (auto* forward = std::get_if<Forward>(&outcome)) return {&forward->address, &forward->mirror_address};
+    return {nullptr, nullptr};
+}
+
+void tell_no_mirror(Outcome& outcome) {
+    if (auto const [address, mirror] = pair_of(outcome); address != nullptr) mirror->reset();
+}
+
+void tell_the_mirror_first(Outcome& outcome) {
+    auto const [address, mirror] = pair_of(outcome);
+    if (address != nullptr && *mirror) std::swap(*address, **mirror);
+}
+
+void tell_no_request(Outcome& outcome) {
+    if (auto* delay = std::get_if<Delay>(&outcome)) delay->route_request = RouteRequest::none;
+}
+
+// In the order of the rules.
+constexpr UsualMistake mistakes[] = {
+    {Rule::scope_1, "outgoing messages went by the routes of msdb", see_the_table_of_msdb},
+    {Rule::expiry_1, "routes never expired", see_no_lifetimes},
+    {Rule::expiry_1, "every route with a lifetime had expired",
+     [](ScenarioParts& parts) {
+         remove_routes(parts, [](Route const& route, Routes const&) { return route.lifetime.has_value(); });
+     }},
+    {Rule::name_1, "letter case did not count in service names", see_small_letters},
+    {Rule::enabled_1, "databases with a disabled broker took part",
+     [](ScenarioParts& parts) {
+         // The broker of the database that is searched first is a matter of ENABLED-2 and ENABLED-3.
+         for (auto& database : parts.databases)
+             if (&database != &parts.searched()) database.broker = Broker::enabled;
+     }},
+    {Rule::reply_1, "replies were routed like other messages",
+     [](ScenarioParts& parts) { parts.message.sent_by = SentBy::initiator; }},
+    {Rule::reply_1, "every message from outside were a reply",
+     [](ScenarioParts& parts) { parts.message.sent_by = SentBy::target; }},
+    {Rule::match_4, "no route were ever requested", nullptr, tell_no_request},
+    {Rule::match_5, "routes for any service came first", see_routes_for_any_service_first},
+    {Rule::choose_0, "the first route that matches were taken", see_the_first_route_alone},
+    {Rule::choose_2, "a LOCAL route were taken even if the instance does not have the service",
+     see_first<Kind::local>},
+    {Rule::choose_3, "network addresses came before LOCAL", see_first<Kind::network>},
+    {Rule::choose_4, "TRANSPORT came first", see_first<Kind::transport>},
+    {Rule::choose_4, "there were no TRANSPORT routes",
+     [](ScenarioParts& parts) {
+         remove_routes(parts,
+                       [](Route const& route, Routes const&) { return kind_of(route) == Kind::transport; });
+     }},
+    {Rule::send_1, "the mirror address did not belong to the outcome", nullptr, tell_no_mirror},
+    {Rule::send_1, "address and mirror address had changed places", nullptr, tell_the_mirror_first},
+    {Rule::forward_1, "forwarding were always active",
+     [](ScenarioParts& parts) { parts.message_forwarding = MessageForwarding::enabled; }},
+    {Rule::loop_1, "the instance did not know its own addresses",
+     [](ScenarioParts& parts) { parts.addresses.clear(); }},
+};
+
+}  // namespace
+
+std::span<UsualMistake const> usual_mistakes() { return mistakes; }
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,163 @@
+#include "conformance/verdicts/verdict.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "conformance/reports/outcome_text.hpp"
+#include "model/match.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::GoldenCase;
+using Degree = Expectation::Degree;
+
+bool contains(std::span<Outcome const> outcomes, Outcome const& wanted) {
+    return std::any_of(outcomes.begin(), outcomes.end(),
+                       [&](Outcome const& one) { return same(one, wanted); });
+}
+
+bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted) {
+    return std::all_of(wanted.begin(), wanted.end(),
+                       [&](Outcome const& one) { return contains(outcomes, one); });
+}
+
+std::string expected(GoldenCase const& golden) {
+    return fmt::format("expected {}{}", golden.permitted.size() > 1 ? "one of " : "",
+                       text(std::span<Outcome const>(golden.permitted)));
+}
+
+Answers answers_in(Deviations deviations) {
+    Answers result = 0;
+    for (auto const& reading : readings)
+        if (deviations.contains(reading.reading))
+            result = static_cast<Answers>(result | bit(reading.reading));
+    return result;
+}
+
+// What the case itself says an outcome would need.
+std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& response) {
+    auto const* one = std::get_if<OneOutcome>(&response);
+    if (one == nullptr) return std::nullopt;
+    for (auto const& contested : golden.contested)
+        if (same(contested.outcome, one->outcome))
+            return PartialProfile{answers_in(contested.readings), answers_in(contested.readings)};
+    return std::nullopt;
+}
+
+// An answer that is not the permitted one, whatever else it may be.
+Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
+                      PartialProfile const& declared, Response const& response,
+                      std::string const& explanation) {
+    if (auto const needed = listed(golden, response))
+        return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(*needed))};
+    // What the oracle permits without another reading, and the case does not, is no question of readings.
+    auto const needed = expectation.nearest(response, Degree::right, declared, declared.answers);
+    if (needed && needed->fixed == 0)
+        return {Verdict::violates, explanation + "; the oracle permits it, the case does not"};
+    if (needed)
+        return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(*needed))};
+    if (std::holds_alternative<WholeSet>(response))
+        if (auto const under = expectation.nearest(response, Degree::part, declared, declared.answers))
+            return {Verdict::incomplete, fmt::format("{}; a part of what is permitted under {}", explanation,
+                                                     under->fixed == 0 ? "the same readings" : text(*under))};
+    if (auto const excluded = expectation.nearest(response, Degree::right, {}, declared.answers))
+        return {Verdict::violates, fmt::format("{}; permitted only under {}, and the profile declares {}",
+                                               explanation, text(*excluded), text(declared))};
+    return {Verdict::violates, explanation + "; permitted under no reading"};
+}
+
+Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation,
+                        PartialProfile const& declared, Response const& response,
+                        std::string const& explanation) {
+    auto const& permitted = golden.permitted;
+    if (auto const* one = std::get_if<OneOutcome>(&response)) {
+        if (contains(permitted, one->outcome)) return {Verdict::conforms, explanation};
+        return judge_other(golden, expectation, declared, response, explanation);
+    }
+    auto const& outcomes = std::get<WholeSet>(response).outcomes;
+    bool const is_part = contains_all(permitted, outcomes);
+    if (is_part && outcomes.size() == permitted.size()) return {Verdict::conforms, explanation};
+    auto other = judge_other(golden, expectation, declared, response, explanation);
+    // The whole set under another reading says more than a part of the permitted one.
+    if (is_part && other.verdict != Verdict::contested)
+        return {Verdict::incomplete, explanation + "; outcomes are missing"};
+    return other;
+}
+
+// The measure is what the case lists.
+Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectation,
+                          PartialProfile const& declared, Response const& response) {
+    auto const explanation =
+        fmt::format("{}, got {} ({})", expected(golden), text(response, golden.permitted),
+                    text(std::span<Rule const>(golden.rules)));
+    return std::visit(Match{[&](Unsupported const&) -> Judgement {
+                                return {Verdict::unsupported, explanation};
+                            },
+                            [&](Refused const&) -> Judgement {
+                                return {Verdict::error, explanation};
+                            },
+                            // A history is no answer to a scenario, and is not read as one.
+                            [&](OneHistory const&) -> Judgement {
+                                return {Verdict::garbage, explanation};
+                            },
+                            [&](AllHistories const&) -> Judgement {
+                                return {Verdict::garbage, explanation};
+                            },
+                            [&](auto const&) {
+                                return judge_outcome(golden, expectation, declared, response, explanation);
+                            }},
+                      response);
+}
+
+}  // namespace
+
+std::optional<Verdict> verdict_with_id(std::string_view wanted) {
+    auto const found = std::find(verdicts.begin(), verdicts.end(), wanted);
+    if (found == verdicts.end()) return std::nullopt;
+    return static_cast<Verdict>(found - verdicts.begin());
+}
+
+GoldenCase under(PartialProfile const& declared, GoldenCase golden) {
+    if (declared.fixed == 0) return golden;
+    auto const profile = profile_of(declared.answers);
+    RoutingProcess process(golden.scenario);
+    auto const passed = rules_passed(process, profile);
+    auto const is_named = [named = golden.rules](Rule rule) {
+        return std::find(named.begin(), named.end(), rule) != named.end();
+    };
+    golden.rules.clear();
+    for (auto const& rule : rules)
+        if (passed.contains(rule.rule) || (rule.kind == RuleKind::without_step && is_named(rule.rule)))
+            golden.rules.push_back(rule.rule);
+    auto all = answer(process, profile);
+    golden.permitted = std::move(all.permitted);
+    golden.contested.clear();
+    for (auto& one : all.contested)
+        if ((answers_in(one.readings) & declared.fixed) == 0)
+            golden.contested.push_back({std::move(one.outcome), one.readings});
+    return golden;
+}
+
+Judgement judge(GoldenCase const& golden, Expectation const& expectation, PartialProfile const& declared,
+                Response const& response) {
+    // Most runs declare nothing, and copy no case.
+    if (declared.fixed == 0) return judge_as_listed(golden, expectation, declared, response);
+    return judge_as_listed(under(declared, golden), expectation, declared, response);
+}
+
+Verdict verdict_of(Fault const& fault) {
+    switch (fault.kind) {
+        case Lost::crash: return Verdict::crash;
+        case Lost::timeout: return Verdict::timeout;
+        case Lost::garbage: return Verdict::garbage;
+    }
+    return Verdict::garbage;
+}
+
+Judgement judge(GoldenCase const& documented, PartialProfile const& declared, Fault const& fault) {
+    return {verdict_of(fault),
+            fmt::format("{}, but it {}", expected(under(declared, documented)), fault.why)};
+}
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,63 @@
+// What an answer is worth.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "conformance/runner/implementation.hpp"
+#include "conformance/runner/reply.hpp"
+#include "conformance/verdicts/evidence.hpp"
+#include "json/golden_json.hpp"
+
+namespace ssbroute::conformance {
+
+/// From good to bad: of several answers to one case the last in this order counts.
+enum class Verdict : std::uint8_t {
+    /// Permitted.
+    conforms,
+    /// Permitted only under another reading.
+    contested,
+    /// The implementation said that it does not cover this.
+    unsupported,
+    /// A whole set was told, and outcomes are missing in it.
+    incomplete,
+    /// Not permitted under any reading that may be followed.
+    violates,
+    /// The implementation said that it failed.
+    error,
+    crash,
+    timeout,
+    garbage,
+};
+
+inline constexpr std::array<std::string_view, 9> verdicts = {
+    "conforms", "contested", "unsupported", "incomplete", "violates", "error", "crash", "timeout", "garbage"};
+
+constexpr std::string_view id(Verdict verdict) { return verdicts[static_cast<std::size_t>(verdict)]; }
+std::optional<Verdict> verdict_with_id(std::string_view wanted);
+
+/// Whether a run with this verdict fails.
+constexpr bool is_failure(Verdict verdict) { return verdict >= Verdict::incomplete; }
+
+struct Judgement {
+    Verdict verdict;
+    /// One line: what was expected, by which rules, and what came.
+    std::string explanation;
+};
+
+/// The case with what the oracle permits, and by which rules, if these readings are followed.
+formats::GoldenCase under(PartialProfile const& declared, formats::GoldenCase golden);
+
+/// Judges an answer to a golden case. What the case lists is the measure, or with `declared` readings what it
+/// lists under them.
+Judgement judge(formats::GoldenCase const& golden, Expectation const& expectation,
+                PartialProfile const& declared, Response const& response);
+Judgement judge(formats::GoldenCase const& documented, PartialProfile const& declared, Fault const& fault);
+/// What an implementation gets that failed so.
+Verdict verdict_of(Fault const& fault);
+
+}  // namespace ssbroute::conformance

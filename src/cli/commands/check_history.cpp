@@ -1,0 +1,131 @@
+#include "cli/commands/check_history.hpp"
+
+#include <cerrno>
+#include <fmt/format.h>
+#include <fstream>
+#include <iostream>
+#include <optional>
+#include <system_error>
+
+#include "cli/options/numbers.hpp"
+#include "cli/text/history_text.hpp"
+#include "cli/text/output.hpp"
+#include "files/source.hpp"
+#include "json/history_json.hpp"
+#include "json/recording_json.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using delivery::Check;
+using formats::Account;
+using formats::OrderedJson;
+
+std::string_view word(Check::Verdict verdict) {
+    switch (verdict) {
+        case Check::Verdict::permitted: return "permitted";
+        case Check::Verdict::not_permitted: return "not permitted";
+        case Check::Verdict::incomplete: return "incomplete";
+        case Check::Verdict::too_many_states: return "undecided";
+    }
+    return "";
+}
+
+ExitStatus status_of(Check::Verdict verdict) {
+    if (verdict == Check::Verdict::permitted) return ExitStatus::done;
+    return verdict == Check::Verdict::too_many_states ? ExitStatus::undecided : ExitStatus::failure;
+}
+
+// What the recording was judged to be, and the thing in it that is not permitted.
+struct Judged {
+    Check check;
+    std::optional<delivery::Observation> wrong = std::nullopt;
+};
+
+Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& profile,
+                       delivery::JudgeOptions const& options) {
+    std::optional<delivery::Timeline> timeline;
+    std::optional<delivery::Judge> judge;
+    Judged judged;
+    auto const read = formats::read_recording(stream, {[&](delivery::Timeline one) {
+                                                           timeline = std::move(one);
+                                                           judge.emplace(*timeline, profile, options);
+                                                       },
+                                                       [&](delivery::Observation const& one) {
+                                                           if (judge->hear(one)) return true;
+                                                           judged.wrong = one;
+                                                           return false;
+                                                       }});
+    if (!read) return tl::unexpected(read.error());
+    judged.check = judge->finish();
+    return judged;
+}
+
+constexpr std::string_view goes_on = "--states N looks at more";
+
+OrderedJson to_json(Check const& check) {
+    OrderedJson value = {{"verdict", word(check.verdict)}};
+    if (check.verdict == Check::Verdict::permitted) return value;
+    if (check.verdict == Check::Verdict::too_many_states) {
+        value["judged"] = check.place;
+        value["advice"] = goes_on;
+        return value;
+    }
+    value["place"] = fmt::format("/history/{}", check.place);
+    value["instead"] = formats::write_history(check.instead, Account::observable);
+    return value;
+}
+
+std::string to_text(Judged const& judged) {
+    auto const& check = judged.check;
+    std::string const text(word(check.verdict));
+    if (check.verdict == Check::Verdict::permitted) return styled(text, Style::good) + "\n";
+    if (check.verdict == Check::Verdict::too_many_states)
+        return fmt::format("{}: nothing is wrong up to /history/{}, where too much is possible; {}\n",
+                           styled(text, Style::open), check.place, goes_on);
+    auto lines = styled(text, Style::bad) + fmt::format(" at /history/{}\n", check.place);
+    if (judged.wrong) lines += message_line(*judged.wrong);
+    if (check.instead.empty()) return lines + "nothing more is permitted to happen\n";
+    lines += check.verdict == Check::Verdict::incomplete ? "missing:\n" : "permitted there:\n";
+    for (auto const& one : check.instead) lines += message_line(one);
+    return lines;
+}
+
+}  // namespace
+
+CheckHistory::CheckHistory(CLI::App& program)
+    : command_(program.add_subcommand("check-history", "Say whether a recorded history is permitted")) {
+    command_->add_option("FILE", file_, "An object with timeline and history; - is standard input")
+        ->required();
+    add_whole_number(
+        *command_, "--tolerance", "How many seconds a message may take, and clocks may differ (by default 1)",
+        [this](std::uint64_t seconds) {
+            judge_.tolerance = static_cast<delivery::Seconds>(std::min<std::uint64_t>(seconds, 1U << 31U));
+        })
+        ->type_name("SECONDS");
+    add_whole_number(*command_, "--states", "Look at no more than N states of the network",
+                     [this](std::uint64_t number) { judge_.states = number; });
+    command_->add_flag("--json", json_, "Print the verdict as JSON");
+    options_.add_to(*command_);
+}
+
+ExitStatus CheckHistory::run() const {
+    auto const profile = options_.profile();
+    if (!profile) return complain(profile.error());
+    std::ifstream file;
+    if (file_ != "-") {
+        errno = 0;
+        file.open(file_, std::ios::binary);
+        if (!file || file.peek() == std::ifstream::traits_type::eof())
+            return complain({file_, "expected a readable file with something in it" +
+                                        (errno != 0 ? ": " + std::generic_category().message(errno) : "")});
+    }
+    auto const judged = judge(file_ == "-" ? std::cin : file, *profile, judge_);
+    if (!judged) return complain(formats::in_source({file_, ""}, judged.error()));
+    Output output;
+    output.write(json_ ? formats::to_line(to_json(judged->check)) + "\n" : to_text(*judged));
+    auto const status = output.finish();
+    return status == ExitStatus::done ? status_of(judged->check.verdict) : status;
+}
+
+}  // namespace ssbroute::cli

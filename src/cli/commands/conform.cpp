@@ -1,0 +1,305 @@
+#include "cli/commands/conform.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <fmt/format.h>
+#include <fstream>
+#include <memory>
+#include <optional>
+#include <sstream>
+#include <utility>
+
+#include "cli/bundled.hpp"
+#include "cli/commands/conform_laws.hpp"
+#include "cli/corpus.hpp"
+#include "cli/interrupts.hpp"
+#include "cli/options/seconds.hpp"
+#include "cli/text/output.hpp"
+#include "cli/text/report_text.hpp"
+#include "cli/text/shell_word.hpp"
+#include "conformance/reports/comparison.hpp"
+#include "conformance/runner/error_case.hpp"
+#include "files/files.hpp"
+#include "json/corpus.hpp"
+#include "json/golden_timeline_json.hpp"
+#include "system/system.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using conformance::ErrorCase;
+using conformance::Report;
+using formats::GoldenCase;
+using formats::GoldenTimeline;
+
+// A bar on standard error while it is a terminal.
+class ProgressBar {
+public:
+    void show(conformance::Progress const& progress) const {
+        if (!is_shown_ || progress.all == 0) return;
+        constexpr std::size_t width = 40;
+        auto const filled = width * progress.done / progress.all;
+        auto const line =
+            fmt::format("\r[{}{}] {}/{}, {} failed ", std::string(filled, '#'),
+                        std::string(width - filled, '-'), progress.done, progress.all, progress.failures);
+        std::fputs(line.c_str(), stderr);
+    }
+    void clear() const {
+        if (is_shown_) std::fputs("\r\x1b[K", stderr);
+    }
+
+private:
+    bool is_shown_ = system::is_terminal(stderr);
+};
+
+template <typename Case>
+std::vector<std::string> ids_of(std::vector<Case> const& corpus) {
+    std::vector<std::string> ids;
+    ids.reserve(corpus.size());
+    for (auto const& one : corpus) ids.push_back(one.id);
+    return ids;
+}
+
+// All that there is to a case, as text.
+std::string text_of(GoldenCase const& one) { return formats::to_line(formats::write_flat(one)); }
+std::string text_of(GoldenTimeline const& one) { return one.id + one.timeline_json.dump(); }
+std::string text_of(ErrorCase const& one) { return one.id + one.scenario; }
+
+template <typename Case>
+std::string fingerprint(std::vector<Case> const& corpus) {
+    std::uint64_t hash = 0xCBF29CE484222325U;  // FNV-1a
+    for (auto const& one : corpus)
+        for (char const c : text_of(one) + "\n") {
+            hash ^= static_cast<unsigned char>(c);
+            hash *= 0x100000001B3U;
+        }
+    return fmt::format("{:016x}", hash);
+}
+
+std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
+                                                   conformance::PartialProfile const& declared,
+                                                   ReportOptions const& reports) {
+    auto const traces = reports.show_traces() ? conformance::Traces::told : conformance::Traces::left_out;
+    return std::make_unique<conformance::DecisionCase>(golden, declared, traces);
+}
+
+std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
+                                                   conformance::PartialProfile const& /*declared*/,
+                                                   ReportOptions const& /*reports*/) {
+    return std::make_unique<conformance::TimelineCase>(golden);
+}
+
+std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
+                                                   conformance::PartialProfile const& /*declared*/,
+                                                   ReportOptions const& /*reports*/) {
+    return std::make_unique<conformance::RefusalCase>(input);
+}
+
+std::string text_of_file(std::string const& path) {
+    std::ifstream file(path, std::ios::binary);
+    std::ostringstream text;
+    text << file.rdbuf();
+    return text.str();
+}
+
+}  // namespace
+
+Conform::Conform(CLI::App& program)
+    : command_(program.add_subcommand("conform", "Test an implementation against the golden cases")) {
+    command_
+        ->add_option("--impl", implementations_,
+                     "Command that starts the implementation; several are compared side by side")
+        ->type_name("CMD")
+        ->take_all()
+        ->expected(1);
+    command_->add_option("--cases", paths_, "Files or folders with cases (default: the built-in ones)")
+        ->type_name("PATH")
+        ->take_all()
+        ->expected(1);
+    command_->add_option("--filter", globs_, "Run only cases whose id matches; * matches / too")
+        ->type_name("GLOB")
+        ->take_all()
+        ->expected(1);
+    command_->add_flag("--list", list_, "Print the ids of the cases and run nothing");
+    command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
+    command_->add_flag("--errors", errors_, "Test inputs that have to be refused instead of decisions");
+    command_->add_flag("--laws", laws_, "Test with many routes whether the answers agree with each other");
+    command_->add_option("--jobs", jobs_, "Number of processes that run at the same time")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
+    command_->add_option("--timeout", timeout_, "Seconds to wait for an answer")->check(seconds_up_to(a_day));
+    command_->add_option("--repeat", repeat_, "Ask each case N times and show which permitted outcomes occur")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000}).description(""));
+    command_->add_option("--max-failures", most_failures_, "Stop after N failures")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""));
+    command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
+    auto* known = command_
+                      ->add_option("--known", known_,
+                                   "Known failures: `VERDICT CASE` or `unsupported PATTERN` per line")
+                      ->type_name("FILE");
+    command_->add_option("--update-known", known_to_update_, "Write the known failures of this run to FILE")
+        ->type_name("FILE")
+        ->excludes(known);
+    command_->add_flag("--strict", strict_, "Fail if a case is unsupported and not known to be");
+    command_->add_option("--profile", profile_, "Readings that the implementation is expected to follow")
+        ->type_name("FILE");
+    reports_.add_to(*command_);
+}
+
+ExitStatus Conform::run() const {
+    if (auto const sound = reports_.check(); !sound) return complain(sound.error());
+    if (auto const error = contradiction()) return complain(*error);
+    if (laws_) {
+        auto const options = this->options();
+        return options ? check_laws(implementations_, options->limits, stop_on_interrupt())
+                       : complain(options.error());
+    }
+    if (errors_) {
+        auto const corpus =
+            formats::parse_json(embedded::error_cases()).and_then(conformance::read_error_cases);
+        return corpus ? run(*corpus) : complain(corpus.error());
+    }
+    auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(golden_corpus())
+                                        : formats::read_sources(paths_);
+    if (!sources) return complain(sources.error());
+    if (timelines_) {
+        auto const corpus = formats::timelines_of(*sources);
+        return corpus ? run(*corpus) : complain(corpus.error());
+    }
+    auto const corpus = formats::decisions_of(*sources);
+    return corpus ? run(*corpus) : complain(corpus.error());
+}
+
+// Options that do not go together.
+std::optional<Error> Conform::contradiction() const {
+    for (auto const* option : command_->parse_order()) {
+        auto const name = option->get_name();
+        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout")
+            return Error{name, "expected without --laws, which takes only --impl and --timeout"};
+    }
+    if (timelines_ && errors_) return Error{"--errors", "expected without --timelines"};
+    if (errors_ && !paths_.empty())
+        return Error{"--errors", "expected without --cases: its inputs are built in"};
+    if (suite() != conformance::Suite::decisions && !profile_.empty())
+        return Error{"--profile", fmt::format("expected without {}: a profile is of readings of decisions",
+                                              timelines_ ? "--timelines" : "--errors")};
+    if (!list_ && implementations_.empty())
+        return Error{"--impl", "expected the command that starts the implementation"};
+    if (implementations_.size() < 2) return std::nullopt;
+    if (!known_.empty() || !known_to_update_.empty())
+        return Error{known_.empty() ? "--update-known" : "--known", "expected only one --impl with it"};
+    return reports_.only_html() ? std::nullopt
+                                : std::optional(Error{"--report", "expected html with more than one --impl"});
+}
+
+template <typename Case>
+ExitStatus Conform::run(std::vector<Case> const& corpus) const {
+    auto const shard = conformance::shard_from(shard_);
+    if (!shard) return complain({"--shard " + shard_, "expected K/N with K from 1 to N"});
+    auto const ids = ids_of(corpus);
+    auto const places = conformance::select(ids, globs_, *shard);
+    if (places.empty()) return complain({"", "expected at least one case to run, found none"});
+    if (list_) {
+        Output output;
+        for (auto const place : places) output.line(ids[place]);
+        return output.finish();
+    }
+    auto options = this->options();
+    if (!options) return complain(options.error());
+    if (!known_.empty()) {
+        // Read before the run, so that a fault in it is told at once.
+        auto const known = conformance::read_known_failures(known_);
+        if (!known) return complain(known.error());
+        for (auto const& failure : known->failures) options->known.insert(failure.cases);
+    }
+
+    std::vector<Report> reports;
+    for (auto const& implementation : implementations_) {
+        auto report = run(implementation, corpus, places, *options);
+        if (!report) return complain_of(implementation, report.error());
+        report->shard = *shard;
+        // Parts of a run are put together from what is written.
+        if (!reports_.wanted.empty()) report->selection = {globs_, fingerprint(corpus)};
+        report->is_strict = strict_;
+        report->reproduce = reproduce(implementation);
+        reports.push_back(std::move(*report));
+    }
+    if (reports.size() > 1) return compare(reports);
+    return conclude_known(std::move(reports.front()), {ids.begin(), ids.end()});
+}
+
+template <typename Case>
+conformance::OrFault<Report> Conform::run(std::string const& implementation, std::vector<Case> const& corpus,
+                                          std::vector<std::size_t> const& places,
+                                          conformance::RunOptions options) const {
+    options.command = implementation;
+    std::vector<conformance::SelectedCase> cases;
+    cases.reserve(places.size());
+    for (auto const place : places)
+        cases.push_back({place, corpus[place].id, suite_case(corpus[place], options.declared, reports_)});
+    ProgressBar const bar;
+    auto report = conformance::run(cases, options, stop_on_interrupt(),
+                                   [&](conformance::Progress const& progress) { bar.show(progress); });
+    bar.clear();
+    return report;
+}
+
+ExitStatus Conform::conclude_known(Report report, conformance::CaseIds const& existing) const {
+    if (!known_to_update_.empty()) {
+        report.is_strict = true;
+        auto const text = conformance::updated(text_of_file(known_to_update_), existing, report);
+        if (auto const written = write_file(known_to_update_, text); !written)
+            return complain(written.error());
+    }
+    auto const& list = known_.empty() ? known_to_update_ : known_;
+    if (!list.empty()) {
+        auto const known = conformance::read_known_failures(list);
+        if (!known) return complain(known.error());
+        conformance::apply(*known, existing, report);
+    }
+    return conclude(report, reports_);
+}
+
+ExitStatus Conform::compare(std::vector<Report> const& reports) const {
+    auto const written = reports_.write_comparison(reports);
+    if (!written) return complain(written.error());
+    if (!*written) return ExitStatus::unusable;
+    Output output;
+    if (!reports_.use_standard_output()) output.write(conformance::comparison_text(reports));
+    if (auto const status = output.finish(); status != ExitStatus::done) return status;
+    bool const all_pass = std::all_of(reports.begin(), reports.end(),
+                                      [](Report const& report) { return passes(report, summarize(report)); });
+    return all_pass ? ExitStatus::done : ExitStatus::failure;
+}
+
+conformance::Suite Conform::suite() const {
+    if (errors_) return conformance::Suite::errors;
+    return timelines_ ? conformance::Suite::timelines : conformance::Suite::decisions;
+}
+
+Expected<conformance::RunOptions> Conform::options() const {
+    conformance::RunOptions options;
+    options.suite = suite();
+    options.limits.timeout = std::chrono::milliseconds(static_cast<std::int64_t>(timeout_ * 1000));
+    options.jobs = jobs_;
+    options.repeat = repeat_;
+    if (most_failures_ > 0) options.most_failures = most_failures_;
+    if (profile_.empty()) return options;
+    auto const declared = conformance::read_profile_file(profile_);
+    if (!declared) return tl::unexpected(declared.error());
+    options.declared = *declared;
+    return options;
+}
+
+std::string Conform::reproduce(std::string const& implementation) const {
+    auto text = fmt::format("ssbroute conform{}{} --impl {}", timelines_ ? " --timelines" : "",
+                            errors_ ? " --errors" : "", shell_word(implementation));
+    for (auto const& path : paths_) text += " --cases " + shell_word(path);
+    if (!profile_.empty()) text += " --profile " + shell_word(profile_);
+    return text;
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,58 @@
+// ssbroute conform: runs the suite against implementations.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <string>
+#include <vector>
+
+#include "cli/exit_status.hpp"
+#include "cli/options/report_options.hpp"
+#include "conformance/runner/runner.hpp"
+#include "conformance/verdicts/known_failures.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::cli {
+
+class Conform {
+public:
+    explicit Conform(CLI::App& program);
+    [[nodiscard]] bool chosen() const { return command_->parsed(); }
+    [[nodiscard]] ExitStatus run() const;
+
+private:
+    [[nodiscard]] std::optional<Error> contradiction() const;
+    template <typename Case>
+    [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
+    template <typename Case>
+    [[nodiscard]] conformance::OrFault<conformance::Report> run(std::string const& implementation,
+                                                                std::vector<Case> const& corpus,
+                                                                std::vector<std::size_t> const& places,
+                                                                conformance::RunOptions options) const;
+    [[nodiscard]] ExitStatus conclude_known(conformance::Report report,
+                                            conformance::CaseIds const& existing) const;
+    [[nodiscard]] ExitStatus compare(std::vector<conformance::Report> const& reports) const;
+    [[nodiscard]] Expected<conformance::RunOptions> options() const;
+    [[nodiscard]] conformance::Suite suite() const;
+    [[nodiscard]] std::string reproduce(std::string const& implementation) const;
+
+    CLI::App* command_;
+    std::vector<std::string> implementations_;
+    std::vector<std::string> paths_;
+    std::vector<std::string> globs_;
+    bool list_ = false;
+    bool timelines_ = false;
+    bool errors_ = false;
+    bool laws_ = false;
+    std::size_t jobs_ = 1;
+    double timeout_ = 10;
+    std::size_t repeat_ = 1;
+    std::size_t most_failures_ = 0;
+    std::string shard_ = "1/1";
+    std::string known_;
+    std::string known_to_update_;
+    bool strict_ = false;
+    std::string profile_;
+    ReportOptions reports_;
+};
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,15 @@
+// ssbroute conform --laws.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/exit_status.hpp"
+#include "conformance/runner/implementation.hpp"
+
+namespace ssbroute::cli {
+
+ExitStatus check_laws(std::vector<std::string> const& implementations,
+                      conformance::Implementation::Limits limits, conformance::Stop const& stop);
+
+}  // namespace ssbroute::cli

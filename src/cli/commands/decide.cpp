@@ -1,0 +1,254 @@
+#include "cli/commands/decide.hpp"
+
+#include <fmt/format.h>
+#include <iterator>
+#include <sstream>
+#include <utility>
+#include <variant>
+
+#include "cli/options/numbers.hpp"
+#include "cli/text/decision_text.hpp"
+#include "cli/text/output.hpp"
+#include "files/files.hpp"
+#include "import/recogniser.hpp"
+#include "json/explanation_json.hpp"
+#include "json/golden_json.hpp"
+#include "json/golden_timeline_json.hpp"
+#include "json/scenario_json.hpp"
+#include "oracle/answer.hpp"
+#include "oracle/explanation.hpp"
+#include "oracle/follow.hpp"
+#include "oracle/sample.hpp"
+#include "picture/decision_picture.hpp"
+#include "picture/dot.hpp"
+#include "picture/mermaid.hpp"
+#include "picture/svg.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using formats::Json;
+using formats::OrderedJson;
+
+// A scenario and where it stands.
+struct Question {
+    std::string file;
+    std::string golden_case;  // empty: the file is a scenario
+    std::string title;
+    Scenario scenario;
+};
+
+// Scripts and exports are for another command.
+Error no_scenario(formats::Source const& source, Error error) {
+    auto const recognised = formats::recognise(source);
+    if (!recognised || std::holds_alternative<Json>(recognised->content)) return error;
+    return {"",
+            "expected a scenario in JSON, found T-SQL or rows of catalog views; `ssbroute where` answers for "
+            "them"};
+}
+
+// Whether a text begins as `ssbroute cases` prints it: a case a line.
+bool has_lines_of_cases(std::string const& text) {
+    auto const first = formats::parse_json(text.substr(0, text.find('\n')));
+    return first && first->is_object() && first->contains("id") && first->contains("scenario");
+}
+
+Expected<std::vector<Question>> questions_in_lines(formats::Source const& source) {
+    std::vector<Question> questions;
+    std::istringstream lines(source.text);
+    std::size_t number = 0;
+    for (std::string line; std::getline(lines, line);) {
+        ++number;
+        auto const in_line = [&](Error const& error) {
+            return in_source(source, {fmt::format("line {}", number), formats::place_and_message(error)});
+        };
+        auto const document = formats::parse_json(line);
+        if (!document) return tl::unexpected(in_line(document.error()));
+        auto scenario =
+            formats::read_scenario(document->contains("scenario") ? document->at("scenario") : Json());
+        if (!scenario) return tl::unexpected(in_line(scenario.error()));
+        auto const text_of = [&](char const* member) {
+            auto const found = document->find(member);
+            return found != document->end() && found->is_string() ? found->get<std::string>() : std::string();
+        };
+        questions.push_back({source.name, text_of("id"), text_of("title"), std::move(*scenario)});
+    }
+    return questions;
+}
+
+Expected<std::vector<Question>> questions_in(formats::Source source) {
+    if (has_lines_of_cases(source.text)) return questions_in_lines(source);
+    auto const at_file = [&](Error error) { return formats::in_source(source, std::move(error)); };
+    auto document = formats::parse_json(source.text);
+    if (!document) return tl::unexpected(at_file(no_scenario(source, std::move(document.error()))));
+
+    std::vector<Question> questions;
+    // Of a directory of golden groups those with timelines are `simulate`'s.
+    if (formats::is_timeline_group(*document)) return questions;
+    if (!formats::is_golden_group(*document)) {
+        auto scenario = formats::read_scenario(*document);
+        if (!scenario) {
+            bool const is_one = document->contains("message") || document->contains("instance");
+            return tl::unexpected(at_file(is_one ? std::move(scenario.error())
+                                                 : no_scenario(source, std::move(scenario.error()))));
+        }
+        questions.push_back({source.name, "", "", std::move(*scenario)});
+        return questions;
+    }
+    source.text = {};  // not needed any more, and it may be large
+    auto cases = formats::read_golden_group(*document);
+    if (!cases) return tl::unexpected(at_file(std::move(cases.error())));
+    for (auto& golden : *cases)
+        questions.push_back(
+            {source.name, std::move(golden.id), std::move(golden.title), std::move(golden.scenario)});
+    return questions;
+}
+
+Expected<std::vector<Question>> all_questions(std::vector<std::string> const& files) {
+    auto sources = formats::read_sources(files);
+    if (!sources) return tl::unexpected(std::move(sources.error()));
+    std::vector<Question> questions;
+    for (auto& source : *sources) {
+        auto found = questions_in(std::move(source));
+        if (!found) return tl::unexpected(std::move(found.error()));
+        questions.insert(questions.end(), std::make_move_iterator(found->begin()),
+                         std::make_move_iterator(found->end()));
+    }
+    return questions;
+}
+
+// Leaves only the question with this id; an empty one leaves all.
+Expected<void> keep_case(std::vector<Question>& questions, std::string const& id) {
+    if (id.empty()) return {};
+    std::erase_if(questions, [&](Question const& one) { return one.golden_case != id; });
+    if (questions.empty())
+        return tl::unexpected(Error{"--case " + id, "expected the id of a case in the files"});
+    return {};
+}
+
+OrderedJson source_of(Question const& question) {
+    OrderedJson source = {{"file", question.file}};
+    if (!question.golden_case.empty()) source["case"] = question.golden_case;
+    return source;
+}
+
+// The whole answer, or the one outcome that a seed draws.
+Expected<std::vector<OutcomeWithWay>> ask(RoutingProcess& process, QuestionOptions const& options,
+                                          Profile const& profile) {
+    if (!options.seed)
+        return answer_with_ways_within(options.limits, process, profile, options.other_readings());
+    return std::vector{OutcomeWithWay{
+        sample(process, *options.seed, profile), {}, sampled_picks(process, *options.seed, profile)}};
+}
+
+// The same as members of a line.
+Expected<OrderedJson> add_answer(OrderedJson line, RoutingProcess& process, QuestionOptions const& options,
+                                 Profile const& profile) {
+    if (options.seed) {
+        line["outcome"] = formats::write_outcome(sample(process, *options.seed, profile));
+        return line;
+    }
+    return answer_within(options.limits, process, profile, options.other_readings())
+        .map([&](Answer const& answer) {
+            line.update(formats::write_answer(answer, profile));
+            return std::move(line);
+        });
+}
+
+Expected<OrderedJson> add_explained_answer(OrderedJson line, RoutingProcess& process,
+                                           QuestionOptions const& options, Profile const& profile) {
+    if (options.seed) {
+        auto const found = ask(process, options, profile)->front();
+        line["outcome"] =
+            formats::write_outcome(explained(process, found, profile, options.other_readings()), profile);
+        return line;
+    }
+    return explained_answer_within(options.limits, process, profile, options.other_readings())
+        .map([&](std::vector<ExplainedOutcome> const& answer) {
+            formats::write_answer(line, answer, profile);
+            return std::move(line);
+        });
+}
+
+}  // namespace
+
+Decide::Decide(CLI::App& program)
+    : command_(program.add_subcommand("decide", "Say where messages go, and by which rules")) {
+    command_
+        ->add_option("FILE", files_,
+                     "Scenarios and golden groups; - is standard input, a directory is searched")
+        ->required();
+    command_->add_flag("--json", json_, "Print one line of JSON for each answer");
+    command_->add_flag("--explain", explain_, "Explain why the other routes are not used");
+    command_->add_option("--case", case_, "Decide only this golden case")->type_name("ID");
+    diagram_.add_to(*command_, "the decision (its first permitted outcome, or that of --sample)",
+                    {".svg", ".mmd", ".dot"});
+    options_.add_to(*command_);
+    add_whole_number(*command_, "--explanations",
+                     fmt::format("Limit for --explain and --json: outcomes times routes; default {}",
+                                 options_.limits.explanations),
+                     [this](std::uint64_t number) { options_.limits.explanations = number; });
+}
+
+ExitStatus Decide::run() const {
+    auto const profile = options_.profile();
+    if (!profile) return complain(profile.error());
+    auto questions = all_questions(files_);
+    if (!questions) return complain(questions.error());
+    if (auto const kept = keep_case(*questions, case_); !kept) return complain(kept.error());
+    if (diagram_.wanted() && questions->size() != 1)
+        return complain({"--diagram " + diagram_.name(),
+                         fmt::format("expected one question to draw, found {}; --case ID picks a case",
+                                     questions->size())});
+    if (diagram_.wanted())
+        if (auto const drawn = draw(questions->front().scenario, *profile); drawn != ExitStatus::done)
+            return drawn;
+
+    Output output;
+    auto status = ExitStatus::done;
+    for (auto const& question : *questions) {
+        if (!output.works()) break;
+        RoutingProcess process(question.scenario);
+        auto const& name = question.golden_case.empty() ? question.file : question.golden_case;
+        auto line = OrderedJson::object();
+        if (questions->size() > 1) line["source"] = source_of(question);
+        auto const text = json_ ? answer_line(process, *profile, std::move(line))
+                                : answer_text(process, *profile, name, question.title);
+        if (text)
+            output.write(*text);
+        else
+            status = complain({name, text.error().message});
+    }
+    auto const printed = output.finish();
+    return printed == ExitStatus::done ? status : printed;
+}
+
+Expected<std::string> Decide::answer_line(RoutingProcess& process, Profile const& profile,
+                                          formats::OrderedJson line) const {
+    auto const add = explain_ ? add_explained_answer : add_answer;
+    return add(std::move(line), process, options_, profile).map([](OrderedJson const& answered) {
+        return formats::to_line(answered) + "\n";
+    });
+}
+
+Expected<std::string> Decide::answer_text(RoutingProcess& process, Profile const& profile,
+                                          std::string const& name, std::string const& title) const {
+    auto const detail = explain_ ? Detail::everything : Detail::rules;
+    return ask(process, options_, profile).map([&](std::vector<OutcomeWithWay> const& outcomes) {
+        return decision_text({name, title, process, outcomes, profile, options_.other_readings(), detail});
+    });
+}
+
+ExitStatus Decide::draw(Scenario const& scenario, Profile const& profile) const {
+    RoutingProcess process(scenario);
+    auto const answer = ask(process, options_, profile);
+    if (!answer) return complain(answer.error());
+    auto const picks = picks_of(process, profile, options_.other_readings(), answer->front().way);
+    auto const way = follow(process, picks, profile);
+    if (!way) return complain(way.error());
+    auto const drawing = picture::draw(scenario, *way);
+    if (diagram_.ends_in(".svg")) return diagram_.write(picture::svg(drawing));
+    return diagram_.write(diagram_.ends_in(".mmd") ? picture::mermaid(drawing) : picture::dot(drawing));
+}
+
+}  // namespace ssbroute::cli

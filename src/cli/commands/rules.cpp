@@ -1,0 +1,115 @@
+#include "cli/commands/rules.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/catalogue.hpp"
+#include "api/embedded.hpp"
+#include "cli/bundled.hpp"
+#include "cli/corpus.hpp"
+#include "cli/text/output.hpp"
+#include "json/corpus.hpp"
+#include "json/golden_timeline_json.hpp"
+#include "json/json_text.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using interface::CatalogueEntry;
+using interface::parse_catalogue;
+
+std::vector<CatalogueEntry> rules_and_readings() {
+    auto entries = parse_catalogue(embedded::routing());
+    auto readings = parse_catalogue(embedded::readings());
+    entries.insert(entries.end(), readings.begin(), readings.end());
+    return entries;
+}
+
+// For each rule and reading the ids of the cases that show it.
+using Cases = std::map<std::string_view, std::vector<std::string>>;
+
+// The decisions that pass a rule, or that another answer to a reading changes.
+Cases decisions(std::vector<formats::GoldenCase> const& corpus) {
+    Cases cases;
+    for (auto const& golden : corpus) {
+        for (auto const rule : golden.rules) cases[id(rule)].push_back(golden.id);
+        for (auto const& reading : readings)
+            if (std::any_of(golden.contested.begin(), golden.contested.end(),
+                            [&](auto const& one) { return one.readings.contains(reading.reading); }))
+                cases[reading.id].push_back(golden.id);
+    }
+    return cases;
+}
+
+Cases timelines(std::vector<formats::GoldenTimeline> const& corpus) {
+    Cases cases;
+    for (auto const& golden : corpus) {
+        for (auto const rule : golden.rules) cases[id(rule)].push_back(golden.id);
+        for (auto const& otherwise : golden.otherwise)
+            for (auto const reading : otherwise.readings) cases[id(reading)].push_back(golden.id);
+    }
+    return cases;
+}
+
+std::string listed(std::string_view title, std::vector<std::string> const& values) {
+    if (values.empty()) return "";
+    auto text = fmt::format("\n{} ({}):\n", title, values.size());
+    for (auto const& value : values) text += fmt::format("  {}\n", value);
+    return text;
+}
+
+Expected<std::string> text_of(CatalogueEntry const& entry) {
+    auto text = fmt::format("{}\n{}\n\n{}\n", styled(entry.id, Style::bold), entry.text, entry.details);
+    auto const code = formats::parse_json(embedded::code_of_rules()).value();
+    text += listed("Code", code.value(entry.id, std::vector<std::string>()));
+
+    auto const sources = golden_corpus();
+    auto const decided = formats::decisions_of(sources).map(decisions);
+    if (!decided) return tl::unexpected(decided.error());
+    auto const over_time = formats::timelines_of(sources).map(timelines);
+    if (!over_time) return tl::unexpected(over_time.error());
+    auto const of_entry = [&](Cases const& cases) {
+        auto const found = cases.find(entry.id);
+        return found == cases.end() ? std::vector<std::string>() : found->second;
+    };
+    text += listed("Golden cases", of_entry(*decided));
+    text += listed("Golden timelines", of_entry(*over_time));
+    if (entry.id.starts_with("DEFINE-"))
+        text += listed("Golden definitions", {fmt::format("golden/definitions/{}.sql", entry.id)});
+    return text;
+}
+
+}  // namespace
+
+Rules::Rules(CLI::App& program)
+    : command_(program.add_subcommand("rules", "Print the rules and readings, or one of them in full")) {
+    command_->add_option("ID", id_, "The id of a rule or a reading, such as MATCH-2 or expiry-instant");
+}
+
+ExitStatus Rules::run() const {
+    auto const entries = rules_and_readings();
+    Output output;
+    if (id_.empty()) {
+        for (auto const& entry : entries)
+            output.line(
+                fmt::format("{}  {}", styled(fmt::format("{:<12}", entry.id), Style::bold), entry.text));
+        return output.finish();
+    }
+
+    auto const entry = std::find_if(entries.begin(), entries.end(), [&](CatalogueEntry const& one) {
+        return ascii::equal_without_case(one.id, id_);
+    });
+    if (entry == entries.end())
+        return complain({id_, "expected the id of a rule or a reading; `ssbroute rules` lists them"});
+    auto const text = text_of(*entry);
+    if (!text) return complain(text.error());
+    output.write(*text);
+    return output.finish();
+}
+
+}  // namespace ssbroute::cli

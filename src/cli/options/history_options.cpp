@@ -1,0 +1,44 @@
+#include "cli/options/history_options.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <utility>
+
+#include "cli/options/question_options.hpp"
+
+namespace ssbroute::cli {
+
+void HistoryOptions::add_to(CLI::App& command) {
+    command
+        .add_option("--reading", fixed_readings,
+                    "Answer the open question ID with ANSWER; `ssbroute rules` lists them")
+        ->type_name("ID=ANSWER")
+        ->take_all()
+        ->expected(1)
+        ->allow_extra_args(false);
+}
+
+Expected<delivery::ProfileOverTime> HistoryOptions::profile() const {
+    delivery::ProfileOverTime profile;
+    QuestionOptions of_decisions;
+    for (auto const& text : fixed_readings) {
+        auto const equals = text.find('=');
+        auto const reading = delivery::reading_over_time_with_id(text.substr(0, equals));
+        if (equals == std::string::npos || !reading) {
+            of_decisions.fixed_readings.push_back(text);
+            continue;
+        }
+        auto const answer = delivery::answer_with_id(*reading, text.substr(equals + 1));
+        if (!answer)
+            return tl::unexpected(
+                Error{"--reading " + text,
+                      fmt::format("expected one of {}", fmt::join(delivery::entry(*reading).answers, ", "))});
+        profile.prefer(*reading, *answer);
+    }
+    auto decision = of_decisions.profile();
+    if (!decision) return tl::unexpected(std::move(decision.error()));
+    profile.decision = *decision;
+    return profile;
+}
+
+}  // namespace ssbroute::cli

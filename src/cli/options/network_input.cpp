@@ -1,0 +1,135 @@
+#include "cli/options/network_input.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+#include "api/imported_messages.hpp"
+#include "api/imported_network.hpp"
+#include "cli/text/output.hpp"
+#include "files/files.hpp"
+#include "json/golden_timeline_json.hpp"
+#include "json/object_reader.hpp"
+#include "json/timeline_json.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using formats::Json;
+
+bool begins_as_object(std::string const& text) {
+    auto const first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+    return first != std::string::npos && text[first] == '{';
+}
+
+// What `import` prints has instances, too, and nothing that only a timeline has.
+bool is_timeline(Json const& document) {
+    if (!document.is_object()) return false;
+    auto const has = [&](char const* member) { return document.contains(member); };
+    bool const is_import = has("instances") && !has("start") && !has("events") && !has("conversations");
+    return !is_import && !has("instance") && !has("databases");
+}
+
+Expected<std::vector<NamedTimeline>> timelines_in(Json const& document, formats::Source const& source,
+                                                  bool in_cases) {
+    if (!in_cases || !formats::is_timeline_group(document)) {
+        bool const is_inside = document.contains("timeline");
+        auto timeline = formats::read_timeline(is_inside ? document["timeline"] : document);
+        if (timeline) return std::vector{NamedTimeline{"", "", std::move(*timeline)}};
+        auto error = is_inside ? formats::below("/timeline", std::move(timeline.error()))
+                               : std::move(timeline.error());
+        return tl::unexpected(formats::in_source(source, std::move(error)));
+    }
+    auto cases = formats::read_timeline_group(document);
+    if (!cases) return tl::unexpected(formats::in_source(source, std::move(cases.error())));
+    std::vector<NamedTimeline> timelines;
+    timelines.reserve(cases->size());
+    for (auto& golden : *cases)
+        timelines.push_back({std::move(golden.id), std::move(golden.title), std::move(golden.timeline)});
+    return timelines;
+}
+
+}  // namespace
+
+void NetworkInput::add_to(CLI::App& command, std::string const& what) {
+    command.add_option("TIMELINE", file_,
+                       what + ", a script, an export, or the output of import; - is standard input");
+    command
+        .add_option("--instance", import_.files_of_instances,
+                    "FILE is a script or an export of the instance NAME; may be given several times")
+        ->type_name("NAME=FILE")
+        ->take_all()
+        ->expected(1)
+        ->allow_extra_args(false);
+    command
+        .add_option("--alias", other_names_,
+                    "HOST is another name of the instance NAME, such as that of a listener")
+        ->type_name("HOST=NAME")
+        ->take_all()
+        ->expected(1)
+        ->allow_extra_args(false);
+    import_.add_reading_to(command);
+}
+
+Expected<std::vector<NamedTimeline>> NetworkInput::timelines() const { return read(true); }
+
+Expected<delivery::Timeline> NetworkInput::timeline() const {
+    return read(false).map([](std::vector<NamedTimeline> one) { return std::move(one.front().timeline); });
+}
+
+Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
+    if (file_.empty() && import_.files_of_instances.empty())
+        return tl::unexpected(Error{"TIMELINE", "expected a file, here or by --instance NAME=FILE"});
+    std::vector<formats::InstanceSources> all;
+    if (!file_.empty()) {
+        auto sources = formats::read_sources({file_});
+        if (!sources) return tl::unexpected(std::move(sources.error()));
+        bool const is_alone = sources->size() == 1 && import_.files_of_instances.empty();
+        if (is_alone && begins_as_object(sources->front().text)) {
+            auto const document = formats::parse_json(sources->front().text);
+            if (!document) return tl::unexpected(formats::in_source(sources->front(), document.error()));
+            if (is_timeline(*document)) return timelines_in(*document, {file_, ""}, in_cases);
+        }
+        all.push_back({std::string(local_instance), std::move(*sources)});
+    }
+    if (!import_.files_of_instances.empty()) {
+        auto of_instances = import_.sources();
+        if (!of_instances) return tl::unexpected(std::move(of_instances.error()));
+        for (auto& one : *of_instances) all.push_back(std::move(one));
+    }
+    return network(all).map([](delivery::Timeline timeline) {
+        return std::vector{NamedTimeline{"", "", std::move(timeline)}};
+    });
+}
+
+Expected<delivery::Timeline> NetworkInput::network(
+    std::vector<formats::InstanceSources> const& sources) const {
+    auto const reading = import_.reading();
+    if (!reading) return tl::unexpected(reading.error());
+    auto const import = formats::import(sources, *reading);
+    if (!import) return tl::unexpected(import.error());
+    std::vector<interface::OtherName> other_names;
+    for (auto const& text : other_names_) {
+        auto named = name_and_value("--alias", text);
+        if (!named) return tl::unexpected(std::move(named.error()));
+        other_names.push_back({std::move(named->name), std::move(named->value)});
+    }
+    auto network = interface::network_of(*import, other_names);
+    if (!network) return tl::unexpected(std::move(network.error()));
+
+    tell(import->reported, formats::Severity::warning);
+    for (auto const& assumed : network->assumed) complain({"", assumed});
+    for (auto const& one : network->elsewhere)
+        complain({one.server, fmt::format("route {} of {} leads to {}, which is none of the given servers",
+                                          one.route, one.database, one.address.text())});
+    auto sent = interface::conversations_of(*import, reading->now);
+    for (auto const& remark : sent.remarks) complain({"", remark});
+    return delivery::Timeline::create({reading->now,
+                                       {},
+                                       std::move(network->instances),
+                                       std::move(sent.conversations),
+                                       std::move(sent.events)});
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,53 @@
+#include "cli/options/question_options.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "cli/options/numbers.hpp"
+
+namespace ssbroute::cli {
+
+void add_limit_of_ways(CLI::App& command, Limits& limits) {
+    add_whole_number(command, "--ways",
+                     fmt::format("Refuse a message that can take more than N ways; default {}", limits.ways),
+                     [&limits](std::uint64_t number) { limits.ways = number; });
+}
+
+void QuestionOptions::add_to(CLI::App& command) {
+    add_whole_number(command, "--sample", "Answer with one permitted outcome, drawn from SEED",
+                     [this](std::uint64_t number) { seed = number; })
+        ->type_name("SEED");
+    command
+        .add_option("--reading", fixed_readings,
+                    "Answer the open question ID with ANSWER; `ssbroute rules` lists them")
+        ->type_name("ID=ANSWER")
+        ->take_all()
+        ->expected(1);
+    command.add_flag("--no-contested", no_contested, "Leave out what only another reading permits");
+    add_limit_of_ways(command, limits);
+}
+
+Expected<Profile> QuestionOptions::profile() const {
+    Profile profile;
+    std::optional<Reading> fixed_already[readings.size()];
+    for (auto const& text : fixed_readings) {
+        auto const fault = [&](std::string message) {
+            return tl::unexpected(Error{"--reading " + text, std::move(message)});
+        };
+        auto const equals = text.find('=');
+        auto const reading = reading_with_id(text.substr(0, equals));
+        if (equals == std::string::npos || !reading)
+            return fault("expected ID=ANSWER with the id of a reading; `ssbroute rules` lists them");
+        auto const answer = answer_with_id(*reading, text.substr(equals + 1));
+        if (!answer)
+            return fault(fmt::format("expected one of {}", fmt::join(entry(*reading).answers, ", ")));
+        auto& earlier = fixed_already[static_cast<std::size_t>(*reading)];
+        if (earlier && profile.preferred(*reading) != *answer)
+            return fault("expected one answer for a reading, found two");
+        earlier = *reading;
+        profile.prefer(*reading, *answer);
+    }
+    return profile;
+}
+
+}  // namespace ssbroute::cli

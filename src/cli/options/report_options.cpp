@@ -1,0 +1,143 @@
+#include "cli/options/report_options.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <fmt/format.h>
+#include <fstream>
+#include <iterator>
+#include <system_error>
+
+#include "cli/text/output.hpp"
+#include "cli/text/report_text.hpp"
+#include "conformance/reports/comparison.hpp"
+#include "conformance/reports/report_html.hpp"
+#include "conformance/reports/report_json.hpp"
+#include "conformance/reports/report_junit.hpp"
+#include "conformance/reports/report_tap.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using conformance::Report;
+using conformance::Summary;
+
+enum class Traced : std::uint8_t { no, yes };
+
+struct Kind {
+    std::string_view name;
+    Traced traced;
+    std::string (*write)(Report const&, Summary const&);
+};
+
+constexpr Kind kinds[] = {{"junit", Traced::no, conformance::junit_report},
+                          {"json", Traced::yes, conformance::json_report},
+                          {"html", Traced::yes, conformance::html_report},
+                          {"tap", Traced::no, conformance::tap_report}};
+
+struct Wanted {
+    Kind const* kind;
+    std::string file;
+};
+
+Wanted wanted_from(std::string const& text) {
+    auto const equals = text.find('=');
+    auto const found = std::find_if(std::begin(kinds), std::end(kinds),
+                                    [&](Kind const& kind) { return kind.name == text.substr(0, equals); });
+    bool const is_complete =
+        found != std::end(kinds) && equals != std::string::npos && equals + 1 < text.size();
+    return is_complete ? Wanted{found, text.substr(equals + 1)} : Wanted{nullptr, ""};
+}
+
+constexpr std::string_view standard_output = "-";
+
+// False if standard output takes no more, which is told.
+Expected<bool> write_text(std::string const& file, std::string const& text) {
+    if (file != standard_output) return write_file(file, text);
+    Output output;
+    output.write(text);
+    return output.finish() == ExitStatus::done;
+}
+
+}  // namespace
+
+Expected<bool> write_file(std::string const& path, std::string const& text) {
+    errno = 0;
+    std::ofstream file(path, std::ios::binary);
+    file << text;
+    file.close();
+    if (file) return true;
+    auto const reason = std::generic_category().message(errno);
+    return tl::unexpected(Error{path, "could not be written: " + reason});
+}
+
+void ReportOptions::add_to(CLI::App& command) {
+    command
+        .add_option("--report", wanted,
+                    "Write a report (KIND: junit, json, html or tap); - is standard output")
+        ->type_name("KIND=FILE")
+        ->take_all()
+        ->expected(1);
+}
+
+Expected<bool> ReportOptions::check() const {
+    std::size_t on_standard_output = 0;
+    for (auto const& text : wanted) {
+        auto const one = wanted_from(text);
+        if (one.kind == nullptr)
+            return tl::unexpected(
+                Error{"--report " + text, "expected KIND=FILE with junit, json, html or tap"});
+        if (one.file == standard_output && ++on_standard_output > 1)
+            return tl::unexpected(Error{"--report " + text, "expected one report on standard output"});
+    }
+    return true;
+}
+
+bool ReportOptions::show_traces() const {
+    return std::any_of(wanted.begin(), wanted.end(), [](std::string const& text) {
+        auto const* kind = wanted_from(text).kind;
+        return kind != nullptr && kind->traced == Traced::yes;
+    });
+}
+
+bool ReportOptions::use_standard_output() const {
+    return std::any_of(wanted.begin(), wanted.end(),
+                       [](std::string const& text) { return wanted_from(text).file == standard_output; });
+}
+
+bool ReportOptions::only_html() const {
+    return std::all_of(wanted.begin(), wanted.end(),
+                       [](std::string const& text) { return text.rfind("html=", 0) == 0; });
+}
+
+Expected<bool> ReportOptions::write_comparison(std::vector<Report> const& reports) const {
+    for (auto const& text : wanted)
+        if (auto written = write_text(wanted_from(text).file, conformance::comparison_html(reports));
+            !written || !*written)
+            return written;
+    return true;
+}
+
+Expected<bool> ReportOptions::write(Report const& report, Summary const& summary) const {
+    for (auto const& text : wanted) {
+        auto const one = wanted_from(text);
+        if (auto written = write_text(one.file, one.kind->write(report, summary)); !written || !*written)
+            return written;
+    }
+    return true;
+}
+
+ExitStatus conclude(Report const& report, ReportOptions const& options) {
+    auto const summary = summarize(report);
+    auto const written = options.write(report, summary);
+    if (!written) return complain(written.error());
+    if (!*written) return ExitStatus::unusable;
+    if (!options.use_standard_output()) {
+        Output output;
+        output.write(report_text(report, summary));
+        if (auto const status = output.finish(); status != ExitStatus::done) return status;
+    }
+    return passes(report, summary) ? ExitStatus::done : ExitStatus::failure;
+}
+
+}  // namespace ssbroute::cli

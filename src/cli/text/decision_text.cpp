@@ -1,0 +1,157 @@
+#include "cli/text/decision_text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <optional>
+#include <variant>
+
+#include "cli/text/output.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+// More outcomes than that are listed without their rules.
+constexpr std::size_t most_traces = 8;
+// More routes than that are counted, not named.
+constexpr std::size_t most_names = 8;
+
+std::string listed(std::vector<std::string> const& names) {
+    if (names.size() > most_names) return fmt::format("{} routes", names.size());
+    return fmt::format("{}", fmt::join(names, ", "));
+}
+
+// What a step looked for where it found nothing.
+std::string nothing_found(Rule rule) {
+    switch (rule) {
+        case Rule::match_1: return "no route with this service name and this identifier";
+        case Rule::match_2: return "no route with this service name and no identifier";
+        case Rule::match_3: return "no route with this service name and an identifier";
+        case Rule::match_4: return "no route to the dynamic routing service";
+        case Rule::match_5: return "no route with neither service name nor identifier";
+        case Rule::match_7: return "no step matches";
+        case Rule::choose_1: return "no mirrored route";
+        case Rule::choose_2: return "no LOCAL route";
+        case Rule::choose_3: return "no route with a network address";
+        case Rule::choose_4: return "no TRANSPORT route";
+        case Rule::choose_5: return "nothing is left to choose";
+        default: return "nothing";
+    }
+}
+
+std::string looked_at(TraceStep const& step) {
+    if (step.table) return fmt::format("sys.routes of {}", *step.table);
+    if (step.expired) return "expired: " + listed(*step.expired);
+    if (step.chosen && step.chosen->empty()) return "the supposed LOCAL route";
+    if (step.chosen && step.routes->size() == 1) return *step.chosen;
+    if (step.chosen) return fmt::format("{}, among {}", *step.chosen, listed(*step.routes));
+    if (step.address && step.mirror_address)
+        return fmt::format("{} or {}", *step.address, *step.mirror_address);
+    if (step.address) return *step.address;
+    if (step.reason) return *step.reason;
+    if (step.database) return "database " + *step.database;
+    if (step.routes && !step.routes->empty()) return listed(*step.routes);
+    return nothing_found(step.rule);
+}
+
+}  // namespace
+
+std::string step_line(TraceStep const& step) {
+    auto const text = fmt::format("    {:<12}{}", id(step.rule), looked_at(step));
+    return styled(visible(text), step.passing == Passing::passed ? Style::plain : Style::dim) + "\n";
+}
+
+std::string contested_text(std::string const& outcome, Deviations deviations) {
+    std::vector<std::string_view> ids;
+    for (auto const& reading : readings)
+        if (deviations.contains(reading.reading)) ids.push_back(reading.id);
+    return fmt::format("the documents disagree; they also permit: {} ({})", outcome, fmt::join(ids, ", "));
+}
+
+namespace {
+
+Style style_of(Outcome const& outcome) {
+    return std::holds_alternative<Delay>(outcome) || std::holds_alternative<Drop>(outcome) ? Style::bad
+                                                                                           : Style::good;
+}
+
+// The routes not taken, table by table, in columns.
+std::string why_not_text(std::vector<WhyNot> const& routes) {
+    std::size_t widest = 0;
+    for (auto const& route : routes) widest = std::max(widest, route.route.size());
+
+    std::string text;
+    std::string_view table;
+    for (auto const& route : routes) {
+        if (text.empty() || route.table != table)
+            text += visible(fmt::format("    not taken, of sys.routes of {}:", route.table)) + "\n";
+        table = route.table;
+        text += visible(fmt::format("      {:<{}}  {:<12}{}", route.route, widest, id(route.rule),
+                                    route.because)) +
+                "\n";
+    }
+    return text;
+}
+
+std::string explanation_text(Explanation const& explanation) {
+    auto text = why_not_text(explanation.why_not);
+    if (auto const& status = explanation.transmission_status)
+        text += fmt::format("    transmission_status, {}: {}\n", status->number, status->meaning);
+    return text;
+}
+
+std::string trace_text(Explanation const& explanation) {
+    std::string text;
+    for (auto const& step : explanation.trace) text += step_line(step);
+    return text;
+}
+
+class LastChoice final : public Observer {
+public:
+    void passed(Step const& step) override {
+        if (auto const* choice = std::get_if<RouteChosen>(&step.finding)) route_ = choice->route.name;
+    }
+    [[nodiscard]] std::optional<std::string> const& route() const { return route_; }
+
+private:
+    std::optional<std::string> route_;
+};
+
+std::string outcome_line(DecisionToPrint const& decision, OutcomeWithWay const& found) {
+    LastChoice choice;
+    repeat(decision.process, decision.profile, decision.other_readings, found.way, choice);
+    auto const line = visible(in_words(found.outcome) + by_route(choice.route()));
+    if (found.readings.empty()) return "  " + styled(line, style_of(found.outcome)) + "\n";
+    return "  " + styled(contested_text(line, found.readings), Style::open) + "\n";
+}
+
+}  // namespace
+
+std::string decision_text(DecisionToPrint const& decision) {
+    auto text = styled(visible(decision.name), Style::bold) + "\n";
+    if (!decision.title.empty()) text += visible(decision.title) + "\n";
+    text += visible(in_words(decision.process.scenario())) + "\n";
+
+    std::string last_trace;
+    std::size_t traces = 0;
+    for (auto const& found : decision.outcomes) {
+        text += outcome_line(decision, found);
+        bool const permitted = found.readings.empty();
+        if ((!permitted && decision.detail == Detail::rules) || traces == most_traces) continue;
+        // A reading often changes nothing but the end.
+        auto const explanation =
+            explained(decision.process, found, decision.profile, decision.other_readings).explanation;
+        auto const trace = trace_text(explanation);
+        if (trace == last_trace) {
+            text += "    by the same steps\n";
+            continue;
+        }
+        ++traces;
+        text += trace;
+        last_trace = trace;
+        if (decision.detail == Detail::everything) text += explanation_text(explanation);
+    }
+    return text + "\n";
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,128 @@
+#include "cli/text/history_text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <vector>
+
+#include "delivery/simulation/event_words.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using namespace delivery;
+
+std::string observation_in_words(Observation const& one) {
+    auto const& object = shown_object(one);
+    switch (one.kind) {
+        case ObservationKind::send: return "sent to " + object;
+        case ObservationKind::forward: return "forwarded to " + object;
+        case ObservationKind::deliver: return "delivered to database " + object;
+        case ObservationKind::duplicate: return "arrived again in database " + object;
+        case ObservationKind::delay: return "delayed";
+        case ObservationKind::drop: return "dropped";
+        case ObservationKind::discard: return fmt::format("discarded for its {}", object);
+        case ObservationKind::go_round: return "goes round until its lifetime ends";
+        case ObservationKind::unreachable: return object + " cannot be reached";
+        case ObservationKind::stray:
+            return fmt::format("strayed to database {}, which knows no such conversation", object);
+        case ObservationKind::hold:
+            return fmt::format("held back in database {} until an earlier message is there", object);
+        case ObservationKind::request_route: return "a route to " + object + " is requested";
+        case ObservationKind::claims: return object + " says that it is the principal";
+        case ObservationKind::denies: return object + " says that it is not the principal";
+        case ObservationKind::no_answer: return object + " does not answer";
+        case ObservationKind::pin: return "from now on the conversation carries " + object;
+        case ObservationKind::acknowledge: return "acknowledged";
+        case ObservationKind::refuse: return "refused: the conversation is not with " + object;
+        case ObservationKind::ignore: return "ignored: the conversation is not with " + object;
+        case ObservationKind::error: return "the conversation ends in an error";
+        case ObservationKind::expire: return "the lifetime of the conversation is over";
+    }
+    return "";
+}
+
+Style style_of(ObservationKind kind) {
+    switch (kind) {
+        case ObservationKind::deliver:
+        case ObservationKind::pin:
+        case ObservationKind::acknowledge: return Style::good;
+        case ObservationKind::delay:
+        case ObservationKind::drop:
+        case ObservationKind::discard:
+        case ObservationKind::go_round:
+        case ObservationKind::unreachable:
+        case ObservationKind::stray:
+        case ObservationKind::refuse:
+        case ObservationKind::error:
+        case ObservationKind::expire: return Style::bad;
+        default: return Style::plain;
+    }
+}
+
+std::string rules_of(Observation const& one) {
+    std::vector<std::string_view> ids;
+    for (auto const& entry : rules)
+        if (one.rules.contains(entry.rule)) ids.push_back(entry.id);
+    for (auto const& entry : rules_over_time)
+        if (one.rules_over_time.contains(entry.rule) &&
+            std::find(ids.begin(), ids.end(), entry.id) == ids.end())
+            ids.push_back(entry.id);
+    return fmt::format("{}", fmt::join(ids, " "));
+}
+
+std::string_view prefix_of(Part part) {
+    switch (part) {
+        case Part::message: return "";
+        case Part::acknowledgement: return "acknowledgement: ";
+        case Part::error: return "error: ";
+    }
+    return "";
+}
+
+}  // namespace
+
+std::string observation_line(Observation const& one) {
+    auto text = fmt::format("  {}  {}  ", one.at.text(), visible(one.instance));
+    text += styled(visible(fmt::format("{}{}", prefix_of(one.part), observation_in_words(one))),
+                   style_of(one.kind));
+    if (one.again_at) text += fmt::format(", tried again at {}", one.again_at->text());
+    auto const by = rules_of(one);
+    if (!by.empty()) {
+        auto const table = one.table.empty() ? "" : fmt::format("sys.routes of {}: ", one.table);
+        text += "\n      " + styled(visible(table + by), Style::dim);
+    }
+    if (one.status)
+        text += fmt::format("\n      transmission_status, {}: {}", one.status->number, one.status->meaning);
+    return text + "\n";
+}
+
+std::string message_line(Observation const& one) {
+    auto text = observation_line(one);
+    // Behind the time.
+    return text.insert(text.find("  ", 2) + 2, styled(visible(one.message), Style::bold) + "  ");
+}
+
+void HistoryPrinter::hear(Observation const& one) {
+    print_changes(one.events);
+    output_.write(message_line(one));
+    verdicts_.hear(one);
+}
+
+void HistoryPrinter::print_changes(std::size_t until) {
+    auto const& events = timeline_.events();
+    for (; printed_ < std::min(until, events.size()); ++printed_)
+        if (auto const words = change_in_words(timeline_, events[printed_].kind); !words.empty())
+            output_.write(fmt::format("  {}  {}\n", events[printed_].at.text(), visible(words)));
+}
+
+void HistoryPrinter::finish() {
+    print_changes(timeline_.events().size());
+    auto const verdicts = verdicts_.all();
+    if (verdicts.empty()) output_.write("nothing is sent\n");
+    for (auto const& one : verdicts)
+        output_.write(fmt::format("{}: {}\n", styled(visible(one.message), Style::bold),
+                                  styled(visible(one.words), one.is_delivered ? Style::good : Style::bad)));
+}
+
+}  // namespace ssbroute::cli

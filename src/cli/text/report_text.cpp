@@ -1,0 +1,177 @@
+#include "cli/text/report_text.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <sstream>
+#include <string_view>
+#include <vector>
+
+#include "cli/text/output.hpp"
+#include "conformance/reports/printable.hpp"
+#include "conformance/verdicts/likely_cause.hpp"
+#include "json/json_text.hpp"
+#include "model/utf_8.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using conformance::CaseReport;
+using conformance::printable;
+using conformance::Report;
+using conformance::Summary;
+using conformance::Verdict;
+
+Style style_of(Verdict verdict) {
+    if (verdict == Verdict::conforms) return Style::good;
+    return conformance::is_failure(verdict) ? Style::bad : Style::open;
+}
+
+std::string indented(std::string const& text) {
+    std::string result = "      ";
+    for (char const c : printable(text)) result += c == '\n' ? "\n      " : std::string(1, c);
+    return result;
+}
+
+std::string case_text(CaseReport const& one) {
+    auto const known = one.known == conformance::Known::yes ? " (known)" : "";
+    auto text = fmt::format("{}{} {}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
+                            styled(printable(one.id), Style::bold), printable(one.explanation));
+    if (!one.error_tail.empty())
+        text += fmt::format("    standard error ends:\n{}\n", indented(one.error_tail));
+    return text;
+}
+
+// Each with the case that shows it best.
+std::string causes_text(Report const& report, Summary const& summary) {
+    if (summary.causes.empty()) return "";
+    std::string text = "Likely cause, the likeliest first; `ssbroute rules ID` prints a rule:\n";
+    for (auto const& cause : summary.causes) {
+        auto const shown = std::find_if(report.cases.begin(), report.cases.end(),
+                                        [&](CaseReport const& one) { return one.id == cause.simplest; });
+        text += fmt::format("{}  {}\n    {}\n    {}\n", styled(cause.rule, Style::bold), in_words(cause),
+                            printable(shown->id), printable(shown->explanation));
+    }
+    return text + "\n";
+}
+
+std::string unsupported_text(Summary const& summary) {
+    constexpr std::size_t most_shown = 3;
+    std::string text;
+    for (auto const& reason : summary.unsupported) {
+        text += fmt::format("{} {} cases: {}\n   ", styled("unsupported", Style::open), reason.cases.size(),
+                            printable(shortened(reason.why)));
+        for (std::size_t i = 0; i < std::min(reason.cases.size(), most_shown); ++i)
+            text += " " + printable(reason.cases[i]);
+        text += reason.cases.size() > most_shown ? " ...\n" : "\n";
+    }
+    return text;
+}
+
+// The cases that do not conform, those first that fail the run.
+std::string cases_text(Report const& report) {
+    constexpr std::size_t most_shown = 20;
+    std::vector<CaseReport const*> cases;
+    for (auto const& one : report.cases)
+        if (one.verdict != Verdict::conforms && one.verdict != Verdict::unsupported && one.was_asked)
+            cases.push_back(&one);
+    std::stable_partition(cases.begin(), cases.end(),
+                          [&](CaseReport const* one) { return fails(report, *one); });
+    std::string text;
+    for (std::size_t i = 0; i < std::min(cases.size(), most_shown); ++i) text += case_text(*cases[i]);
+    if (cases.size() > most_shown)
+        text += fmt::format("{} more cases do not conform; `--report html=report.html` shows all\n",
+                            cases.size() - most_shown);
+    return text;
+}
+
+// Those that were left when the implementation was given up.
+std::string not_asked_text(Report const& report) {
+    auto const was_not_asked = [](CaseReport const& one) { return !one.was_asked; };
+    auto const first = std::find_if(report.cases.begin(), report.cases.end(), was_not_asked);
+    if (first == report.cases.end()) return "";
+    std::string const verdict(id(first->verdict));
+    std::string why = "was not asked any more";
+    for (auto const& seen : first->seen)
+        if (seen.response.contains(verdict) && seen.response[verdict].is_string())
+            why = seen.response[verdict].get<std::string>();
+    return fmt::format("{} {} cases: the implementation {}\n", styled(verdict, style_of(first->verdict)),
+                       std::count_if(first, report.cases.end(), was_not_asked), printable(why));
+}
+
+std::string frequencies_text(Report const& report) {
+    if (report.repeat == 1) return "";
+    std::string text = fmt::format("\nEach case was asked {} times:\n", report.repeat);
+    for (auto const& one : report.cases) {
+        if (one.permitted.size() < 2) continue;
+        text += fmt::format("  {}\n", printable(one.id));
+        for (auto const& seen : frequencies(one))
+            text +=
+                fmt::format("    {:<10} {}\n", id(seen.frequency), printable(formats::to_line(seen.outcome)));
+    }
+    return text;
+}
+
+std::string profile_text(Report const& report, Summary const& summary) {
+    std::string text;
+    std::vector<std::string_view> not_seen;
+    for (auto const& reading : readings_of(report)) {
+        auto const& finding = summary.profile.of(reading.reading);
+        bool const is_inconsistent = std::holds_alternative<conformance::Inconsistent>(finding);
+        if (std::holds_alternative<conformance::NotSeen>(finding))
+            not_seen.push_back(reading.id);
+        else
+            text += "  " +
+                    styled(printable(conformance::text(reading.reading, finding)),
+                           is_inconsistent ? Style::bad : Style::plain) +
+                    "\n";
+    }
+    if (text.empty()) return "";
+    if (!not_seen.empty()) text += fmt::format("  not seen: {}\n", fmt::join(not_seen, ", "));
+    return "\nWhere the documents leave a question open, it answers:\n" + text;
+}
+
+std::string counts_text(Report const& report, Summary const& summary) {
+    auto text = fmt::format("\n{} {}: {} cases", printable(report.implementation.name),
+                            printable(report.implementation.version), report.cases.size());
+    for (std::size_t i = 0; i < conformance::verdicts.size(); ++i)
+        if (summary.by_verdict[i] > 0)
+            text += fmt::format(", {} {}", summary.by_verdict[i], conformance::verdicts[i]);
+    return text + "\n";
+}
+
+std::string last_line(Report const& report, Summary const& summary) {
+    auto text = passes(report, summary) ? styled("passed", Style::good) : styled("failed", Style::bad);
+    if (auto const count = summary.count(Verdict::unsupported); count > 0)
+        text += fmt::format("; {} of {} cases were not answered", count, report.cases.size());
+    return text + "\n";
+}
+
+}  // namespace
+
+std::string report_text(Report const& report, Summary const& summary) {
+    auto text = causes_text(report, summary);
+    for (auto const& check : report.checks)
+        if (check.held == conformance::Held::no)
+            text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
+                                printable(check.text));
+    text += cases_text(report) + not_asked_text(report) + unsupported_text(summary) +
+            frequencies_text(report) + profile_text(report, summary);
+    if (!report.ratchet.empty())
+        text += "\nLines to change in the list of known failures (--update-known FILE does it):\n";
+    for (auto const& line : report.ratchet) text += "  " + printable(line) + "\n";
+    text += counts_text(report, summary);
+    if (report.ending == conformance::Ending::interrupted)
+        text += fmt::format("ended after {} of {} cases\n", report.cases.size(), report.selected);
+    return text + last_line(report, summary);
+}
+
+ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault) {
+    complain({"--impl " + implementation, "the implementation " + fault.why});
+    std::istringstream tail(printable(fault.error_tail));
+    for (std::string line; std::getline(tail, line);) std::fputs(("    " + line + "\n").c_str(), stderr);
+    return ExitStatus::unusable;
+}
+
+}  // namespace ssbroute::cli

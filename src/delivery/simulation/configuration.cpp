@@ -1,0 +1,320 @@
+#include "delivery/simulation/configuration.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "model/match.hpp"
+
+namespace ssbroute::delivery {
+namespace {
+
+std::pair<InstanceNumber, InstanceNumber> link(InstanceNumber one, InstanceNumber other) {
+    return std::minmax(one, other);
+}
+
+tl::unexpected<Error> fault(std::string where, std::string message) {
+    return tl::unexpected(Error{std::move(where), std::move(message)});
+}
+
+InstanceParts parts_of(Instance const& instance) {
+    InstanceParts parts;
+    parts.message_forwarding = instance.message_forwarding();
+    parts.addresses.assign(instance.addresses().begin(), instance.addresses().end());
+    parts.databases.assign(instance.databases().begin(), instance.databases().end());
+    return parts;
+}
+
+template <typename Mirrored>
+auto mirrored_as(Mirrored& databases, std::string const& name) {
+    return std::find_if(databases.begin(), databases.end(),
+                        [&](MirroredDatabase const& one) { return one.name == name; });
+}
+
+// A mirror answers for its databases as if their brokers were disabled; a listener is with the principal.
+Expected<Instance> as_it_answers(InstanceNow const& now) {
+    if (now.mirrored_databases.empty() && now.whole.pending_route_requests().empty()) return now.whole;
+    auto parts = parts_of(now.whole);
+    for (auto const& one : now.mirrored_databases) {
+        if (one.role == MirrorRole::mirror)
+            for (auto& database : parts.databases)
+                if (database.name == one.name) database.broker = Broker::disabled;
+        bool const has_listener =
+            one.role == MirrorRole::principal && one.listener && !now.whole.is_own_address(*one.listener);
+        if (has_listener) parts.addresses.push_back(*one.listener);
+    }
+    return Instance::create(std::move(parts));
+}
+
+}  // namespace
+
+bool is_loopback(Address const& address) {
+    auto const text = address.canonical();
+    auto const begins = [&](std::string_view host) { return text.rfind(host, 0) == 0; };
+    return begins("tcp://localhost:") || begins("tcp://127.0.0.1:") || begins("tcp://[::1]:");
+}
+
+Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
+    for (auto const& setup : setups) {
+        InstanceNow now{setup.instance, setup.instance, Reach::up, setup.role, setup.mirrored_databases};
+        for (auto& one : now.mirrored_databases)
+            if (!one.role) one.role = setup.role;
+        // Mirrored databases are there, so this cannot fail: disabling brokers takes identifiers away.
+        now.instance = as_it_answers(now).value_or(setup.instance);
+        instances_.push_back(std::make_shared<InstanceNow const>(std::move(now)));
+    }
+    number_databases();
+}
+
+// A mirrored database is the one of the same name that another instance mirrors; if both tell their
+// identifiers, these are equal.
+void Configuration::number_databases() {
+    Databases databases;
+    std::vector<std::pair<Endpoint, Database const*>> mirrored;
+    for (InstanceNumber i = 0; i < instances_.size(); ++i) {
+        auto const& now = *instances_[i];
+        for (auto const& database : now.whole.databases()) {
+            Endpoint const place{i, database.name};
+            auto const as = mirrored_as(now.mirrored_databases, database.name);
+            bool const is_mirrored = as != now.mirrored_databases.end();
+            auto const copy = std::find_if(mirrored.begin(), mirrored.end(), [&](auto const& one) {
+                auto const& other = one.second->service_broker_guid;
+                auto const& own = database.service_broker_guid;
+                return one.first.database == database.name && (!own || !other || own == other);
+            });
+            if (!is_mirrored || copy == mirrored.end()) {
+                databases.numbers.emplace(place, databases.places.size());
+                databases.places.push_back(place);
+                if (is_mirrored) mirrored.emplace_back(place, &database);
+                continue;
+            }
+            auto const number = databases.numbers.at(copy->first);
+            databases.numbers.emplace(place, number);
+            auto const& first = databases.places[number];
+            auto const& role =
+                mirrored_as(instances_[first.instance]->mirrored_databases, first.database)->role;
+            if (as->role == MirrorRole::principal && role != MirrorRole::principal)
+                databases.places[number] = place;
+        }
+    }
+    databases_ = std::make_shared<Databases const>(std::move(databases));
+}
+
+std::optional<InstanceNumber> Configuration::reached(InstanceNumber from, Address const& address) const {
+    if (is_loopback(address))
+        return instances_[from]->instance.is_own_address(address) ? std::optional(from) : std::nullopt;
+    auto const there = std::find_if(instances_.begin(), instances_.end(),
+                                    [&](auto const& one) { return one->instance.is_own_address(address); });
+    if (there == instances_.end()) return std::nullopt;
+    auto const to = static_cast<InstanceNumber>(there - instances_.begin());
+    bool const is_up = (*there)->reach == Reach::up && !links_down_.contains(link(from, to));
+    return is_up ? std::optional(to) : std::nullopt;
+}
+
+std::optional<DatabaseNumber> Configuration::database(Endpoint const& place) const {
+    auto const found = databases_->numbers.find(place);
+    return found == databases_->numbers.end() ? std::nullopt : std::optional(found->second);
+}
+
+Endpoint const& Configuration::place(DatabaseNumber number, InstanceNumber last) const {
+    auto const& live = databases_->places[number];
+    if (live.instance == last) return live;
+    // Two that both claim to be the principal each have it.
+    auto const found = databases_->numbers.find({last, live.database});
+    if (found == databases_->numbers.end() || found->second != number) return live;
+    auto const& mirrored = instances_[last]->mirrored_databases;
+    auto const as = mirrored_as(mirrored, live.database);
+    return as != mirrored.end() && as->role == MirrorRole::principal ? found->first : live;
+}
+
+bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
+                           ServiceName const& service) const {
+    auto const& now = *instances_[number];
+    for (auto const& one : now.mirrored_databases) {
+        auto const* database = now.whole.database(one.name);
+        if (database == nullptr) continue;
+        auto const& services = database->services;
+        bool const is_meant = identifier && database->service_broker_guid
+                                  ? *identifier == *database->service_broker_guid
+                                  : std::find(services.begin(), services.end(), service) != services.end();
+        if (is_meant) return one.role == MirrorRole::principal;
+    }
+    return now.role == MirrorRole::principal;
+}
+
+Expected<void> Configuration::replace(InstanceNumber number, InstanceNow now) {
+    auto answers = as_it_answers(now);
+    if (!answers) return fault("", answers.error().message);
+    now.instance = std::move(*answers);
+    instances_[number] = std::make_shared<InstanceNow const>(std::move(now));
+    return {};
+}
+
+// What is done to a mirrored database is done to each copy, as far as that is like the one that is named.
+template <typename Change>
+Expected<void> Configuration::change(Endpoint const& place, Change const& change) {
+    auto const number = database(place);
+    if (!number)
+        return fault(
+            "/database",
+            fmt::format("expected a database of the instance at that time, found \"{}\"", place.database));
+    if (auto changed = change_copy(place, change); !changed) return changed;
+    for (auto const& [copy, of] : databases_->numbers)
+        if (of == *number && copy != place) static_cast<void>(change_copy(copy, change));
+    return {};
+}
+
+template <typename Change>
+Expected<void> Configuration::change_copy(Endpoint const& place, Change const& change) {
+    auto now = *instances_[place.instance];
+    auto parts = parts_of(now.whole);
+    auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
+                                    [&](Database const& one) { return one.name == place.database; });
+    if (auto changed = change(*found); !changed) return changed;
+    auto whole = Instance::create(std::move(parts));
+    if (!whole) return fault("", whole.error().message);
+    now.whole = std::move(*whole);
+    return replace(place.instance, std::move(now));
+}
+
+Expected<void> Configuration::change_role(RoleChanged const& event) {
+    auto now = *instances_[event.instance];
+    if (!event.database) now.role = event.role;
+    std::vector<std::string> taken_over;
+    bool is_known = !event.database;
+    for (auto& one : now.mirrored_databases) {
+        if (event.database && one.name != *event.database) continue;
+        is_known = true;
+        one.role = event.role;
+        if (event.role == MirrorRole::principal) taken_over.push_back(one.name);
+    }
+    if (!is_known)
+        return fault("/database", fmt::format("expected a mirrored database of the instance, found \"{}\"",
+                                              *event.database));
+    if (auto replaced = replace(event.instance, std::move(now)); !replaced) return replaced;
+    for (auto const& name : taken_over) take_over(event.instance, name);
+    return {};
+}
+
+void Configuration::take_over(InstanceNumber instance, std::string const& database) {
+    auto databases = *databases_;
+    auto const number = databases.numbers.at({instance, database});
+    databases.places[number] = {instance, database};
+    for (auto const& [copy, of] : databases.numbers) {
+        if (of != number || copy.instance == instance) continue;
+        auto other = *instances_[copy.instance];
+        mirrored_as(other.mirrored_databases, copy.database)->role = MirrorRole::mirror;
+        static_cast<void>(replace(copy.instance, std::move(other)));
+    }
+    databases_ = std::make_shared<Databases const>(std::move(databases));
+}
+
+Expected<void> Configuration::move(DatabaseMoved const& event) {
+    auto const number = database(event.database);
+    if (!number)
+        return fault("/database",
+                     fmt::format("expected a database of the instance at that time, found \"{}\"",
+                                 event.database.database));
+    auto here = *instances_[event.database.instance];
+    auto parts = parts_of(here.whole);
+    auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
+                                    [&](Database const& one) { return one.name == event.database.database; });
+    auto moved = std::move(*found);
+    parts.databases.erase(found);
+    auto without = Instance::create(std::move(parts));
+    if (!without) return fault("", without.error().message);
+    here.whole = std::move(*without);
+    if (auto replaced = replace(event.database.instance, std::move(here)); !replaced) return replaced;
+
+    auto there = *instances_[event.to];
+    auto others = parts_of(there.whole);
+    others.databases.push_back(std::move(moved));
+    auto with = Instance::create(std::move(others));
+    if (!with) return fault("", with.error().message);
+    there.whole = std::move(*with);
+    if (auto replaced = replace(event.to, std::move(there)); !replaced) return replaced;
+
+    auto databases = *databases_;
+    Endpoint const place{event.to, event.database.database};
+    databases.numbers.erase(event.database);
+    databases.numbers.insert_or_assign(place, *number);
+    if (databases.places[*number] == event.database) databases.places[*number] = place;
+    databases_ = std::make_shared<Databases const>(std::move(databases));
+    return {};
+}
+
+namespace {
+
+std::vector<Route> copied(RoutingTable const& table) {
+    std::vector<Route> routes;
+    for (auto const* route : table.as_given()) routes.push_back(*route);
+    return routes;
+}
+
+std::vector<Route>::iterator named(std::vector<Route>& routes, std::string const& name) {
+    return std::find_if(routes.begin(), routes.end(), [&](Route const& one) { return one.name == name; });
+}
+
+tl::unexpected<Error> no_such_route(std::string where, std::string const& name) {
+    return fault(std::move(where),
+                 fmt::format("expected a route of the table at that time, found \"{}\"", name));
+}
+
+Expected<void> change_routes(Database& database, EventKind const& event) {
+    auto routes = copied(database.routes);
+    if (auto const* created = std::get_if<RouteCreated>(&event)) {
+        routes.push_back(created->route);
+    } else if (auto const* altered = std::get_if<RouteAltered>(&event)) {
+        auto const place = named(routes, altered->route.name);
+        if (place == routes.end()) return no_such_route("/route/name", altered->route.name);
+        *place = altered->route;
+    } else if (auto const* dropped = std::get_if<RouteDropped>(&event)) {
+        auto const place = named(routes, dropped->route);
+        if (place == routes.end()) return no_such_route("/name", dropped->route);
+        routes.erase(place);
+    }
+    auto table = RoutingTable::create(std::move(routes));
+    if (!table) return fault("/route/name", "expected a name that no route of the table has at that time");
+    database.routes = std::move(*table);
+    return {};
+}
+
+}  // namespace
+
+Expected<void> Configuration::apply(EventKind const& event) {
+    auto const with_routes = [&](Endpoint const& table) {
+        return change(table, [&](Database& database) { return change_routes(database, event); });
+    };
+    return std::visit(Match{[&](RouteCreated const& one) { return with_routes(one.table); },
+                            [&](RouteAltered const& one) { return with_routes(one.table); },
+                            [&](RouteDropped const& one) { return with_routes(one.table); },
+                            [&](InstanceReach const& one) {
+                                auto now = *instances_[one.instance];
+                                now.reach = one.reach;
+                                return replace(one.instance, std::move(now));
+                            },
+                            [&](LinkReach const& one) -> Expected<void> {
+                                if (one.reach == Reach::down)
+                                    links_down_.insert(link(one.one, one.other));
+                                else
+                                    links_down_.erase(link(one.one, one.other));
+                                return {};
+                            },
+                            [&](RoleChanged const& one) { return change_role(one); },
+                            [&](BrokerChanged const& one) {
+                                return change(one.database, [&](Database& database) -> Expected<void> {
+                                    database.broker = one.broker;
+                                    return {};
+                                });
+                            },
+                            [&](IdentifierChanged const& one) {
+                                return change(one.database, [&](Database& database) -> Expected<void> {
+                                    database.service_broker_guid = one.identifier;
+                                    return {};
+                                });
+                            },
+                            [&](DatabaseMoved const& one) { return move(one); },
+                            [](auto const&) -> Expected<void> { return {}; }},
+                      event);
+}
+
+}  // namespace ssbroute::delivery

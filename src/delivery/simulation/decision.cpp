@@ -1,0 +1,214 @@
+#include "delivery/simulation/decision.hpp"
+
+#include <cassert>
+#include <utility>
+#include <variant>
+
+#include "delivery/simulation/arrival.hpp"
+#include "delivery/simulation/passing_on.hpp"
+#include "model/match.hpp"
+#include "oracle/trace.hpp"
+#include "routing/observer.hpp"
+#include "routing/routing_process.hpp"
+
+namespace ssbroute::delivery {
+namespace {
+
+// The rules that a decision passes, and the route that it chooses.
+class DecisionRecorder : public Observer {
+public:
+    explicit DecisionRecorder(Decided& decided) : decided_(decided) {}
+
+    void passed(Step const& step) override {
+        decided_.rules.insert(step.rule);
+        if (auto const* found = std::get_if<TableFound>(&step.finding)) decided_.table = found->database.name;
+        if (auto const* chosen = std::get_if<RouteChosen>(&step.finding)) {
+            decided_.route = chosen->route.name;
+            decided_.identifier = chosen->route.broker_instance;
+        }
+    }
+
+private:
+    Decided& decided_;
+};
+
+// The same, and every step, for the status that the transmission queue shows.
+class ExplainedDecision final : public DecisionRecorder {
+public:
+    using DecisionRecorder::DecisionRecorder;
+
+    void passed(Step const& step) override {
+        DecisionRecorder::passed(step);
+        trace_.passed(step);
+    }
+    void handed_on(Step const& step) override { trace_.handed_on(step); }
+
+    [[nodiscard]] std::vector<TraceStep> const& steps() const { return trace_.steps(); }
+
+private:
+    TraceRecorder trace_;
+};
+
+// After the last time that can be written, so after every event: what waits until then waits for something
+// else.
+UtcTime never() { return UtcTime::from_unix_seconds(253402300800); }
+
+Instance instance_to_ask(Moment const& now, InstanceNumber number) {
+    auto const& instance = now.configuration().instance(number).instance;
+    auto const found = now.state.requests.find(number);
+    if (found == now.state.requests.end() || found->second.pending().empty()) return instance;
+    InstanceParts parts;
+    parts.message_forwarding = instance.message_forwarding();
+    parts.addresses.assign(instance.addresses().begin(), instance.addresses().end());
+    parts.databases.assign(instance.databases().begin(), instance.databases().end());
+    parts.pending_route_requests = found->second.pending();
+    auto made = Instance::create(std::move(parts));
+    assert(made);
+    return *made;
+}
+
+// DELAY-1. A delayed conversation is matched again after a time-out.
+void delay(Moment& now, Flight flight, RouteRequest request, std::optional<TransmissionStatus> status) {
+    if (flight.part != Part::message) {
+        // Acknowledgements and errors are not stored: what was to be acknowledged is sent again.
+        now.tell(flight, ObservationKind::drop);
+        now.release(flight.message);
+        return;
+    }
+    now.passes(RuleOverTime::delay_1);
+    auto const& service = now.decided.service;
+    auto& requests = now.state.requests[flight.at];
+    auto asking = std::optional<Asking>();
+    if (request == RouteRequest::made) {
+        now.passes(RuleOverTime::dynamic_1);
+        asking = requests.ask(service, flight.occasion, now.profile.answer<FruitlessRequest>());
+    }
+    auto const& message = now.message(flight);
+    auto const time_out =
+        is_outgoing_message(flight)
+            ? now.conversation(flight).delays[sender_of(message)].delay(now.state.now, now.parameters())
+            : now.state.now.after_seconds(now.parameters().match_again_after);
+    bool const waits_for_request = requests.is_pending(service) && now.profile.answer<WaitingForARequest>() ==
+                                                                       WaitingForARequest::request_end;
+    auto const until = waits_for_request ? never() : time_out;
+    auto& observation = now.tell(flight, ObservationKind::delay);
+    observation.status = status;
+    if (!waits_for_request) observation.again_at = until;
+    now.leave_out_what_was_told(flight);
+    // A request is news, however often the same is asked for.
+    if (asking == Asking::asks) now.tell(flight, ObservationKind::request_route, service.text());
+    now.wait(until, WaitingFor::matching, std::move(flight));
+}
+
+// The error goes to the side that sent the message, by the routes of msdb.
+void return_error(Moment& now, Flight const& flight) {
+    Flight error{flight.message, Part::error, flight.at, now.configuration().database({flight.at, "msdb"})};
+    auto const& message = now.message(flight);
+    error.to_broker_instance = message.sent_by == SentBy::initiator
+                                   ? now.conversation(flight).initiator_identifier
+                                   : now.identifier_of(message.from);
+    now.launch(std::move(error));
+}
+
+void drop(Moment& now, Flight const& flight) {
+    now.tell(flight, ObservationKind::drop);
+    bool const is_from_outside = !flight.origin && flight.part == Part::message;
+    if (is_from_outside && now.profile.answer<UnroutableForward>() == UnroutableForward::error)
+        return_error(now, flight);
+    now.release(flight.message);
+}
+
+void follow(Moment& now, Flight flight, Outcome const& outcome, std::optional<TransmissionStatus> status) {
+    auto const& message = now.message(flight);
+    auto& conversation = now.conversation(flight);
+    bool const is_delay = std::holds_alternative<Delay>(outcome);
+    if (is_outgoing_message(flight) && !is_delay) conversation.delays[sender_of(message)].resume();
+
+    bool const picked = now.decided.rules.contains(Rule::match_3) && now.decided.identifier;
+    bool const keeps = picked && is_outgoing_message(flight) && message.sent_by == SentBy::initiator &&
+                       now.profile.answer<PickedIdentifier>() == PickedIdentifier::kept;
+    if (keeps) conversation.identifier.keep_picked(*now.decided.identifier);
+
+    std::visit(
+        Match{[&](Deliver const& one) { arrive(now, flight, one.database); },
+              [&](Send const& one) {
+                  pass_on(now, std::move(flight), ObservationKind::send, one.address, one.mirror_address);
+              },
+              [&](Forward const& one) {
+                  pass_on(now, std::move(flight), ObservationKind::forward, one.address, one.mirror_address);
+              },
+              [&](Delay const& one) { delay(now, std::move(flight), one.route_request, status); },
+              [&](Drop const&) { drop(now, flight); }},
+        outcome);
+}
+
+// Whether the message waits because its conversation does.
+bool waits_with_its_conversation(Moment& now, Flight& flight) {
+    if (!is_outgoing_message(flight) || flight.occasion != Occasion::sent) return false;
+    flight.occasion = Occasion::due;
+    auto const& delay = now.conversation(flight).delays[sender_of(now.message(flight))];
+    auto const until = delay.waits_until(now.state.now, now.profile.answer<DelayedConversation>());
+    if (!until) return false;
+    now.passes(RuleOverTime::delay_1);
+    now.tell(flight, ObservationKind::delay).again_at = until;
+    now.leave_out_what_was_told(flight);
+    now.wait(*until, WaitingFor::matching, std::move(flight));
+    return true;
+}
+
+}  // namespace
+
+Message message_of(Moment& now, Flight const& flight) {
+    auto const& message = now.message(flight);
+    auto const& conversation = now.timeline.conversations()[message.conversation];
+    // An acknowledgement goes the other way, and so does what a forwarder returns.
+    bool const by_initiator = (message.sent_by == SentBy::initiator) == (flight.part == Part::message);
+    auto origin = std::optional<std::string>();
+    if (flight.origin) origin = now.configuration().place(*flight.origin, flight.at).database;
+    return {std::move(origin), by_initiator ? SentBy::initiator : SentBy::target,
+            by_initiator ? conversation.to_service_name : conversation.from_service_name,
+            flight.to_broker_instance, now.conversation(flight).begun_at};
+}
+
+void decide(Moment& now, Flight flight) {
+    // The sender knows that there is nothing left to do; a forwarder does not.
+    if (is_outgoing_message(flight) && now.is_over(now.message(flight))) {
+        now.release(flight.message);
+        return;
+    }
+    now.follow_database(flight);
+    if (now.configuration().instance(flight.at).reach == Reach::down) {
+        // Nothing is done there; what it keeps is tried when it is back.
+        flight.to_principal.reset();
+        try_again(now, std::move(flight));
+        return;
+    }
+    if (flight.to_principal) {
+        pass_on_to_principal(now, std::move(flight));
+        return;
+    }
+    if (waits_with_its_conversation(now, flight)) return;
+
+    if (is_outgoing_message(flight)) {
+        auto const& conversation = now.conversation(flight);
+        flight.to_broker_instance = now.message(flight).sent_by == SentBy::initiator
+                                        ? conversation.identifier.carried()
+                                        : conversation.initiator_identifier;
+    }
+    auto const message = message_of(now, flight);
+    now.decided = {message.to_service_name};
+    auto scenario = Scenario::create(instance_to_ask(now, flight.at), message, now.state.now);
+    assert(scenario);
+    RoutingProcess process(std::move(*scenario));
+    if (now.statuses == Statuses::left_out) {
+        DecisionRecorder recorder(now.decided);
+        follow(now, std::move(flight), process.run(now.arbiter, recorder), std::nullopt);
+        return;
+    }
+    ExplainedDecision explained(now.decided);
+    auto const outcome = process.run(now.arbiter, explained);
+    follow(now, std::move(flight), outcome,
+           explain(process.scenario(), outcome, explained.steps()).transmission_status);
+}
+
+}  // namespace ssbroute::delivery

@@ -1,0 +1,13 @@
+// What happens to a network, for people.
+#pragma once
+
+#include <string>
+
+#include "delivery/simulation/timeline.hpp"
+
+namespace ssbroute::delivery {
+
+/// "south is the principal of Store now"; empty for an event that only sends, acknowledges or waits.
+std::string change_in_words(Timeline const& timeline, EventKind const& event);
+
+}  // namespace ssbroute::delivery

@@ -1,0 +1,41 @@
+// Runs a timeline, one step after the other in virtual time.
+#pragma once
+
+#include "delivery/simulation/moment.hpp"
+#include "delivery/simulation/network_state.hpp"
+#include "delivery/simulation/timeline.hpp"
+#include "routing/arbiter.hpp"
+
+namespace ssbroute::delivery {
+
+/// What is due at one instant happens in this order: what is on its way, the events, what has waited. What is
+/// sent together leaves together. Links take no time. An event that a history gives no occasion for, such as
+/// a reply to a message that was not delivered, does nothing.
+class Network {
+public:
+    Network(Timeline const& timeline, ProfileOverTime profile, Statuses statuses = Statuses::left_out)
+        : timeline_(timeline), profile_(profile), statuses_(statuses) {}
+
+    [[nodiscard]] NetworkState start() const;
+    /// One step: a decision about one message, or an event. False if nothing is left until the last event.
+    bool step(NetworkState& state, Arbiter& arbiter, Listener const& listener) const;
+
+private:
+    Timeline const& timeline_;
+    ProfileOverTime profile_;
+    Statuses statuses_;
+};
+
+// The steps, for whoever takes them in another order.
+
+/// The next event happens.
+void next_event(Moment& now);
+/// One of the messages of an event is sent.
+void send(Moment& now, SendMessage const& event, std::string id);
+/// What an event does to what is on its way; the network itself is that of the timeline after the event.
+void happen(Moment& now, EventKind const& event);
+/// The first of what waits does so no longer.
+void next_waiting(Moment& now);
+void stop_waiting(Moment& now, Waiting waiting);
+
+}  // namespace ssbroute::delivery

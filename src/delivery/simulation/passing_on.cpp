@@ -1,0 +1,172 @@
+#include "delivery/simulation/passing_on.hpp"
+
+#include <array>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace ssbroute::delivery {
+namespace {
+
+// FORWARD-2. An incoming message whose chosen address is not LOCAL is forwarded to that address when message
+// forwarding is active.
+//
+// It goes on with its count.
+bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded) {
+    now.passes(RuleOverTime::forward_2);
+    auto const until = now.lives_until(now.message(flight).conversation);
+    auto const passing =
+        forwarded.forward(now.state.now, until, now.parameters(), now.profile.answer<ForwardLimit>());
+    if (passing == PassingOn::passed_on) return true;
+
+    now.passes(RuleOverTime::loop_2);
+    if (passing == PassingOn::goes_round)
+        now.tell(flight, ObservationKind::go_round);
+    else
+        now.tell(flight, ObservationKind::discard,
+                 passing == PassingOn::discarded_for_its_age ? "lifetime" : "forward count");
+    return false;
+}
+
+// What gets to the instance that answers at `address`.
+struct Departure {
+    ObservationKind kind{};
+    Address const& address;
+    InstanceNumber to{};
+    ForwardingCount forwarded;
+    std::optional<BrokerIdentifier> identifier;
+};
+
+void depart(Moment& now, Flight const& flight, Departure const& departure) {
+    now.tell(flight, departure.kind, departure.address);
+    Flight arriving{flight.message, flight.part,          departure.to,
+                    std::nullopt,   departure.identifier, departure.forwarded};
+    arriving.acknowledged_by = flight.acknowledged_by;
+    arriving.acknowledged_as = flight.acknowledged_as;
+    now.launch(std::move(arriving));
+}
+
+// The word for what was heard of an instance that was asked, or that was to get a message.
+ObservationKind told_of(MirrorEventKind heard, MirrorActionKind action) {
+    if (heard == MirrorEventKind::claims) return ObservationKind::claims;
+    if (heard == MirrorEventKind::denies) return ObservationKind::denies;
+    return action == MirrorActionKind::ask ? ObservationKind::no_answer : ObservationKind::unreachable;
+}
+
+// Who was not asked yet is asked first; where a message may be sent to both, either gets it.
+std::optional<MirrorAction> next_action(Moment& now, Flight const& flight) {
+    std::vector<MirrorAction> to_send;
+    for (auto const& action : pair_of(now, flight).permitted(now.profile)) {
+        if (action.kind == MirrorActionKind::send)
+            to_send.push_back(action);
+        else if (!flight.to_principal->tried[static_cast<std::size_t>(action.side)])
+            return action;
+    }
+    if (to_send.empty()) return std::nullopt;
+    return to_send[now.arbiter.pick(Rule::mirror_1, to_send.size())];
+}
+
+}  // namespace
+
+void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& address,
+             std::optional<Address> const& mirror) {
+    auto forwarded = flight.forwarded;
+    if (kind == ObservationKind::forward && !count_forward(now, flight, forwarded)) {
+        now.release(flight.message);
+        return;
+    }
+    bool const carries = !flight.to_broker_instance && flight.part == Part::message &&
+                         now.decided.identifier &&
+                         now.profile.answer<RouteIdentifier>() == RouteIdentifier::carried;
+    auto const identifier = carries ? now.decided.identifier : flight.to_broker_instance;
+    if (mirror) {
+        flight.to_principal = ToPrincipal{kind, {address, *mirror}, now.decided, forwarded, identifier};
+        if (now.steps == Steps::whole)
+            pass_on_to_principal(now, std::move(flight));
+        else
+            now.state.flights.push_front(std::move(flight));
+        return;
+    }
+    if (auto const there = now.configuration().reached(flight.at, address)) {
+        depart(now, flight, {kind, address, *there, forwarded, identifier});
+        keep_for_sending_again(now, std::move(flight));
+        return;
+    }
+    now.tell(flight, ObservationKind::unreachable, address).status =
+        TransmissionStatus{9753, "the target broker cannot be reached"};
+    now.leave_out_what_was_told(flight);
+    try_again(now, std::move(flight));
+}
+
+Mirroring& pair_of(Moment& now, Flight const& flight) {
+    auto const& decided = flight.to_principal->decided;
+    return now.state.mirrored[std::tuple(flight.at, decided.table, decided.route)];
+}
+
+void pass_on_to_principal(Moment& now, Flight flight) {
+    now.decided = flight.to_principal->decided;
+    while (auto const action = next_action(now, flight)) {
+        if (!try_partner(now, flight, *action)) continue;
+        keep_for_sending_again(now, std::move(flight));
+        return;
+    }
+    flight.to_principal.reset();
+    now.leave_out_what_was_told(flight);
+    try_again(now, std::move(flight));
+}
+
+bool try_partner(Moment& now, Flight& flight, MirrorAction const& action) {
+    auto& wanted = *flight.to_principal;
+    auto& pair = pair_of(now, flight);
+    auto const happens_to_pair = [&](MirrorEventKind event) {
+        if (auto const rule = pair.happens({event, action.side}, now.profile)) now.passes(*rule);
+    };
+    auto const place = static_cast<std::size_t>(action.side);
+    auto const& address = wanted.addresses[place];
+    wanted.tried[place] = true;
+    now.passes(action.rule);
+
+    auto const there = now.configuration().reached(flight.at, address);
+    auto heard = MirrorEventKind::unreachable;
+    if (there)
+        heard = now.configuration().claims(*there, wanted.decided.identifier, wanted.decided.service)
+                    ? MirrorEventKind::claims
+                    : MirrorEventKind::denies;
+    // By the reading role-given-up the last principal gets the message, whatever it says.
+    bool const whatever_it_says = pair.phase() == Mirroring::Phase::retrying &&
+                                  now.profile.answer<RoleGivenUp>() == RoleGivenUp::last_principal;
+    bool const is_taken = action.kind == MirrorActionKind::send && there &&
+                          (heard == MirrorEventKind::claims || whatever_it_says);
+    if (is_taken) {
+        happens_to_pair(MirrorEventKind::delivered);
+        depart(now, flight, {wanted.kind, address, *there, wanted.forwarded, wanted.identifier});
+        return true;
+    }
+    now.tell(flight, told_of(heard, action.kind), address);
+    happens_to_pair(heard);
+    return false;
+}
+
+void keep_for_sending_again(Moment& now, Flight flight) {
+    if (!is_outgoing_message(flight) || now.parameters().resend_after.empty()) {
+        now.release(flight.message);
+        return;
+    }
+    flight.last_told.clear();
+    flight.to_principal.reset();
+    auto const seconds = now.parameters().wait_after(flight.tries++);
+    now.wait(now.state.now.after_seconds(seconds), WaitingFor::acknowledgement, std::move(flight));
+}
+
+void try_again(Moment& now, Flight flight) {
+    if (flight.part != Part::message) {
+        now.release(flight.message);
+        return;
+    }
+    auto const& parameters = now.parameters();
+    auto const seconds = parameters.resend_after.empty() ? parameters.match_again_after
+                                                         : parameters.wait_after(flight.tries++);
+    now.wait(now.state.now.after_seconds(seconds), WaitingFor::sending, std::move(flight));
+}
+
+}  // namespace ssbroute::delivery

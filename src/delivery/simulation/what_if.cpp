@@ -1,0 +1,103 @@
+#include "delivery/simulation/what_if.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "delivery/simulation/trace_route.hpp"
+
+namespace ssbroute::delivery {
+namespace {
+
+using Link = std::pair<InstanceNumber, InstanceNumber>;
+
+bool arrives(RouteTrace const& trace) {
+    return trace.message.arrival == Arrival::delivered &&
+           trace.acknowledgement.arrival == Arrival::delivered && trace.reply.arrival == Arrival::delivered;
+}
+
+class Links {
+public:
+    explicit Links(Timeline const& timeline) : configuration_(timeline.after(timeline.events().size())) {
+        for (InstanceNumber i = 0; i < timeline.instances().size(); ++i)
+            places_.emplace(timeline.instances()[i].name, i);
+    }
+
+    [[nodiscard]] std::set<Link> of(RouteTrace const& trace) const {
+        std::set<Link> links;
+        for (auto const* leg : {&trace.message, &trace.acknowledgement, &trace.reply})
+            for (auto const& hop : leg->hops) {
+                if (hop.kind != ObservationKind::send && hop.kind != ObservationKind::forward) continue;
+                auto const from = places_.at(hop.instance);
+                auto const to = configuration_.reached(from, Address(hop.object));
+                if (to && *to != from) links.insert(std::minmax(from, *to));
+            }
+        return links;
+    }
+
+    // Where a forwarder holds a message that it cannot pass on.
+    [[nodiscard]] std::optional<InstanceNumber> holder(RouteTrace const& trace) const {
+        for (auto const* leg : {&trace.message, &trace.reply}) {
+            if (leg->arrival != Arrival::waiting || leg->hops.front().instance == leg->hops.back().instance)
+                continue;
+            return places_.at(leg->hops.back().instance);
+        }
+        return std::nullopt;
+    }
+
+private:
+    Configuration const& configuration_;
+    std::map<std::string, InstanceNumber> places_;
+};
+
+// Those that differ only in id and lifetime take the same way.
+std::vector<std::vector<std::size_t>> alike_conversations(Timeline const& timeline) {
+    std::map<std::tuple<Endpoint, ServiceName, ServiceName, std::string>, std::vector<std::size_t>> alike;
+    auto const& conversations = timeline.conversations();
+    for (std::size_t i = 0; i < conversations.size(); ++i) {
+        auto const& one = conversations[i];
+        alike[{one.initiator, one.from_service_name, one.to_service_name,
+               one.to_broker_instance ? one.to_broker_instance->canonical() : ""}]
+            .push_back(i);
+    }
+    std::vector<std::vector<std::size_t>> result;
+    result.reserve(alike.size());
+    for (auto& [what, places] : alike) result.push_back(std::move(places));
+    return result;
+}
+
+}  // namespace
+
+std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile) {
+    Links const links(timeline);
+    std::map<Link, std::vector<StoppedConversation>> stopped;
+    for (auto const& alike : alike_conversations(timeline)) {
+        auto const& conversation = timeline.conversations()[alike.front()];
+        auto const now = trace_route(timeline, conversation, at, profile);
+        if (!now || !std::all_of(now->traces.begin(), now->traces.end(), arrives)) continue;
+        std::set<Link> used;
+        for (auto const& trace : now->traces) used.merge(links.of(trace));
+        for (auto const& link : used) {
+            auto& list = stopped[link];
+            LinkReach const failure{link.first, link.second, Reach::down};
+            auto const then = trace_route(timeline, conversation, at, profile, failure);
+            if (!then) continue;
+            auto const lost = std::find_if_not(then->traces.begin(), then->traces.end(), arrives);
+            if (lost == then->traces.end()) continue;
+            for (auto const one : alike) list.push_back({one, links.holder(*lost)});
+        }
+    }
+    std::vector<LinkFailure> result;
+    result.reserve(stopped.size());
+    for (auto& [link, list] : stopped) {
+        std::sort(list.begin(), list.end(),
+                  [](auto const& a, auto const& b) { return a.conversation < b.conversation; });
+        result.push_back({link.first, link.second, std::move(list)});
+    }
+    return result;
+}
+
+}  // namespace ssbroute::delivery

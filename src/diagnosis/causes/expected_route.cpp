@@ -1,0 +1,169 @@
+#include "diagnosis/causes/expected_route.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "diagnosis/checks/checks.hpp"
+#include "diagnosis/checks/similar_names.hpp"
+#include "oracle/answer.hpp"
+#include "oracle/explanation.hpp"
+#include "routing/routes_in_scope.hpp"
+
+namespace ssbroute::review {
+namespace {
+
+// Outcomes beyond these are not explained.
+constexpr std::size_t most_outcomes = 8;
+constexpr std::size_t most_alike = 8;
+
+// Whether the route that was chosen last from a table has the name. Of a table there is one at a time in
+// scope.
+class ChoiceOfWanted final : public Observer {
+public:
+    explicit ChoiceOfWanted(std::string_view wanted) : wanted_(wanted) {}
+
+    void passed(Step const& step) override {
+        if (std::holds_alternative<TableFound>(step.finding)) before_ |= std::exchange(last_, false);
+        // MATCH-6 supposes a route that has no name.
+        if (auto const* choice = std::get_if<RouteChosen>(&step.finding))
+            last_ = !wanted_.empty() && choice->route.name == wanted_;
+    }
+
+    // For the way that has just ended.
+    bool take() {
+        bool const chosen = before_ || last_;
+        before_ = last_ = false;
+        return chosen;
+    }
+
+private:
+    std::string_view wanted_;
+    bool before_ = false;
+    bool last_ = false;
+};
+
+std::string quoted_table(std::string_view database) { return fmt::format("sys.routes of {}", database); }
+
+// Which table decides, and why not that of another database.
+std::string why_this_table(Scenario const& scenario, std::string_view other) {
+    auto const* origin = scenario.origin();
+    if (origin == nullptr)
+        return fmt::format("messages from outside are routed by sys.routes of msdb, not by that of {}",
+                           other);
+    return fmt::format("messages from {} are routed by {}, not by that of {}", origin->name,
+                       quoted_table(origin->name), other);
+}
+
+// The tables that may be in scope: the sender's, and msdb's if a message comes back.
+std::vector<Database const*> tables_in_scope(Scenario const& scenario, RuleSet passed) {
+    std::vector<Database const*> result;
+    if (scenario.origin() != nullptr) result.push_back(scenario.origin());
+    auto const* msdb = &scenario.instance().msdb();
+    if (scenario.origin() == nullptr || (passed.contains(Rule::loop_1) && scenario.origin() != msdb))
+        result.push_back(msdb);
+    return result;
+}
+
+bool is_among(std::vector<Database const*> const& databases, Database const& one) {
+    return std::find(databases.begin(), databases.end(), &one) != databases.end();
+}
+
+class Explainer {
+public:
+    Explainer(Scenario const& scenario, std::string_view name)
+        : scenario_(scenario),
+          name_(name),
+          process_(scenario),
+          scope_(tables_in_scope(scenario, rules_passed(process_))) {}
+
+    ExpectedRoute run() {
+        find_out_who_takes_it();
+        explain_where_not();
+        for (auto const& database : scenario_.instance().databases()) look_into(database);
+        bool const nowhere = result_.taken_for.empty() && result_.reasons.empty();
+        if (nowhere) look_for_names();
+        return std::move(result_);
+    }
+
+private:
+    void find_out_who_takes_it() {
+        ChoiceOfWanted choice(name_);
+        std::set<std::string> outcomes;
+        explore(process_, {}, OtherReadings::left_out, choice, [&](WayTaken const& taken) {
+            if (choice.take() && outcomes.size() < most_outcomes) outcomes.insert(as_done(taken.outcome));
+        });
+        result_.taken_for.assign(outcomes.begin(), outcomes.end());
+    }
+
+    void explain_where_not() {
+        std::set<std::pair<std::string, std::string>> told;
+        std::size_t explained = 0;
+        for (auto const& found : answer_with_ways(process_, {}, OtherReadings::left_out)) {
+            if (++explained > most_outcomes) return;
+            auto const steps = trace(process_, found, {}, OtherReadings::left_out);
+            for (auto const& why : explain(scenario_, found.outcome, steps).why_not)
+                if (why.route == name_ && told.insert({why.table, why.because}).second)
+                    result_.reasons.push_back({why.table, why.route, why.rule, why.because});
+            bool const looked_at_no_table = std::none_of(
+                steps.begin(), steps.end(), [](TraceStep const& step) { return step.table.has_value(); });
+            if (looked_at_no_table && told.insert({"", ""}).second) no_table(steps.front().rule);
+        }
+    }
+
+    // ENABLED-2, ENABLED-3 and REPLY-1 end the process before any table is looked at.
+    void no_table(Rule rule) {
+        auto const words =
+            rule == Rule::reply_1
+                ? "a target's message with an identifier of this instance is delivered without looking "
+                  "at any route"
+                : "the broker is disabled: no route is looked at";
+        result_.reasons.push_back({"", std::string(name_), rule, words});
+    }
+
+    // Every route of the name, in whatever table.
+    void look_into(Database const& database) {
+        auto const routes = database.routes.as_given();
+        auto const found = std::find_if(routes.begin(), routes.end(),
+                                        [&](Route const* route) { return route->name == name_; });
+        if (found == routes.end()) return;
+        // That its namesake is taken is all there is to say.
+        if (is_among(scope_, database) || !result_.taken_for.empty()) return;
+        auto const rule = scenario_.origin() != nullptr ? Rule::scope_1 : Rule::scope_2;
+        result_.reasons.push_back(
+            {database.name, std::string(name_), rule, why_this_table(scenario_, database.name)});
+    }
+
+    void look_for_names() {
+        result_.reasons.push_back({"", std::string(name_), std::nullopt, "there is no route of this name"});
+        for (auto const& database : scenario_.instance().databases()) {
+            for (auto const* route : database.routes.as_given()) {
+                if (result_.alike.size() == most_alike) return;
+                if (only_look_alike(route->name, name_))
+                    result_.alike.push_back(
+                        {database.name, route->name,
+                         fmt::format("its name differs in {}", difference(route->name, name_))});
+                else if (differ_by_typing(route->name, name_))
+                    result_.alike.push_back({database.name, route->name, "it has a name like it"});
+                else if (route->remote_service_name && route->remote_service_name->text() == name_)
+                    result_.alike.push_back({database.name, route->name, "it is for a service of this name"});
+            }
+        }
+    }
+
+    Scenario const& scenario_;
+    std::string_view name_;
+    RoutingProcess process_;
+    std::vector<Database const*> scope_;
+    ExpectedRoute result_;
+};
+
+}  // namespace
+
+ExpectedRoute expected_route(Scenario const& scenario, std::string_view name) {
+    return Explainer(scenario, name).run();
+}
+
+}  // namespace ssbroute::review

@@ -1,0 +1,136 @@
+#include "diagnosis/status/transmission_status.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <variant>
+#include <vector>
+
+#include "diagnosis/checks/checks.hpp"
+#include "diagnosis/status/known_status.hpp"
+
+namespace ssbroute::review {
+namespace {
+
+// The address that a message is sent to and its mirror address.
+struct NetworkAddresses {
+    Address const& address;
+    std::optional<Address> const& mirror_address;
+};
+
+std::optional<NetworkAddresses> network_addresses(Outcome const& outcome) {
+    if (auto const* send = std::get_if<Send>(&outcome))
+        return NetworkAddresses{send->address, send->mirror_address};
+    if (auto const* forward = std::get_if<Forward>(&outcome))
+        return NetworkAddresses{forward->address, forward->mirror_address};
+    return std::nullopt;
+}
+
+bool ends_with(ExplainedOutcome const& found, Rule rule) {
+    auto const& trace = found.explanation.trace;
+    return !trace.empty() && trace.back().rule == rule;
+}
+
+bool has_this_reason(int number, ExplainedOutcome const& found) {
+    if (auto const& status = found.explanation.transmission_status) return status->number == number;
+    // A message that comes back to this instance and is dropped as one from outside stays in the queue all
+    // the same.
+    switch (number) {
+        case 9750: return ends_with(found, Rule::match_7);
+        case 9789: return ends_with(found, Rule::enabled_3);
+        case 9792: return ends_with(found, Rule::forward_1);
+        case 9795:
+        case 9796: return ends_with(found, Rule::choose_5);
+        case 9785: {
+            auto const to = network_addresses(found.outcome);
+            return ends_with(found, Rule::choose_5) || (to && !to->address.is_well_formed());
+        }
+        default: return false;
+    }
+}
+
+bool goes_with(KnownStatus const& status, ExplainedOutcome const& found) {
+    auto const to = network_addresses(found.outcome);
+    switch (status.goes_with) {
+        case GoesWith::its_own_reason: return has_this_reason(*status.number, found);
+        case GoesWith::nothing_found:
+            return ends_with(found, Rule::match_7) || ends_with(found, Rule::choose_5);
+        case GoesWith::network: return to.has_value();
+        case GoesWith::mirrored: return to && to->mirror_address;
+        case GoesWith::local: return std::holds_alternative<Deliver>(found.outcome);
+        case GoesWith::any: return true;
+    }
+    return true;
+}
+
+enum class Permission : std::uint8_t { permitted, contested };
+
+Permission permission_of(ExplainedOutcome const& found) {
+    return found.readings.empty() ? Permission::permitted : Permission::contested;
+}
+
+std::vector<Outcome> permitted(std::span<ExplainedOutcome const> answer) {
+    std::vector<Outcome> outcomes;
+    for (auto const& found : answer)
+        if (permission_of(found) == Permission::permitted) outcomes.push_back(found.outcome);
+    return outcomes;
+}
+
+std::string readings_in(Deviations deviations) {
+    std::string names;
+    for (auto const& reading : readings)
+        if (deviations.contains(reading.reading))
+            names += (names.empty() ? "" : ", ") + std::string(reading.id);
+    return names;
+}
+
+std::string what_it_says(KnownStatus const& status) {
+    auto const number = status.number ? fmt::format(" (message {})", *status.number) : std::string();
+    return fmt::format("transmission_status says: {}{}", status.meaning, number);
+}
+
+StatusComparison of_blank(std::span<ExplainedOutcome const> answer) {
+    bool const is_sender_disabled =
+        std::any_of(answer.begin(), answer.end(), [](ExplainedOutcome const& found) {
+            return permission_of(found) == Permission::permitted && ends_with(found, Rule::enabled_2);
+        });
+    return {Agreement::says_nothing, std::nullopt,
+            is_sender_disabled
+                ? "transmission_status is blank, as it may be where the broker of the sending "
+                  "database is disabled"
+                : "transmission_status is blank: the message was not sent yet, or is not acknowledged "
+                  "yet"};
+}
+
+}  // namespace
+
+StatusComparison compare_status(std::string_view transmission_status,
+                                std::span<ExplainedOutcome const> answer) {
+    if (transmission_status.find_first_not_of(" \t\r\n") == std::string_view::npos) return of_blank(answer);
+    auto const* status = known_status(transmission_status);
+    if (status == nullptr)
+        return {
+            Agreement::says_nothing, std::nullopt,
+            "transmission_status is a text that is not known here; its words are compared in English only"};
+    auto const says = what_it_says(*status);
+    if (status->goes_with == GoesWith::any)
+        return {Agreement::says_nothing, status->number, says + "; that says nothing about where it goes"};
+
+    auto const matching = [&](Permission permission) {
+        return std::find_if(answer.begin(), answer.end(), [&](ExplainedOutcome const& found) {
+            return permission_of(found) == permission && goes_with(*status, found);
+        });
+    };
+    if (auto const found = matching(Permission::permitted); found != answer.end())
+        return {Agreement::agrees, status->number,
+                fmt::format("{}; the answer agrees: {}", says, as_done(found->outcome))};
+    auto const against = fmt::format("{}; the answer does not agree: {}", says, as_done(permitted(answer)));
+    if (auto const found = matching(Permission::contested); found != answer.end())
+        return {Agreement::disagrees, status->number,
+                fmt::format("{}; it would be {} by another reading of {}", against, as_done(found->outcome),
+                            readings_in(found->readings))};
+    return {
+        Agreement::disagrees, status->number,
+        against + "; a status stays until the message is tried again, so it may be older than the tables"};
+}
+
+}  // namespace ssbroute::review

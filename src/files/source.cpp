@@ -1,0 +1,18 @@
+#include "files/source.hpp"
+
+#include <utility>
+
+namespace ssbroute::formats {
+
+std::string too_large() {
+    return "expected at most 32 MB, found more; leave out what has nothing to do with Service Broker";
+}
+
+std::string known_as(std::string const& path) { return path == "-" ? "standard input" : path; }
+
+Error in_source(Source const& source, Error error) {
+    auto const separator = source.name.empty() || error.where.empty() ? "" : ": ";
+    return {known_as(source.name) + separator + error.where, std::move(error.message)};
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,30 @@
+// Rows in JSON: FOR JSON of the server, ConvertTo-Json of PowerShell, 'Save as JSON' of grids.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "import/exports/nested_rows.hpp"
+#include "import/exports/table.hpp"
+#include "import/exports/text_lines.hpp"
+
+namespace ssbroute::formats {
+
+/// Whether an object or an array of objects begins here.
+bool begins_json(TextLines const& lines);
+
+struct JsonValue {
+    /// The members of an object at the top.
+    std::vector<std::string> members = {};
+    /// What the server made and a tool saved as a text in JSON again.
+    std::string document = {};
+    std::optional<Fault> fault = std::nullopt;
+    /// A line that may have lost the spaces at its end.
+    std::optional<std::size_t> shortened_line = std::nullopt;
+};
+
+/// Reads the value that begins here into `rows`, and goes on behind it and behind a comma.
+JsonValue read_json(TextLines& lines, NestedRows& rows);
+
+}  // namespace ssbroute::formats

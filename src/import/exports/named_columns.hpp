@@ -1,0 +1,37 @@
+// A table whose columns are met while its rows are read.
+#pragma once
+
+#include <string>
+#include <unordered_map>
+#include <utility>
+
+#include "import/exports/table.hpp"
+
+namespace ssbroute::formats {
+
+class NamedColumns {
+public:
+    explicit NamedColumns(Position position, Nulls nulls = Nulls::shown, std::string name = {})
+        : table_{position, {}, {}, nulls, std::move(name)} {}
+
+    /// The number of the column of this name, a new one if it is new.
+    std::size_t number_of(std::string const& name) {
+        auto const [known, is_new] = numbers_.emplace(name, table_.columns.size());
+        if (is_new) table_.columns.push_back(name);
+        return known->second;
+    }
+
+    /// Whether there are columns, and none of this name.
+    [[nodiscard]] bool is_other(std::string const& name) const {
+        return !numbers_.empty() && numbers_.find(name) == numbers_.end();
+    }
+
+    void add(Row row) { table_.rows.push_back(std::move(row)); }
+    Table take() { return std::move(table_); }
+
+private:
+    Table table_;
+    std::unordered_map<std::string, std::size_t> numbers_;
+};
+
+}  // namespace ssbroute::formats

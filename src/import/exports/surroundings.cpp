@@ -1,0 +1,133 @@
+#include "import/exports/surroundings.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+bool is_letter(char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); }
+
+std::string_view first_word(std::string_view text) {
+    auto const end =
+        std::find_if_not(text.begin(), text.end(), [](char c) { return is_letter(c) || c == '_'; });
+    return text.substr(0, static_cast<std::size_t>(end - text.begin()));
+}
+
+template <std::size_t size>
+bool is_one_of(std::string_view word, std::array<std::string_view, size> const& words) {
+    return std::any_of(words.begin(), words.end(),
+                       [&](std::string_view one) { return ascii::equal_without_case(one, word); });
+}
+
+constexpr std::array<std::string_view, 3> definitions = {"CREATE", "ALTER", "DROP"};
+
+constexpr std::array<std::string_view, 4> of_routing = {"ROUTE", "SERVICE", "ENDPOINT", "DATABASE"};
+
+constexpr std::array<std::string_view, 31> defined = {
+    "APPLICATION",  "ASSEMBLY", "AUTHORIZATION", "BROKER",    "CERTIFICATE", "CLUSTERED", "CONTRACT",
+    "CREDENTIAL",   "EVENT",    "FUNCTION",      "INDEX",     "LOGIN",       "MASTER",    "MESSAGE",
+    "NONCLUSTERED", "OR",       "PROC",          "PROCEDURE", "QUEUE",       "REMOTE",    "ROLE",
+    "SCHEMA",       "SEQUENCE", "STATISTICS",    "SYMMETRIC", "SYNONYM",     "TABLE",     "TRIGGER",
+    "TYPE",         "USER",     "VIEW"};
+
+// Those that no sentence has.
+constexpr std::array<std::string_view, 13> only_of_tsql = {
+    "DBCC",      "DEALLOCATE", "DECLARE",     "EXEC",         "EXECUTE",  "GRANT",  "INSERT",
+    "RAISERROR", "REVOKE",     "RECONFIGURE", "SP_CONFIGURE", "TRUNCATE", "WAITFOR"};
+
+// Sentences may begin with these, in which case they have a capital,
+constexpr std::array<std::string_view, 13> beginning_sentences = {
+    "BACKUP", "COMMIT",  "DELETE", "DENY", "FETCH", "KILL",  "MERGE",
+    "PRINT",  "RECEIVE", "SELECT", "SET",  "THROW", "UPDATE"};
+
+// and have these in the middle too, at the beginning of a line.
+constexpr std::array<std::string_view, 11> inside_sentences = {
+    "BEGIN", "CLOSE", "END", "GET", "IF", "MOVE", "OPEN", "RETURN", "SEND", "WHILE", "WITH"};
+
+// Whether words like these are code: in capitals, alone, or with signs that sentences do not have.
+bool is_code(std::string_view word, std::string_view rest) {
+    bool const is_in_capitals =
+        std::none_of(word.begin(), word.end(), [](char c) { return c >= 'a' && c <= 'z'; });
+    return is_in_capitals || rest.empty() || rest.find_first_of("@('=;[*") != std::string_view::npos;
+}
+
+// What stands behind the name of a database, `Sales` or `[Two words]`; nothing if there is none.
+std::optional<std::string_view> behind_database(std::string_view text) {
+    if (text.empty()) return std::nullopt;
+    auto const end = text.front() == '[' ? text.find(']') : text.find_first_of(" \t;");
+    if (end == std::string_view::npos)
+        return text.front() == '[' ? std::nullopt : std::optional(text.substr(text.size()));
+    return trimmed(text.substr(text.front() == '[' ? end + 1 : end));
+}
+
+bool is_sqlcmd_command(std::string_view line) {
+    constexpr std::array<std::string_view, 9> commands = {"setvar", "r",   "connect", "on",  "out",
+                                                          "error",  "xml", "listvar", "exit"};
+    return line.size() > 1 && line.front() == ':' && is_one_of(first_word(line.substr(1)), commands);
+}
+
+// Whether a statement begins with this word, if this follows.
+bool is_beginning(std::string_view word, std::string_view rest) {
+    if (ascii::equal_without_case(word, "GO"))
+        return std::all_of(rest.begin(), rest.end(), [](char c) { return is_digit(c) || c == ';'; });
+    if (is_one_of(word, definitions))
+        return is_one_of(first_word(rest), of_routing) || is_one_of(first_word(rest), defined);
+    if (is_one_of(word, only_of_tsql)) return true;
+    bool const is_in_small_letters = word == ascii::lower(word);
+    if (is_one_of(word, beginning_sentences)) return is_in_small_letters || is_code(word, rest);
+    return is_one_of(word, inside_sentences) && is_code(word, rest);
+}
+
+}  // namespace
+
+bool is_row_count(std::string_view line) {
+    auto const text = trimmed(line);
+    constexpr std::string_view wide_parenthesis = "\xEF\xBC\x88";
+    if (text.substr(0, wide_parenthesis.size()) == wide_parenthesis)
+        return text.size() > wide_parenthesis.size() && is_digit(text[wide_parenthesis.size()]);
+    return text.size() > 2 && text.front() == '(' && text.back() == ')' && is_digit(text[1]);
+}
+
+bool is_remark(std::string_view line) {
+    auto const text = trimmed(line);
+    auto const begins_with = [&](std::string_view words) { return text.substr(0, words.size()) == words; };
+    return begins_with("```") || begins_with("~~~") || begins_with("# ") || begins_with("#TYPE ") ||
+           begins_with("Completion time: ") || is_row_count(text);
+}
+
+bool is_remark_at(std::string_view text, std::size_t offset) {
+    auto const before = offset == 0 ? std::string_view::npos : text.rfind('\n', offset - 1);
+    auto const begin = before == std::string_view::npos ? 0 : before + 1;
+    return is_remark(text.substr(begin, text.find('\n', offset) - begin));
+}
+
+bool begins_statement(std::string_view line) {
+    for (;;) {
+        line.remove_prefix(std::min(line.find_first_not_of(" \t;("), line.size()));
+        if (is_sqlcmd_command(line)) return true;
+        auto const word = first_word(line);
+        if (word.empty()) return false;
+        auto const rest = trimmed(line.substr(word.size()));
+        if (!ascii::equal_without_case(word, "USE")) return is_beginning(word, rest);
+        // Behind the name of a database nothing more stands, or another statement.
+        auto const behind = behind_database(rest);
+        if (!behind) return false;
+        if (behind->empty() || behind->front() == ';' || behind->substr(0, 2) == "--" ||
+            behind->substr(0, 2) == "/*")
+            return true;
+        line = *behind;
+    }
+}
+
+bool changes_routing(std::string_view line) {
+    line = trimmed(line);
+    auto const word = first_word(line);
+    return is_one_of(word, definitions) &&
+           is_one_of(first_word(trimmed(line.substr(word.size()))), of_routing);
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,217 @@
+#include "import/exports/tables.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <iterator>
+#include <utility>
+
+#include "import/exports/delimited_table.hpp"
+#include "import/exports/json_table.hpp"
+#include "import/exports/listed_table.hpp"
+#include "import/exports/ruled_table.hpp"
+#include "import/exports/surroundings.hpp"
+#include "import/exports/views.hpp"
+#include "import/exports/xml_table.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// The members that an import, an instance and a scenario have, and no export.
+bool is_own_json(std::vector<std::string> const& members) {
+    auto const has = [&](std::string_view name) {
+        return std::find(members.begin(), members.end(), name) != members.end();
+    };
+    if (has("instances") || has("instance")) return true;
+    return has("databases") && std::none_of(members.begin(), members.end(), [](std::string const& member) {
+               return member == "sys" || (member != "databases" && view_named(member));
+           });
+}
+
+// Words alone, as a header that is broken over several lines has them.
+bool has_only_words(std::string_view line) {
+    return std::all_of(line.begin(), line.end(), [](char c) {
+        return is_digit(c) || c == '_' || c == ' ' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    });
+}
+
+std::vector<std::string> words_in(std::string_view text) {
+    constexpr std::string_view spaces = " \t\r\n";
+    std::vector<std::string> words;
+    for (auto at = text.find_first_not_of(spaces); at < text.size();
+         at = text.find_first_not_of(spaces, at)) {
+        auto const end = std::min(text.find_first_of(spaces, at), text.size());
+        words.emplace_back(text.substr(at, end - at));
+        at = end;
+    }
+    return words;
+}
+
+class TableFinder {
+public:
+    explicit TableFinder(std::string_view text) : lines_(text) {}
+
+    Tables find() {
+        while (!lines_.at_end() && !found_.end) {
+            auto const line = lines_.here();
+            if (!has_only_words(line.text) && !is_rule(line.text))
+                words_begin_ = line.offset + line.text.size();
+            if (!read_something()) lines_.advance();
+            if (found_.of_views.size() > most_columns) found_.end = {lines_.here().position(), too_many_rows};
+        }
+        add(single_objects_.take());
+        return std::move(found_);
+    }
+
+private:
+    // Whether the line here began something, which is passed then.
+    bool read_something() {
+        auto const line = trimmed(lines_.here().text);
+        if (line.empty()) return false;
+        if (begins_json(lines_)) return read_json();
+        if (begins_xml(lines_)) return read_xml();
+        if (line.substr(0, 2) == "\"{" || line.substr(0, 3) == "\"[{" || line.substr(0, 2) == "\"<")
+            return read_document(read_quoted(lines_));
+        if (is_torn_apart()) return false;
+        if (auto const header = header_over_rule(lines_)) return read_under_rule(*header);
+        if (line.substr(0, 2) == "/*") return skip_comment();
+        if (begins_statement(line)) return skip_statement();
+        if (auto const separator = separator_of_header(line)) {
+            found_.of_views.push_back(read_delimited(lines_, *separator, is_header_of_a_view, found_.faults));
+            return true;
+        }
+        if (!begins_list()) return false;
+        found_.of_views.push_back(read_listed(lines_));
+        return true;
+    }
+
+    bool read_json() {
+        // Objects that follow each other are rows of one table; an array is one of its own.
+        bool const is_array = trimmed(lines_.here().text).front() == '[';
+        NestedRows rows_of_array;
+        auto value = formats::read_json(lines_, is_array ? rows_of_array : single_objects_);
+        found_.end = std::move(value.fault);
+        if (is_own_json(value.members)) {
+            found_.has_own_json = true;
+            single_objects_ = {};
+            return true;
+        }
+        if (value.shortened_line)
+            found_.warning = {
+                {*value.shortened_line, 1},
+                "the line ends inside a text and is shorter than others; it may have lost spaces at its end"};
+        add(rows_of_array.take());
+        return value.document.empty() || read_document(value.document);
+    }
+
+    bool read_xml() {
+        NestedRows rows;
+        auto fault = formats::read_xml(lines_, rows);
+        add(rows.take());
+        if (!found_.of_views.empty()) found_.end = std::move(fault);
+        return true;
+    }
+
+    // JSON or XML that stood in a cell.
+    bool read_document(std::string const& text) {
+        auto const position = lines_.here().position();
+        auto inside = find_tables(text);
+        add(std::move(inside.of_views));
+        if (inside.end) found_.end = {position, std::move(inside.end->message)};
+        return true;
+    }
+
+    void add(std::vector<Table> tables) {
+        for (auto& table : tables) {
+            bool const is_known = is_of_a_view(table.name, table.columns);
+            if (!is_known) table.rows = {};
+            auto& place = is_known ? found_.of_views : found_.others;
+            if (is_known || !table.columns.empty()) place.push_back(std::move(table));
+        }
+    }
+
+    bool read_under_rule(std::vector<std::string> const& header) {
+        auto const rule = lines_.behind();
+        bool const is_broken_header = begins_torn_rule(rule);
+        if (!is_broken_header && is_of_a_view("", header)) {
+            found_.of_views.push_back(read_ruled(lines_, found_.faults));
+            return true;
+        }
+        if (header.size() > 1) found_.others.push_back({lines_.here().position(), header});
+        lines_ = rule;
+        return true;
+    }
+
+    // Two rules, one under the other. A frame has them too, where a table has no rows.
+    static bool begins_torn_rule(TextLines const& lines) {
+        auto const line = lines.here().text;
+        return line.substr(0, 1) == "-" && is_rule(line) && is_rule(lines.behind().here().text);
+    }
+
+    // sqlcmd breaks lines at the width of the screen (-w): header, rule and rows.
+    bool is_torn_apart() {
+        if (!begins_torn_rule(lines_)) return false;
+        // Looked at once, however many rules follow.
+        auto const begin = std::min(std::exchange(words_begin_, lines_.here().offset), lines_.here().offset);
+        if (is_of_a_view("", words_in(lines_.text().substr(begin, lines_.here().offset - begin))))
+            found_.end = {
+                lines_.here().position(),
+                fmt::format("expected each row on one line, found lines broken after {} characters; with "
+                            "-w 65535 sqlcmd leaves them whole",
+                            width_of(lines_.here().text))};
+        return true;
+    }
+
+    static std::optional<char> separator_of_header(std::string_view line) {
+        auto const found = std::find_if(separators.begin(), separators.end(), [&](char separator) {
+            bool const is_there = line.find(separator) != std::string_view::npos;
+            return is_there && is_header_of_a_view(line, separator);
+        });
+        // One column needs none.
+        if (found == separators.end() && is_header_of_a_view(line, ',')) return ',';
+        return found == separators.end() ? std::nullopt : std::optional(*found);
+    }
+
+    // The lines of a list that is of no view are not looked at again.
+    bool begins_list() {
+        if (lines_.here().offset < list_end_) return false;
+        auto const names = names_in_list(lines_);
+        if (names.empty() || is_of_a_view("", names)) return !names.empty();
+        auto rest = lines_;
+        for (std::size_t i = 0; i < names.size(); ++i) rest.advance();
+        list_end_ = rest.here().offset;
+        return false;
+    }
+
+    bool skip_comment() {
+        auto const end = lines_.text().find("*/", lines_.here().offset);
+        while (!lines_.at_end() && lines_.here().offset <= end) lines_.advance();
+        return true;
+    }
+
+    // A list of columns in it looks like a header. It ends with a semicolon, a GO, or a blank line.
+    bool skip_statement() {
+        for (; !lines_.at_end() && !is_blank(lines_.here().text); lines_.advance()) {
+            auto const line = trimmed(lines_.here().text);
+            if (changes_routing(line) && !found_.changed_at) found_.changed_at = lines_.here().position();
+            if (header_over_rule(lines_)) return true;
+            if (line.back() == ';' || ascii::equal_without_case(line, "GO")) break;
+        }
+        lines_.advance();
+        return true;
+    }
+
+    TextLines lines_;
+    Tables found_;
+    NestedRows single_objects_;
+    // Behind the last line that has more than words in it.
+    std::size_t words_begin_ = 0;
+    // Behind a list that is of no view.
+    std::size_t list_end_ = 0;
+};
+
+}  // namespace
+
+Tables find_tables(std::string_view text) { return TableFinder(text).find(); }
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,144 @@
+#include "import/exports/values.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <utility>
+
+#include "import/exports/text_lines.hpp"
+#include "import/exports/times.hpp"
+#include "json/json_text.hpp"
+#include "model/ascii.hpp"
+#include "model/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+bool can_be_null(Column column) {
+    constexpr std::array nullable = {
+        Column::remote_service_name, Column::broker_instance,     Column::lifetime,
+        Column::mirror_address,      Column::to_service_name,     Column::to_broker_instance,
+        Column::transmission_status, Column::service_broker_guid, Column::source_database_id,
+        Column::is_initiator,        Column::from_service_name,   Column::port,
+        Column::machine_name};
+    return std::find(nullable.begin(), nullable.end(), column) != nullable.end();
+}
+
+// `NULL`, `(null)`, `<null>`, `[NULL]`, `\N`.
+bool means_null(std::string_view text) {
+    if (text == "\\N") return true;
+    constexpr std::string_view opening = "(<[{";
+    constexpr std::string_view closing = ")>]}";
+    auto const bracket = text.empty() ? std::string_view::npos : opening.find(text.front());
+    if (bracket != std::string_view::npos && text.back() == closing[bracket])
+        text = text.substr(1, text.size() - 2);
+    return ascii::equal_without_case(text, "null");
+}
+
+// An empty text counts as NULL but in transmission_status, where it says that no error has occurred.
+bool is_null(Cell const& cell, Column column) {
+    if (cell.text.empty()) return column != Column::transmission_status || cell.quoted == Quoted::no;
+    return means_null(cell.text) && (cell.quoted == Quoted::no || can_be_null(column));
+}
+
+bool ends_with(std::string_view text, std::string_view end) {
+    return text.size() > end.size() && text.substr(text.size() - end.size()) == end;
+}
+
+}  // namespace
+
+RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns)
+    : view_(view), row_(row) {
+    for (auto const& cell : row.cells) {
+        auto const column = columns.at(cell.column);
+        if (column && !is_null(cell, *column)) cells_[place(*column)] = &cell;
+    }
+    for (std::size_t i = row.length; i < columns.size() && !missing_; ++i)
+        if (auto const column = columns.at(i); column && !can_be_null(*column)) missing_ = column;
+}
+
+Position RowValues::position(Column column) const {
+    auto const* cell = cells_[place(column)];
+    return cell == nullptr ? row_.position : cell->position;
+}
+
+std::optional<std::string> RowValues::text(Column column) const {
+    auto const* cell = cells_[place(column)];
+    return cell == nullptr ? std::nullopt : std::optional(cell->text);
+}
+
+Read<std::string> RowValues::required(Column column) const {
+    if (auto value = text(column)) return std::move(*value);
+    return tl::unexpected(fault(column, "expected a value, found none"));
+}
+
+template <typename Value, typename Parse>
+Read<std::optional<Value>> RowValues::parsed(Column column, std::string_view expected,
+                                             Parse const& parse) const {
+    auto const written = text(column);
+    if (!written) return std::nullopt;
+    auto const word = trimmed(*written);
+    if (std::optional<Value> value = parse(word)) return value;
+    return tl::unexpected(fault(column, fmt::format("expected {}, found '{}'", expected, shortened(word))));
+}
+
+Read<std::optional<bool>> RowValues::bit(Column column) const {
+    return parsed<bool>(column, "0 or 1", [](std::string_view word) -> std::optional<bool> {
+        if (word == "1" || ascii::equal_without_case(word, "true")) return true;
+        if (word == "0" || ascii::equal_without_case(word, "false")) return false;
+        return std::nullopt;
+    });
+}
+
+Read<std::optional<int>> RowValues::port(Column column) const {
+    return parsed<int>(column, "a port from 1 to 65535", [](std::string_view word) -> std::optional<int> {
+        constexpr int highest = 65535;
+        int port = 0;
+        auto const end = word.data() + word.size();
+        auto const parsed = std::from_chars(word.data(), end, port);
+        bool const is_port = parsed.ec == std::errc() && parsed.ptr == end && port >= 1 && port <= highest;
+        return is_port ? std::optional(port) : std::nullopt;
+    });
+}
+
+Read<std::optional<BrokerIdentifier>> RowValues::guid(Column column) const {
+    return parsed<BrokerIdentifier>(
+        column, "a GUID like 0f0e0d0c-0b0a-0908-0706-050403020100",
+        [](std::string_view word) { return BrokerIdentifier::from_guid(std::string(word)); });
+}
+
+Read<std::optional<UtcTime>> RowValues::time(Column column) const {
+    auto const written = text(column);
+    if (!written) return std::nullopt;
+    auto const time = read_time(trimmed(*written));
+    if (!time)
+        return tl::unexpected(fault(column, fmt::format("'{}' {}", shortened(*written), time.error())));
+    constexpr std::string_view behind_year_1 = "0002";
+    return time->text() < behind_year_1 ? std::nullopt : std::optional(*time);
+}
+
+bool RowValues::has_only_its_database() const {
+    return std::all_of(cells_.begin() + place(Column::name), cells_.end(),
+                       [](Cell const* cell) { return cell == nullptr; });
+}
+
+std::optional<Fault> RowValues::fault_of_row() const {
+    if (missing_) return fault(*missing_, "the row ends before this column");
+    for (auto const column :
+         {Column::database_name, Column::name, Column::remote_service_name, Column::broker_instance,
+          Column::address, Column::mirror_address, Column::to_service_name, Column::to_broker_instance}) {
+        auto const* cell = cells_[place(column)];
+        if (cell != nullptr && cell->quoted == Quoted::no &&
+            (ends_with(cell->text, "...") || ends_with(cell->text, "\u2026")))
+            return fault(
+                column, fmt::format("'{}' is cut off; Format-List and Export-Csv of PowerShell keep it whole",
+                                    shortened(cell->text)));
+    }
+    return std::nullopt;
+}
+
+Fault RowValues::fault(Column column, std::string_view message) const {
+    return {position(column), fmt::format("{}, {}: {}", name(view_), name(column), message)};
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,167 @@
+#include "import/exports/views.hpp"
+
+#include <algorithm>
+
+#include "import/exports/delimited_table.hpp"
+#include "import/exports/text_lines.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+struct ColumnEntry {
+    Column column;
+    std::string_view name;
+};
+
+// First the names that the views have.
+constexpr std::array known_columns = {
+    ColumnEntry{Column::view_name, "view_name"},
+    ColumnEntry{Column::database_name, "database_name"},
+    ColumnEntry{Column::name, "name"},
+    ColumnEntry{Column::service_broker_guid, "service_broker_guid"},
+    ColumnEntry{Column::is_broker_enabled, "is_broker_enabled"},
+    ColumnEntry{Column::source_database_id, "source_database_id"},
+    ColumnEntry{Column::remote_service_name, "remote_service_name"},
+    ColumnEntry{Column::broker_instance, "broker_instance"},
+    ColumnEntry{Column::lifetime, "lifetime"},
+    ColumnEntry{Column::address, "address"},
+    ColumnEntry{Column::mirror_address, "mirror_address"},
+    ColumnEntry{Column::contracts, "contracts"},
+    ColumnEntry{Column::is_message_forwarding_enabled, "is_message_forwarding_enabled"},
+    ColumnEntry{Column::port, "port"},
+    ColumnEntry{Column::machine_name, "machine_name"},
+    ColumnEntry{Column::state_desc, "state_desc"},
+    ColumnEntry{Column::to_service_name, "to_service_name"},
+    ColumnEntry{Column::to_broker_instance, "to_broker_instance"},
+    ColumnEntry{Column::transmission_status, "transmission_status"},
+    ColumnEntry{Column::is_initiator, "is_initiator"},
+    ColumnEntry{Column::from_service_name, "from_service_name"},
+    ColumnEntry{Column::route_id, "route_id"},
+    ColumnEntry{Column::service_id, "service_id"},
+    ColumnEntry{Column::service_queue_id, "service_queue_id"},
+    ColumnEntry{Column::hops_remaining, "hops_remaining"},
+    ColumnEntry{Column::view_name, "catalog_view"},
+    ColumnEntry{Column::database_name, "database"},
+    ColumnEntry{Column::name, "route_name"},
+    // SMO
+    ColumnEntry{Column::is_broker_enabled, "broker_enabled"},
+    ColumnEntry{Column::remote_service_name, "remote_service"},
+    ColumnEntry{Column::lifetime, "expiration_date"},
+    ColumnEntry{Column::port, "listener_port"},
+    ColumnEntry{Column::service_queue_id, "queue_name"},
+};
+
+// Whether a header has the letters of a name. What people and tools put between or around them is passed
+// over.
+bool means(std::string_view header, std::string_view name) {
+    constexpr std::string_view passed_over = "_ \t[]\"`*\\";
+    auto const is_letter = [&](char c) { return passed_over.find(c) == std::string_view::npos; };
+    std::size_t at = 0;
+    for (char const c : header) {
+        if (!is_letter(c)) continue;
+        while (at < name.size() && name[at] == '_') ++at;
+        if (at == name.size() || ascii::lower(c) != name[at]) return false;
+        ++at;
+    }
+    return at == name.size();
+}
+
+// Every header of a view has one of these in it. Most lines have none, and need no closer look.
+bool may_be_header(std::string_view line) {
+    auto const has = [&](std::string_view word) {
+        return std::search(line.begin(), line.end(), word.begin(), word.end(),
+                           [](char a, char b) { return ascii::lower(a) == b; }) != line.end();
+    };
+    return has("name") || has("forwarding");
+}
+
+}  // namespace
+
+std::string_view name(CatalogueView view) {
+    switch (view) {
+        case CatalogueView::databases: return "sys.databases";
+        case CatalogueView::routes: return "sys.routes";
+        case CatalogueView::services: return "sys.services";
+        case CatalogueView::service_broker_endpoints: return "sys.service_broker_endpoints";
+        case CatalogueView::transmission_queue: return "sys.transmission_queue";
+    }
+    return "";
+}
+
+std::optional<CatalogueView> view_named(std::string_view wanted) {
+    wanted = trimmed(wanted);
+    constexpr std::string_view schema = "sys.";
+    for (auto const view : all_views) {
+        auto const known = formats::name(view);
+        if (ascii::equal_without_case(known, wanted) ||
+            ascii::equal_without_case(known.substr(schema.size()), wanted))
+            return view;
+    }
+    return std::nullopt;
+}
+
+std::string_view name(Column column) {
+    return std::find_if(known_columns.begin(), known_columns.end(),
+                        [&](ColumnEntry const& entry) { return entry.column == column; })
+        ->name;
+}
+
+std::optional<Column> column_named(std::string_view header) {
+    for (auto const& entry : known_columns)
+        if (means(header, entry.name)) return entry.column;
+    return std::nullopt;
+}
+
+KnownColumns::KnownColumns(std::vector<std::string> const& headers) : columns_(headers.size()) {
+    for (std::size_t i = 0; i < headers.size(); ++i) {
+        auto const column = column_named(headers[i]);
+        if (!column) continue;
+        if (has(*column))
+            repeated_.set(place(*column));
+        else
+            columns_[i] = column;
+        present_.set(place(*column));
+    }
+}
+
+bool KnownColumns::has_any(std::initializer_list<Column> columns) const {
+    return std::any_of(columns.begin(), columns.end(), [this](Column one) { return has(one); });
+}
+
+std::optional<CatalogueView> view_of(KnownColumns const& columns) {
+    bool const has_name = columns.has(Column::name);
+    // sys.dm_broker_forwarded_messages has a to_service_name too, of messages that pass through.
+    if (columns.has(Column::to_service_name) && !columns.has(Column::hops_remaining))
+        return CatalogueView::transmission_queue;
+    if (columns.has(Column::is_message_forwarding_enabled)) return CatalogueView::service_broker_endpoints;
+    if (columns.has_any({Column::service_broker_guid, Column::is_broker_enabled}) &&
+        columns.has_any({Column::name, Column::database_name}))
+        return CatalogueView::databases;
+    if (has_name &&
+        columns.has_any({Column::address, Column::mirror_address, Column::route_id, Column::broker_instance}))
+        return CatalogueView::routes;
+    if (has_name && columns.has_any({Column::service_id, Column::service_queue_id}))
+        return CatalogueView::services;
+    return std::nullopt;
+}
+
+bool is_of_a_view(std::string const& table_name, std::vector<std::string> const& headers) {
+    if (headers.size() > most_columns) return false;
+    KnownColumns const columns(headers);
+    return view_named(table_name) || view_of(columns) ||
+           (columns.has(Column::view_name) && columns.count() > 1);
+}
+
+bool is_header_of_a_view(std::string_view line, char separator) {
+    auto const count = static_cast<std::size_t>(std::count(line.begin(), line.end(), separator));
+    return count < most_columns && may_be_header(line) && is_of_a_view("", values_in(line, separator));
+}
+
+bool is_document(std::string_view header) {
+    constexpr std::string_view json = "JSON_F52E2B61";
+    constexpr std::string_view xml = "XML_F52E2B61";
+    return header.substr(0, json.size()) == json || header.substr(0, xml.size()) == xml;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,107 @@
+#include "import/recogniser.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+#include "import/exports/surroundings.hpp"
+#include "import/exports/text_lines.hpp"
+#include "import/foreign_files.hpp"
+#include "import/quotation.hpp"
+#include "import/tsql/markdown.hpp"
+#include "import/tsql/text_encoding.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+tl::unexpected<Error> refusal(std::string message) { return tl::unexpected(Error{"", std::move(message)}); }
+
+std::string at(Position position, std::string_view message) {
+    return fmt::format("line {}, column {}: {}", position.line, position.column, message);
+}
+
+bool ends_without_case(std::string_view text, std::string_view end) {
+    return text.size() >= end.size() && ascii::equal_without_case(text.substr(text.size() - end.size()), end);
+}
+
+bool is_markdown(std::string const& name, std::string_view text) {
+    if (ends_without_case(name, ".md") || ends_without_case(name, ".markdown")) return true;
+    return !ends_without_case(name, ".sql") && has_fence(text);
+}
+
+// Without comments and blank lines.
+std::vector<std::string_view> lines_that_say_something(std::string_view text) {
+    std::vector<std::string_view> result;
+    for (TextLines lines(text); !lines.at_end(); lines.advance()) {
+        auto const line = trimmed(lines.here().text);
+        if (line.substr(0, 2) == "/*") {
+            auto const end = text.find("*/", lines.here().offset);
+            while (!lines.at_end() && lines.here().offset + lines.here().text.size() < end) lines.advance();
+            continue;
+        }
+        if (!line.empty() && line.substr(0, 2) != "--") result.push_back(line);
+    }
+    return result;
+}
+
+bool is_script(std::string const& name, std::string_view text) {
+    auto const lines = lines_that_say_something(text);
+    if (lines.empty() || begins_statement(lines.front())) return true;
+    if (begins_program(lines.front()) || has_rows(lines)) return false;
+    return std::any_of(lines.begin(), lines.end(), begins_statement) || ends_without_case(name, ".sql");
+}
+
+// Web pages and mails align tables with no-break spaces. A name may have them too: they stay where a table
+// can be read with them.
+Tables tables_in(std::string const& text) {
+    auto const is_read = [](Tables const& tables) {
+        return !tables.of_views.empty() && tables.faults.empty();
+    };
+    auto tables = find_tables(text);
+    constexpr std::string_view no_break_space = "\xC2\xA0";
+    if (is_read(tables) || text.find(no_break_space) == std::string::npos) return tables;
+    std::string spaced;
+    for (std::size_t at = 0; at < text.size();) {
+        auto const end = std::min(text.find(no_break_space, at), text.size());
+        spaced.append(text, at, end - at);
+        if (end < text.size()) spaced += ' ';
+        at = end + no_break_space.size();
+    }
+    auto others = find_tables(spaced);
+    return is_read(others) ? others : tables;
+}
+
+}  // namespace
+
+Expected<Recognised> recognise(Source const& source) {
+    if (source.text.size() > largest_source) return refusal(too_large());
+    if (auto const format = binary_format(source.text))
+        return refusal(fmt::format("expected a text, found {}", *format));
+    auto decoded = decode(source.text);
+    if (!decoded) return tl::unexpected(std::move(decoded.error()));
+    auto text = without_quotation(std::move(decoded->text));
+    if (is_blank(text)) return refusal("expected T-SQL or an export, found an empty file");
+
+    auto const recognised = [&](auto content) {
+        return Recognised{std::move(content), decoded->is_taken_for_windows_1252};
+    };
+    auto tables = tables_in(text);
+    if (tables.has_own_json && trimmed(text).front() == '{') return parse_json(text).map(recognised);
+    if (tables.end) return refusal(at(tables.end->position, tables.end->message));
+    if (!tables.of_views.empty() && tables.changed_at)
+        return refusal(at(*tables.changed_at,
+                          "expected T-SQL or an export, found statements beside the rows of a "
+                          "catalog view; save them in two files, the rows first"));
+    if (!tables.of_views.empty()) return recognised(std::move(tables));
+
+    auto script = is_markdown(source.name, text) ? fenced_tsql(text) : text;
+    bool const is_markup = trimmed(text).front() == '<';
+    if (!is_markup && !is_blank(script) && is_script(source.name, script))
+        return recognised(ScriptText{std::move(script)});
+    return refusal(
+        fmt::format("expected T-SQL or an export of a catalog view, found {}", look_of(text, tables)));
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,752 @@
+#include "import/tsql/interpreter.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+#include <tuple>
+#include <unordered_map>
+#include <utility>
+
+#include "import/tsql/evaluation.hpp"
+#include "import/tsql/parse.hpp"
+#include "import/tsql/remarks.hpp"
+#include "import/tsql/supposition.hpp"
+#include "import/tsql/weight.hpp"
+#include "json/json_text.hpp"
+#include "model/ascii.hpp"
+#include "model/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+constexpr auto master = "master";
+constexpr auto msdb = "msdb";
+
+// The nesting of strings that are executed, as the server limits it (message 217).
+constexpr int deepest_execution = 32;
+constexpr std::size_t most_rounds = 1000;
+
+// What a script may do: so much, and so much more for each of its bytes.
+constexpr std::size_t free_work = std::size_t{64} << 20U;
+constexpr std::size_t work_for_a_byte = 32;
+constexpr std::size_t work_of_a_statement = 64;
+constexpr std::size_t work_of_parsing_a_byte = 8;
+
+std::string in_quotes(std::string_view text) { return fmt::format("'{}'", shortened(text)); }
+
+std::string key(std::string_view variable) { return ascii::lower(variable); }
+
+// What goes on behind a statement. `fails`: in the CATCH of the TRY that it is in.
+enum class Flow : std::uint8_t { goes_on, leaves_loop, leaves_batch, fails };
+
+bool only_stops(std::vector<Statement> const& statements) {
+    auto const heaviest = weight(statements);
+    return heaviest == Weight::complains || heaviest == Weight::leaves;
+}
+
+bool is_goto(Statement const& statement) {
+    auto const* jump = std::get_if<Jump>(&statement.what);
+    return jump != nullptr && jump->kind == Jump::Kind::go_to;
+}
+
+// What sp_MSforeachdb makes of a text.
+std::string with_name(std::string_view text, std::string_view database) {
+    std::string result;
+    for (char const c : text) result += c == '?' ? std::string(database) : std::string(1, c);
+    return result;
+}
+
+std::string_view option_of(ExecuteString const& statement) {
+    if (statement.for_each_database) return "sp_MSforeachdb";
+    return statement.parameters.empty() ? "EXEC" : "sp_executesql";
+}
+
+class Interpreter {
+public:
+    Interpreter(ScriptStart const& start, Servers& servers, std::size_t bytes)
+        : start_(start),
+          servers_(servers),
+          server_name_(start.server),
+          work_(free_work + work_for_a_byte * bytes) {
+        start_in_database();
+    }
+
+    void run(Script script) {
+        for (auto& reported : script.reported) remarks_.add(std::move(reported));
+        for (auto const& step : script.steps) {
+            if (work_.is_spent() || is_over_) break;
+            if (auto const* batch = std::get_if<Batch>(&step))
+                run_batch(*batch);
+            else if (auto const* on_error = std::get_if<OnError>(&step))
+                on_error_ = *on_error;
+            else
+                connect(std::get<Connection>(step));
+        }
+    }
+
+    ScriptResult take() { return {std::move(messages_), remarks_.take(), concerns_routing_}; }
+
+    // Statements, one overload each.
+    Flow operator()(UseDatabase const& one);
+    Flow operator()(CreateRoute const& one);
+    Flow operator()(AlterRoute const& one);
+    Flow operator()(DropRoute const& one);
+    Flow operator()(CreateDatabase const& one);
+    Flow operator()(AlterDatabase const& one);
+    Flow operator()(DropDatabase const& one);
+    Flow operator()(CreateService const& one);
+    Flow operator()(AddContract const& one);
+    Flow operator()(DropService const& one);
+    Flow operator()(SetEndpoint const& one);
+    Flow operator()(DropEndpoint const& one);
+    Flow operator()(BeginDialog const& one);
+    Flow operator()(CreateEventNotification const& one);
+    Flow operator()(Assignment const& one);
+    Flow operator()(ExecuteString const& one);
+    Flow operator()(Block const& one) { return run(one.statements); }
+    Flow operator()(Try const& one);
+    Flow operator()(Module const& one);
+    Flow operator()(If const& one);
+    Flow operator()(While const& one);
+    Flow operator()(Jump const& one);
+
+private:
+    // A string that is executed has variables of its own, and its USE ends with it.
+    struct Scope {
+        std::string database;
+        bool is_start = false;  // nothing has said yet which database it is
+        Variables variables = {};
+    };
+
+    // --- sessions ---
+
+    void start_in_database() {
+        scope_.database = start_.database.value_or(master);
+        scope_.is_start = !start_.database;
+        is_start_told_ = false;
+    }
+
+    void connect(Connection const& connection);
+    void run_batch(Batch const& batch);
+    Flow run(std::vector<Statement> const& statements);
+    Flow run(Statement const& statement);
+    // A string that EXEC executes, in a database.
+    void execute(std::string_view text, ExecuteString const& statement, Scope inner);
+
+    // The server, from the moment on at which something is asked of it.
+    Server& server() {
+        auto& result = servers_.named(server_name_);
+        if (!scope_.is_start && !result.is_dropped(scope_.database)) result.assume_database(scope_.database);
+        return result;
+    }
+    Evaluation evaluation() { return {server(), scope_.database, scope_.variables, work_}; }
+
+    // --- remarks ---
+
+    void note(Place const& place, std::string message) {
+        remarks_.add({place, Severity::note, std::move(message)});
+    }
+    // Answers are doubtful after something that was not evaluated.
+    void doubt(Place const& place, Effect effect, std::string_view what) {
+        if (effect < Effect::routes) return;
+        auto const where = place.file.empty() ? fmt::format("line {}", place.line)
+                                              : fmt::format("{}:{}", place.file, place.line);
+        auto sentence = fmt::format("{} was not evaluated and may change where messages go: {}", where, what);
+        if (doubts_.insert(sentence).second)
+            server().doubt(effect == Effect::routes ? scope_.database : "", std::move(sentence));
+    }
+    void tell(Complaints complaints) {
+        for (auto& complaint : complaints) tell_one(std::move(complaint));
+    }
+    void tell_one(Complaint complaint) {
+        bool const is_failure =
+            complaint.severity == Severity::error && complaint.certainty == Certainty::certain;
+        if (is_failure) fail(*place_);
+        if (is_failure && tries_ > 0)
+            return note(*place_, "CATCH handles this: " + std::move(complaint.message));
+        remarks_.add({*place_, complaint.severity, std::move(complaint.message), complaint.certainty});
+    }
+    // What the server refuses for certain.
+    void refuse(std::string message) { tell_one({Severity::error, std::move(message)}); }
+    void fail(Place const& place) {
+        if (!failed_at_) failed_at_ = place;
+    }
+    void note_assumed(std::string const& database) {
+        note(*place_, fmt::format("database {} is assumed to exist, with an enabled broker and no route but "
+                                  "AutoCreatedLocal",
+                                  in_quotes(database)));
+    }
+    void assume(std::string const& database) {
+        if (server().assume_database(database) && !is_always_there(database)) note_assumed(database);
+    }
+    // Assumes databases that a condition missed; whether there are any.
+    bool assume_missed(If const& one);
+    // Whether a database is there, after it is assumed where nothing is known of it.
+    bool find_database(std::string const& database) {
+        if (server().is_dropped(database)) {
+            refuse(fmt::format("message 911: there is no database {} any more", in_quotes(database)));
+            return false;
+        }
+        assume(database);
+        return true;
+    }
+    static bool is_always_there(std::string_view database) {
+        return ascii::equal_without_case(database, "tempdb") || ascii::equal_without_case(database, "model");
+    }
+
+    // The database that a statement works in.
+    std::string const& current_database() {
+        if (scope_.is_start && !std::exchange(is_start_told_, true))
+            remarks_.add({*place_, Severity::warning,
+                          "there is no USE before this, so it is executed in master, where sqlcmd starts; "
+                          "--database names another database"});
+        return scope_.database;
+    }
+
+    // --- conditions and values ---
+
+    Truth truth(Condition const& condition) {
+        auto evaluation = this->evaluation();
+        auto const result = evaluation.truth(condition);
+        missed_ = evaluation.missed();
+        missed_rows_ = evaluation.missed_rows();
+        for (auto const& database : evaluation.assumed())
+            if (!is_always_there(database)) note_assumed(database);
+        return result;
+    }
+    void not_evaluated(Condition const& condition, std::string_view consequence) {
+        note(condition.place,
+             fmt::format("condition not evaluated: {}; {}", shortened(condition.text), consequence));
+    }
+    // What the statements may change if they are executed. Variables that they assign are not known
+    // afterwards.
+    Effect suppose(std::vector<Statement> const& statements);
+
+    // --- messages ---
+
+    // The text of an operand; nothing, and a remark, where it is not known.
+    std::optional<Value> target_value(Operand const& operand, std::string_view what);
+    void offer(Target const& target, std::string const& origin,
+               std::optional<ServiceName> from_service = std::nullopt);
+    BrokerIdentifier identifier_of(std::string const& database);
+
+    ScriptStart const& start_;
+    Servers& servers_;
+    std::string server_name_;
+    Scope scope_;
+    bool is_start_told_ = false;
+    bool is_executing_ = true;  // SET NOEXEC
+    bool is_over_ = false;      // the script has ended before its end
+    OnError on_error_ = OnError::ignore;
+    int tries_ = 0;                   // of TRY, one in the other
+    std::optional<Place> failed_at_;  // since the batch, or the TRY, has begun
+    bool is_cut_off_ = false;         // all work is spent, and that is told
+    bool concerns_routing_ = false;
+    int depth_ = 0;  // of strings that are executed
+    Place const* place_ = nullptr;
+    std::vector<std::string> missed_;  // by the condition evaluated last
+    bool missed_rows_ = false;         // the same
+    std::set<std::string> doubts_;
+    Work work_;
+    Remarks remarks_;
+    std::vector<ScriptMessage> messages_;
+    std::set<std::tuple<std::string, std::string, std::string, std::optional<std::string>>> offered_;
+};
+
+// --- sessions ---
+
+void Interpreter::connect(Connection const& connection) {
+    bool const is_start = is_this_computer(connection.host) && !connection.instance && !connection.port;
+    server_name_ = is_start ? start_.server : connection.server;
+    start_in_database();
+    is_executing_ = true;
+}
+
+void Interpreter::run_batch(Batch const& batch) {
+    auto parsed = parse(batch);
+    concerns_routing_ |= !parsed.reported.empty() || weight(parsed.statements) == Weight::acts;
+    failed_at_.reset();
+    for (auto& reported : parsed.reported) {
+        if (reported.severity == Severity::error) fail(reported.place);
+        remarks_.add(std::move(reported));
+    }
+    if (batch.times > most_rounds && !parsed.statements.empty())
+        note(parsed.statements.front().place,
+             fmt::format("the batch is executed {} times, not {}", most_rounds, batch.times));
+    for (std::size_t i = 0; i < std::min(batch.times, most_rounds) && !work_.is_spent(); ++i) {
+        scope_.variables.clear();
+        run(parsed.statements);
+        if (is_over_ || (failed_at_ && on_error_ == OnError::exit)) break;
+    }
+    scope_.variables.clear();
+    if (!failed_at_ || on_error_ == OnError::ignore) return;
+    is_over_ = true;
+    remarks_.add({*failed_at_, Severity::warning,
+                  "the script ends with this batch, because of the error and `:on error exit`"});
+}
+
+Flow Interpreter::run(std::vector<Statement> const& statements) {
+    for (auto one = statements.begin(); one != statements.end(); ++one) {
+        auto const flow = run(*one);
+        if (flow != Flow::goes_on) return flow;
+        bool const skips_something =
+            is_goto(*one) && std::any_of(std::next(one), statements.end(),
+                                         [](Statement const& next) { return weight(next) == Weight::acts; });
+        if (skips_something) doubt(one->place, Effect::server, "GOTO");
+    }
+    return Flow::goes_on;
+}
+
+Flow Interpreter::run(Statement const& statement) {
+    auto const* jump = std::get_if<Jump>(&statement.what);
+    bool const is_passed_over =
+        !is_executing_ && (jump == nullptr || jump->kind != Jump::Kind::go_on_executing);
+    if (is_passed_over) return Flow::goes_on;
+    auto const* outer = std::exchange(place_, &statement.place);
+    auto flow = Flow::leaves_batch;
+    if (work_.take(work_of_a_statement)) flow = std::visit(*this, statement.what);
+    if (work_.is_spent() && !is_cut_off_) {
+        is_cut_off_ = true;
+        remarks_.add({statement.place, Severity::error,
+                      "the script does too much to be followed; nothing is executed from here on"});
+        doubt(statement.place, Effect::server, "the rest of the script");
+    }
+    place_ = outer;
+    if (work_.is_spent() || is_over_) return Flow::leaves_batch;
+    return tries_ > 0 && failed_at_ ? Flow::fails : flow;
+}
+
+Flow Interpreter::operator()(UseDatabase const& one) {
+    if (!find_database(one.database.text)) return Flow::goes_on;
+    scope_.database = server().spelled(one.database.text);
+    scope_.is_start = false;
+    return Flow::goes_on;
+}
+
+// --- routes ---
+
+Flow Interpreter::operator()(CreateRoute const& one) {
+    tell(server().create_route(current_database(), one.route.text, one.options.definition, start_.now));
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(AlterRoute const& one) {
+    tell(server().alter_route(current_database(), one.route.text, one.options.definition, start_.now));
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(DropRoute const& one) {
+    auto const& database = current_database();
+    bool const is_nothing =
+        one.absent == Absent::is_passed_over && !server().has_route(database, one.route.text);
+    if (!is_nothing) tell(server().drop_route(database, one.route.text));
+    return Flow::goes_on;
+}
+
+// --- databases ---
+
+Flow Interpreter::operator()(CreateDatabase const& one) {
+    auto const& name = one.database.text;
+    auto complaints = server().create_database(name);
+    bool const is_made = complaints.empty();
+    tell(std::move(complaints));
+    if (!is_made) return Flow::goes_on;
+    switch (one.origin) {
+        case DatabaseOrigin::made: break;
+        case DatabaseOrigin::attached:
+            // Until a setting says otherwise.
+            server().change_broker(name, BrokerChange::disable);
+            note(*place_,
+                 fmt::format("what the attached database {} holds is not known; it is taken for a new one{}",
+                             in_quotes(name), one.settings.empty() ? ", its broker disabled" : ""));
+            break;
+        case DatabaseOrigin::snapshot:
+            server().change_broker(name, BrokerChange::disable);
+            note(*place_,
+                 fmt::format("the database snapshot {} has no part in routing; its broker is disabled",
+                             in_quotes(name)));
+            return Flow::goes_on;
+    }
+    for (auto const& setting : one.settings) {
+        auto const change =
+            setting.setting == BrokerSetting::renew ? BrokerChange::renew : BrokerChange::enable;
+        tell(server().change_broker(name, change));
+    }
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(AlterDatabase const& one) {
+    auto const name = one.database ? one.database->text : current_database();
+    if (!find_database(name)) return Flow::goes_on;
+    for (auto const& setting : one.settings) {
+        auto const change = [&] {
+            switch (setting.setting) {
+                case BrokerSetting::disable: return BrokerChange::disable;
+                case BrokerSetting::renew: return BrokerChange::renew;
+                // ERROR_BROKER_CONVERSATIONS ends conversations, keeps the identifier and enables the broker.
+                case BrokerSetting::error_conversations:
+                case BrokerSetting::enable: break;
+            }
+            return BrokerChange::enable;
+        }();
+        tell(server().change_broker(name, change));
+    }
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(DropDatabase const& one) {
+    auto const& name = one.database.text;
+    bool const is_nothing = one.absent == Absent::is_passed_over && !server().has_database(name);
+    if (is_nothing) return Flow::goes_on;
+    if (ascii::equal_without_case(name, scope_.database)) {
+        refuse(
+            fmt::format("message 3702: database {} is in use here and cannot be dropped", in_quotes(name)));
+        return Flow::goes_on;
+    }
+    tell(server().drop_database(name));
+    return Flow::goes_on;
+}
+
+// --- services and endpoints ---
+
+Flow Interpreter::operator()(CreateService const& one) {
+    tell(server().create_service(current_database(), one.service.text,
+                                 one.contracts.empty() ? Contracts::none : Contracts::some));
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(AddContract const& one) {
+    server().add_contract(current_database(), one.service.text);
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(DropService const& one) {
+    auto const& database = current_database();
+    bool const is_nothing =
+        one.absent == Absent::is_passed_over && !server().has_service(database, one.service.text);
+    if (!is_nothing) tell(server().drop_service(database, one.service.text));
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(SetEndpoint const& one) {
+    auto const& name = one.endpoint.text;
+    auto const& endpoint = server().endpoint();
+    bool const is_known = endpoint && ascii::equal_without_case(*endpoint, name);
+    if (one.statement == SetEndpoint::Statement::create) {
+        if (endpoint) {
+            refuse(
+                fmt::format("message 7862: there is a Service Broker endpoint {} already, and there can be "
+                            "only one",
+                            in_quotes(*endpoint)));
+            return Flow::goes_on;
+        }
+        server().name_endpoint(name);
+        server().set_endpoint(one.port, one.forwarding.value_or(MessageForwarding::disabled));
+        if (one.state != SetEndpoint::State::started)
+            note(
+                *place_,
+                fmt::format("endpoint {} is created without STATE = STARTED: until it is started, no message "
+                            "is sent or received over the network",
+                            in_quotes(name)));
+        return Flow::goes_on;
+    }
+    bool const is_for_another = one.purpose == SetEndpoint::Purpose::not_said && !is_known;
+    if (is_for_another) {
+        note(*place_, fmt::format("endpoint {} may not be a SERVICE_BROKER endpoint; nothing is changed",
+                                  in_quotes(name)));
+        return Flow::goes_on;
+    }
+    if (!is_known) note(*place_, fmt::format("endpoint {} is assumed to exist", in_quotes(name)));
+    server().name_endpoint(name);
+    server().set_endpoint(one.port, one.forwarding);
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(DropEndpoint const& one) {
+    auto const& endpoint = server().endpoint();
+    // It may well be an endpoint for something else.
+    if (endpoint && ascii::equal_without_case(*endpoint, one.endpoint.text))
+        tell(server().drop_endpoint(one.endpoint.text));
+    else
+        note(*place_, fmt::format("no Service Broker endpoint {} is known; nothing is changed",
+                                  in_quotes(one.endpoint.text)));
+    return Flow::goes_on;
+}
+
+// --- messages ---
+
+std::optional<Value> Interpreter::target_value(Operand const& operand, std::string_view what) {
+    auto result = evaluation().value(operand);
+    if (result.kind != Value::Kind::not_known) return result;
+    note(operand.place, fmt::format("dynamic, not evaluated: {} {}; the message is left out", what,
+                                    shortened(operand.text)));
+    return std::nullopt;
+}
+
+// One that stands for it where it is not known.
+BrokerIdentifier Interpreter::identifier_of(std::string const& database) {
+    if (auto identifier = server().identifier(database)) return *identifier;
+    auto stand_in = servers_.stand_in();
+    server().set_identifier(database, stand_in);
+    note(*place_, fmt::format("the identifier of database {} is not known; {} stands for it",
+                              in_quotes(server().spelled(database)), stand_in.text()));
+    return stand_in;
+}
+
+void Interpreter::offer(Target const& target, std::string const& origin,
+                        std::optional<ServiceName> from_service) {
+    auto const service = target_value(target.service, "the target service");
+    if (!service) return;
+    if (service->kind == Value::Kind::null) {
+        note(target.service.place, "the target service is NULL; the message is left out");
+        return;
+    }
+    std::optional<BrokerIdentifier> identifier;
+    if (target.broker_instance) {
+        auto const text = target_value(*target.broker_instance, "the target's identifier");
+        if (!text) return;
+        bool const is_current =
+            text->kind == Value::Kind::text && ascii::equal_without_case(text->text, "CURRENT DATABASE");
+        if (is_current)
+            identifier = identifier_of(current_database());
+        else if (text->kind != Value::Kind::null)
+            identifier = BrokerIdentifier(text->text);
+    }
+    if (ascii::equal_without_case(origin, master)) server().show_master();
+    auto const& name = server().name();
+    auto const canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
+    bool const is_new = offered_.emplace(name, origin, service->text, canonical).second;
+    if (!is_new) return;
+    Message message{origin, SentBy::initiator, ServiceName(service->text), std::move(identifier)};
+    messages_.push_back({name, std::move(message), *place_, std::move(from_service)});
+}
+
+Flow Interpreter::operator()(BeginDialog const& one) {
+    auto const from = evaluation().value(one.from_service);
+    offer(one.target, server().spelled(current_database()),
+          from.kind == Value::Kind::text ? std::optional(ServiceName(from.text)) : std::nullopt);
+    return Flow::goes_on;
+}
+
+// Conversations of a notification ON SERVER begin in msdb, wherever it is created (Configure Dialog Security
+// for Event Notifications, step 3).
+Flow Interpreter::operator()(CreateEventNotification const& one) {
+    bool const is_of_server = one.scope == CreateEventNotification::Scope::server;
+    offer(one.target, is_of_server ? msdb : server().spelled(current_database()));
+    return Flow::goes_on;
+}
+
+// Nobody calls it here, but what it sends is a question as well. Of a variable that is assigned several times
+// nobody knows which value it has then.
+Flow Interpreter::operator()(Module const& one) {
+    std::unordered_map<std::string, std::size_t> assigned;
+    auto const counts = [](Assignment const& assignment) {
+        return assignment.value.operands.front().kind != Operand::Kind::null;
+    };
+    for (auto const& statement : one.statements)
+        if (auto const* assignment = std::get_if<Assignment>(&statement.what))
+            assigned[key(assignment->variable.text)] += counts(*assignment) ? 1U : 0U;
+
+    auto outer = std::exchange(scope_.variables, {});
+    for (auto const& statement : one.statements) {
+        run(statement);
+        if (auto const* assignment = std::get_if<Assignment>(&statement.what))
+            if (auto const name = key(assignment->variable.text); assigned[name] > 1)
+                scope_.variables[name] = {};
+    }
+    scope_.variables = std::move(outer);
+    return Flow::goes_on;
+}
+
+// --- variables and strings that are executed ---
+
+Flow Interpreter::operator()(Assignment const& one) {
+    for (auto const& operand : one.value.operands) {
+        if (operand.kind != Operand::Kind::identifier_of) continue;
+        auto const database = evaluation().value(Expression{operand.arguments, operand.place});
+        if (database.kind == Value::Kind::text && find_database(database.text)) identifier_of(database.text);
+    }
+    auto value = evaluation().value(one.value);
+    scope_.variables[key(one.variable.text)] = std::move(value);
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(ExecuteString const& one) {
+    if (one.linked_server) {
+        note(*place_, fmt::format("executed at the linked server {}, which is not followed",
+                                  in_quotes(one.linked_server->text)));
+        return Flow::goes_on;
+    }
+    auto const text = evaluation().value(one.text);
+    if (text.kind == Value::Kind::not_known) {
+        note(one.text.place,
+             fmt::format("dynamic, not evaluated: {} of a text that is not constant", option_of(one)));
+        auto const effect = effect_of_beginning(text.text);
+        doubt(one.text.place, effect, text.text.empty() ? option_of(one) : shortened(text.text + "..."));
+        return Flow::goes_on;
+    }
+    if (text.kind != Value::Kind::text) return Flow::goes_on;  // NULL does nothing
+    if (depth_ == deepest_execution) {
+        refuse(fmt::format("message 217: strings that are executed are nested deeper than {}",
+                           deepest_execution));
+        return Flow::goes_on;
+    }
+    if (one.for_each_database) {
+        for (auto const& database : server().databases())
+            execute(with_name(text.text, database), one, {scope_.database, scope_.is_start});
+        return Flow::goes_on;
+    }
+    if (one.database && !find_database(one.database->text)) return Flow::goes_on;
+    execute(
+        text.text, one,
+        one.database ? Scope{server().spelled(one.database->text)} : Scope{scope_.database, scope_.is_start});
+    return Flow::goes_on;
+}
+
+void Interpreter::execute(std::string_view text, ExecuteString const& statement, Scope inner) {
+    if (!work_.take(work_of_parsing_a_byte * text.size())) return;
+    for (auto const& parameter : statement.parameters)
+        inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
+    auto parsed = parse(Batch::of_string(text, statement.text.place));
+    for (auto& reported : parsed.reported) {
+        if (reported.severity == Severity::error) fail(reported.place);
+        remarks_.add(std::move(reported));
+    }
+    ++depth_;
+    std::swap(scope_, inner);
+    run(parsed.statements);
+    std::swap(scope_, inner);
+    --depth_;
+}
+
+// --- flow ---
+
+Effect Interpreter::suppose(std::vector<Statement> const& statements) {
+    std::function<void(Module const&)> const offer_dialogs = [this](Module const& one) { (*this)(one); };
+    auto const effect =
+        Supposition(server(), scope_.database, scope_.variables, work_, offer_dialogs).of(statements);
+    forget(statements, scope_.variables);
+    return effect;
+}
+
+Flow Interpreter::operator()(Try const& one) {
+    auto const failed_before = std::exchange(failed_at_, std::nullopt);
+    ++tries_;
+    auto const flow = run(one.statements);
+    --tries_;
+    bool const is_caught = failed_at_.has_value();
+    failed_at_ = failed_before;
+    return is_caught ? run(one.caught) : flow;
+}
+
+Flow Interpreter::operator()(If const& one) {
+    for (auto branch = one.branches.begin(); branch != one.branches.end(); ++branch) {
+        auto holds = truth(branch->condition);
+        if (assume_missed(one)) holds = truth(branch->condition);
+        // A script that leaves unless something is there is meant for a server that has it.
+        bool const is_a_guard = holds == Truth::yes && missed_rows_ && only_stops(branch->statements);
+        if (is_a_guard) {
+            not_evaluated(branch->condition, "assumed to go on");
+            return Flow::goes_on;
+        }
+        if (holds == Truth::yes) return run(branch->statements);
+        if (holds != Truth::not_known) continue;
+
+        auto heaviest = weight(one.otherwise);
+        auto effect = suppose(one.otherwise);
+        for (auto rest = branch; rest != one.branches.end(); ++rest) {
+            heaviest = std::max(heaviest, weight(rest->statements));
+            effect = std::max(effect, suppose(rest->statements));
+        }
+        if (effect != Effect::none)
+            not_evaluated(branch->condition, "what depends on it is not executed");
+        else if (heaviest == Weight::leaves)
+            not_evaluated(branch->condition, "assumed to go on");
+        doubt(branch->condition.place, effect, "IF " + shortened(branch->condition.text));
+        return Flow::goes_on;
+    }
+    return run(one.otherwise);
+}
+
+// A database that a condition asks for is there, unless nothing says which there are, and the statement
+// creates or drops it.
+bool Interpreter::assume_missed(If const& one) {
+    bool is_any_assumed = false;
+    for (auto const& database : std::exchange(missed_, {})) {
+        bool const is_made_or_dropped =
+            makes_or_drops(one.otherwise, database) ||
+            std::any_of(one.branches.begin(), one.branches.end(),
+                        [&](auto const& branch) { return makes_or_drops(branch.statements, database); });
+        if (is_made_or_dropped) continue;
+        assume(database);
+        is_any_assumed = true;
+    }
+    return is_any_assumed;
+}
+
+Flow Interpreter::operator()(While const& one) {
+    if (one.condition.empty()) return Flow::goes_on;
+    auto const& condition = one.condition.front();
+    // What it would do from here on.
+    auto const leave = [&] {
+        auto const effect = suppose(one.body);
+        doubt(condition.place, effect, "WHILE " + shortened(condition.text));
+        return effect;
+    };
+    for (std::size_t round = 0; round < most_rounds && !work_.is_spent(); ++round) {
+        auto const holds = truth(condition);
+        if (holds == Truth::not_known) {
+            if (leave() != Effect::none)
+                not_evaluated(condition, round == 0 ? "the loop is not executed" : "the loop is left");
+            return Flow::goes_on;
+        }
+        if (holds != Truth::yes) return Flow::goes_on;
+        auto const flow = run(one.body);
+        if (flow == Flow::leaves_batch || flow == Flow::fails) return flow;
+        if (flow == Flow::leaves_loop) return Flow::goes_on;
+    }
+    if (leave() != Effect::none)
+        note(condition.place, fmt::format("the loop is left after {} rounds", most_rounds));
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(Jump const& one) {
+    switch (one.kind) {
+        case Jump::Kind::leave_batch: return Flow::leaves_batch;
+        case Jump::Kind::throw_error: fail(*place_); return Flow::leaves_batch;
+        case Jump::Kind::raise_error: fail(*place_); break;
+        case Jump::Kind::end_connection:
+            fail(*place_);
+            if (tries_ > 0) break;
+            is_over_ = true;
+            remarks_.add({*place_, Severity::warning, "the script ends here: RAISERROR ends the connection"});
+            break;
+        case Jump::Kind::leave_loop: return Flow::leaves_loop;
+        case Jump::Kind::go_to: note(*place_, "GOTO is not followed: the next statement is executed"); break;
+        case Jump::Kind::roll_back:
+            note(*place_, "ROLLBACK is not followed: what was done since BEGIN TRANSACTION stays");
+            doubt(*place_, Effect::server, "ROLLBACK");
+            break;
+        case Jump::Kind::stop_executing:
+            note(*place_, "nothing is executed from here on, until NOEXEC and PARSEONLY are OFF");
+            is_executing_ = false;
+            break;
+        case Jump::Kind::go_on_executing: is_executing_ = true; break;
+    }
+    return Flow::goes_on;
+}
+
+}  // namespace
+
+ScriptResult run_script(Source const& source, ScriptStart const& start, Servers& servers,
+                        ScriptVariables& variables) {
+    auto script = read_script(source, variables, start.read_included);
+    std::size_t bytes = 0;
+    for (auto const& step : script.steps)
+        if (auto const* batch = std::get_if<Batch>(&step)) bytes += batch->text().size();
+    Interpreter interpreter(start, servers, bytes);
+    interpreter.run(std::move(script));
+    return interpreter.take();
+}
+
+}  // namespace ssbroute::formats

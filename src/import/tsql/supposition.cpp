@@ -1,0 +1,143 @@
+#include "import/tsql/supposition.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "import/tsql/parse.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+constexpr std::string_view between_words = " \t\r\n";
+
+bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
+    return std::any_of(words.begin(), words.end(),
+                       [&](auto const one) { return ascii::equal_without_case(one, word); });
+}
+
+// The first word of a text, which loses it.
+std::string_view take_word(std::string_view& text) {
+    text.remove_prefix(std::min(text.find_first_not_of(between_words), text.size()));
+    auto const word = text.substr(0, text.find_first_of(" \t\r\n;[('\""));
+    text.remove_prefix(word.size());
+    return word;
+}
+
+void forget(Statement const& statement, Variables& variables) {
+    if (auto const* assignment = std::get_if<Assignment>(&statement.what)) {
+        variables[ascii::lower(assignment->variable.text)] = {};
+    } else if (auto const* block = std::get_if<Block>(&statement.what)) {
+        forget(block->statements, variables);
+    } else if (auto const* tried = std::get_if<Try>(&statement.what)) {
+        forget(tried->statements, variables);
+        forget(tried->caught, variables);
+    } else if (auto const* loop = std::get_if<While>(&statement.what)) {
+        forget(loop->body, variables);
+    } else if (auto const* condition = std::get_if<If>(&statement.what)) {
+        for (auto const& branch : condition->branches) forget(branch.statements, variables);
+        forget(condition->otherwise, variables);
+    }
+}
+
+}  // namespace
+
+void forget(std::vector<Statement> const& statements, Variables& variables) {
+    for (auto const& statement : statements) forget(statement, variables);
+}
+
+Effect effect_of_beginning(std::string_view beginning) {
+    auto const text = ascii::lower(beginning);
+    for (auto const* word : {"route", "broker", "service", "endpoint"})
+        if (text.find(word) != std::string::npos) return Effect::server;
+    auto rest = beginning;
+    auto const first = take_word(rest);
+    // What is created comes next, and is not known.
+    if (is_one_of(first, {"CREATE", "ALTER", "DROP"}))
+        return take_word(rest).empty() ? Effect::server : Effect::none;
+    bool const leads_to_more =
+        is_one_of(first, {"", "USE", "EXEC", "EXECUTE", "IF", "BEGIN", "DECLARE", "SET"});
+    return leads_to_more ? Effect::server : Effect::none;
+}
+
+Effect Supposition::of(std::vector<Statement> const& statements) {
+    auto greatest = Effect::none;
+    for (auto const& statement : statements) greatest = std::max(greatest, of(statement));
+    return greatest;
+}
+
+Effect Supposition::of(Statement const& statement) {
+    struct Visitor {
+        Supposition& self;
+
+        Effect operator()(Assignment const& one) const {
+            auto value = self.evaluation().value(one.value);
+            self.variables_[ascii::lower(one.variable.text)] = std::move(value);
+            return Effect::none;
+        }
+        Effect operator()(Block const& one) const { return self.of(one.statements); }
+        Effect operator()(Try const& one) const {
+            return std::max(self.of(one.statements), self.of(one.caught));
+        }
+        Effect operator()(While const& one) const { return self.of(one.body); }
+        Effect operator()(If const& one) const {
+            auto greatest = self.of(one.otherwise);
+            forget(one.otherwise, self.variables_);
+            for (auto const& branch : one.branches) {
+                greatest = std::max(greatest, self.of(branch.statements));
+                forget(branch.statements, self.variables_);
+            }
+            return greatest;
+        }
+        Effect operator()(Module const& one) const {
+            self.found_module_(one);
+            return Effect::none;
+        }
+        Effect operator()(ExecuteString const& one) const { return self.of(one); }
+        Effect operator()(Jump const&) const { return Effect::none; }
+        Effect operator()(AddContract const&) const { return Effect::none; }
+        Effect operator()(BeginDialog const&) const { return Effect::message; }
+        Effect operator()(CreateEventNotification const&) const { return Effect::message; }
+        Effect operator()(CreateRoute const&) const { return Effect::routes; }
+        Effect operator()(AlterRoute const&) const { return Effect::routes; }
+        Effect operator()(DropRoute const&) const { return Effect::routes; }
+        // What follows is done elsewhere.
+        Effect operator()(UseDatabase const&) const {
+            return self.depth_ > 0 ? Effect::none : Effect::server;
+        }
+        Effect operator()(CreateDatabase const&) const { return Effect::server; }
+        Effect operator()(AlterDatabase const&) const { return Effect::server; }
+        Effect operator()(DropDatabase const&) const { return Effect::server; }
+        Effect operator()(CreateService const&) const { return Effect::server; }
+        Effect operator()(DropService const&) const { return Effect::server; }
+        Effect operator()(SetEndpoint const&) const { return Effect::server; }
+        Effect operator()(DropEndpoint const&) const { return Effect::server; }
+    };
+    constexpr std::size_t work_of_looking = 64;
+    if (!work_.take(work_of_looking)) return Effect::none;  // told elsewhere
+    return std::visit(Visitor{*this}, statement.what);
+}
+
+Effect Supposition::of(ExecuteString const& statement) {
+    constexpr int deepest = 8;
+    constexpr std::size_t work_of_a_byte = 8;
+    if (statement.linked_server) return Effect::none;
+    auto const text = evaluation().value(statement.text);
+    if (text.kind == Value::Kind::not_known) return effect_of_beginning(text.text);
+    if (text.kind != Value::Kind::text || !work_.take(work_of_a_byte * text.text.size())) return Effect::none;
+    if (depth_ == deepest) return Effect::server;
+
+    Variables inner;
+    for (auto const& parameter : statement.parameters)
+        inner[ascii::lower(parameter.variable.text)] = evaluation().value(parameter.value);
+    auto const parsed = parse(Batch::of_string(text.text, statement.text.place));
+    std::swap(variables_, inner);
+    ++depth_;
+    auto const effect = of(parsed.statements);
+    --depth_;
+    std::swap(variables_, inner);
+    return effect;
+}
+
+}  // namespace ssbroute::formats

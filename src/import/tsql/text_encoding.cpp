@@ -1,0 +1,140 @@
+#include "import/tsql/text_encoding.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+#include "model/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+using namespace std::string_view_literals;
+
+enum class ByteOrder : std::uint8_t { little_endian, big_endian };
+
+std::uint8_t byte(std::string_view bytes, std::size_t index) {
+    return static_cast<std::uint8_t>(bytes[index]);
+}
+
+// The first two characters tell UTF-16 without a byte order mark: half of their bytes are zero.
+std::optional<ByteOrder> order_without_mark(std::string_view bytes) {
+    if (bytes.size() < 2 || bytes.size() % 2 != 0) return std::nullopt;
+    auto const looked_at = bytes.substr(0, 4);
+    auto order = std::optional<ByteOrder>();
+    if (byte(bytes, 0) != 0 && byte(bytes, 1) == 0) order = ByteOrder::little_endian;
+    if (byte(bytes, 0) == 0 && byte(bytes, 1) != 0) order = ByteOrder::big_endian;
+    for (std::size_t i = 2; i < looked_at.size(); ++i)
+        if ((byte(bytes, i) == 0) != (byte(bytes, i - 2) == 0)) return std::nullopt;
+    return order;
+}
+
+Expected<std::string> from_utf16(std::string_view bytes, ByteOrder order) {
+    auto const unit = [&](std::size_t index) -> std::uint32_t {
+        auto const first = byte(bytes, index);
+        auto const second = byte(bytes, index + 1);
+        return order == ByteOrder::little_endian ? first | (std::uint32_t{second} << 8U)
+                                                 : second | (std::uint32_t{first} << 8U);
+    };
+    auto const is_high = [](std::uint32_t code) { return code >= 0xD800 && code < 0xDC00; };
+    auto const is_low = [](std::uint32_t code) { return code >= 0xDC00 && code < 0xE000; };
+
+    std::string text;
+    text.reserve(bytes.size() / 2);
+    for (std::size_t i = 0; i < bytes.size(); i += 2) {
+        if (i + 1 == bytes.size())
+            return tl::unexpected(Error{"", "expected UTF-16, found an odd number of bytes"});
+        auto const code = unit(i);
+        if (!is_high(code) && !is_low(code)) {
+            append(text, code);
+            continue;
+        }
+        if (is_low(code) || i + 3 >= bytes.size() || !is_low(unit(i + 2)))
+            return tl::unexpected(
+                Error{"", fmt::format("expected UTF-16, found half a surrogate pair at byte {}", i)});
+        append(text, 0x10000 + ((code - 0xD800) << 10U) + (unit(i + 2) - 0xDC00));
+        i += 2;
+    }
+    return text;
+}
+
+std::size_t line_of(std::string_view text, std::size_t offset) {
+    return 1 + static_cast<std::size_t>(
+                   std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(offset), '\n'));
+}
+
+Expected<std::string> from_windows_1252(std::string_view bytes) {
+    // 0x80 to 0x9F, where it differs from Latin-1. Five bytes have no character.
+    constexpr std::array<std::uint16_t, 32> table{
+        0x20AC, 0,      0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
+        0x2039, 0x0152, 0,      0x017D, 0,      0,      0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
+        0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0,      0x017E, 0x0178};
+    std::string text;
+    text.reserve(bytes.size() + bytes.size() / 8);
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        auto const value = byte(bytes, i);
+        std::uint32_t const code =
+            value >= 0x80 && value < 0xA0 ? table[value - 0x80U] : std::uint32_t{value};
+        if (code == 0)
+            return tl::unexpected(Error{
+                "",
+                fmt::format(
+                    "line {}: expected UTF-8, UTF-16 or Windows-1252, found the byte {:#x}, which is valid "
+                    "in none of them; sqlcmd writes UTF-16 with -u, otherwise the console's code page",
+                    line_of(bytes, i), value)});
+        append(text, code);
+    }
+    return text;
+}
+
+// Old Macintosh programs end lines with a carriage return alone.
+void end_lines_with_line_feeds(std::string& text) {
+    if (text.find('\n') == std::string::npos) std::replace(text.begin(), text.end(), '\r', '\n');
+}
+
+void take_out_byte_order_marks(std::string& text) {
+    constexpr std::string_view mark = "\xEF\xBB\xBF";
+    auto to = text.find(mark);
+    if (to == std::string::npos) return;
+    for (auto from = to; from < text.size();) {
+        if (std::string_view(text).substr(from, mark.size()) == mark)
+            from += mark.size();
+        else
+            text[to++] = text[from++];
+    }
+    text.resize(to);
+}
+
+Expected<DecodedText> decoded(std::string_view bytes) {
+    auto const begins_with = [&](std::string_view mark) { return bytes.substr(0, mark.size()) == mark; };
+    auto const plain = [](std::string text) { return DecodedText{std::move(text)}; };
+    if (begins_with("\xFF\xFE\0\0"sv) || begins_with("\0\0\xFE\xFF"sv))
+        return tl::unexpected(Error{"", "expected UTF-8, UTF-16 or Windows-1252, found UTF-32"});
+    if (begins_with("\xFF\xFE"sv)) return from_utf16(bytes.substr(2), ByteOrder::little_endian).map(plain);
+    if (begins_with("\xFE\xFF"sv)) return from_utf16(bytes.substr(2), ByteOrder::big_endian).map(plain);
+    if (auto const order = order_without_mark(bytes)) return from_utf16(bytes, *order).map(plain);
+    if (is_utf_8(bytes)) return plain(std::string(bytes));
+    return from_windows_1252(bytes).map([](std::string text) { return DecodedText{std::move(text), true}; });
+}
+
+}  // namespace
+
+Expected<DecodedText> decode(std::string_view bytes) {
+    auto result = decoded(bytes);
+    if (!result) return result;
+    if (auto const zero = result->text.find('\0'); zero != std::string::npos)
+        return tl::unexpected(Error{"", fmt::format("line {}: expected text, found a zero byte: the file is "
+                                                    "binary, or UTF-8 and UTF-16 files were joined",
+                                                    line_of(result->text, zero))});
+    // `copy a.csv+b.csv c.csv` ends files as CP/M did.
+    if (result->text.ends_with('\x1A')) result->text.pop_back();
+    take_out_byte_order_marks(result->text);
+    end_lines_with_line_feeds(result->text);
+    return result;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,59 @@
+#include "json/document_builder.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "model/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// What nlohmann's parser says of an error, without its own prefix and with the text it quotes shortened.
+std::string in_our_words(std::string_view what) {
+    auto const place = what.find("line ");
+    if (place != std::string_view::npos) what.remove_prefix(place);
+    constexpr std::string_view quote = "last read: '";
+    auto const begin = what.find(quote);
+    auto const end = what.rfind('\'');
+    if (begin == std::string_view::npos || end <= begin + quote.size()) return shortened(what);
+    auto const quoted = what.substr(begin + quote.size(), end - begin - quote.size());
+    auto const rest = what.substr(end);
+    return std::string(what.substr(0, begin + quote.size())) + shortened(quoted) + shortened(rest);
+}
+
+}  // namespace
+
+std::string end_of(std::string_view text) {
+    auto const line = 1 + std::count(text.begin(), text.end(), '\n');
+    auto const before = text.rfind('\n');
+    auto const column = before == std::string_view::npos ? text.size() : text.size() - before - 1;
+    return fmt::format("line {}, column {}", line, column);
+}
+
+bool DocumentBuilder::parse_error(std::size_t position, std::string const& token,
+                                  Json::exception const& error) {
+    // A number beyond a double's range is the one fault of which the parser tells no place.
+    constexpr int number_overflow = 406;
+    if (error.id != number_overflow) return fail({"", in_our_words(error.what())});
+    return fail({"", fmt::format("{}: expected a number within the range of a double, found {}",
+                                 end_of(text_.substr(0, position)), shortened(token))});
+}
+
+bool DocumentBuilder::start(Json::value_t container) {
+    if (open_.size() == deepest_nesting)
+        return fail(
+            {pointer(), fmt::format("expected at most {} nested arrays and objects", deepest_nesting)});
+    open_.push_back({place(container)});
+    return true;
+}
+
+std::string DocumentBuilder::pointer() const {
+    std::string result;
+    for (auto const& open : open_) {
+        auto const number = open.value->size() - (&open == &open_.back() ? 0 : 1);
+        result += open.value->is_array() ? "/" + std::to_string(number) : pointer_token(*open.name);
+    }
+    return result;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,21 @@
+// Histories as JSON (spec/schema/timeline.schema.json).
+#pragma once
+
+#include <cstdint>
+
+#include "delivery/simulation/observation.hpp"
+#include "json/json_text.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::formats {
+
+/// Something that happened, by what can be observed of it.
+Expected<delivery::Observation> read_observation(Json const& value);
+Expected<delivery::History> read_history(Json const& value);
+
+/// With what only explains it, or without.
+enum class Account : std::uint8_t { observable, with_rules };
+OrderedJson write_observation(delivery::Observation const& observation, Account account);
+OrderedJson write_history(delivery::History const& history, Account account);
+
+}  // namespace ssbroute::formats
