@@ -6,7 +6,7 @@ c_interface_library = library(
     'ssbroute-c',
     'ssbroute.cpp',
     objects: reading_first,
-    dependencies: interface_dep,
+    dependencies: api_dep,
     link_args: '-Wl,--version-script=' + exported,
     link_depends: exported,
     version: meson.project_version(),

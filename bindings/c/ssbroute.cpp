@@ -14,7 +14,7 @@
 #include "version.hpp"
 
 struct ssbroute_oracle {
-    ssbroute::interface::Oracle value;
+    ssbroute::api::Oracle value;
 };
 
 struct ssbroute_result {
@@ -98,11 +98,10 @@ void ssbroute_result_free(ssbroute_result* result) { delete result; }
 ssbroute_result* ssbroute_oracle_new(char const* options, size_t options_size, ssbroute_oracle** oracle) {
     *oracle = nullptr;
     return result_of_asking([&] {
-        return ssbroute::interface::read_oracle(view(options, options_size))
-            .map([&](ssbroute::interface::Oracle read) {
-                *oracle = new ssbroute_oracle{read};
-                return std::string();
-            });
+        return ssbroute::api::read_oracle(view(options, options_size)).map([&](ssbroute::api::Oracle read) {
+            *oracle = new ssbroute_oracle{read};
+            return std::string();
+        });
     });
 }
 
@@ -110,53 +109,53 @@ void ssbroute_oracle_free(ssbroute_oracle* oracle) { delete oracle; }
 
 ssbroute_result* ssbroute_decide(ssbroute_oracle const* oracle, char const* scenario, size_t scenario_size) {
     return result_of_asking(
-        [&] { return ssbroute::interface::decide(oracle->value, view(scenario, scenario_size)); });
+        [&] { return ssbroute::api::decide(oracle->value, view(scenario, scenario_size)); });
 }
 
 ssbroute_result* ssbroute_explain(ssbroute_oracle const* oracle, char const* scenario, size_t scenario_size) {
     return result_of_asking(
-        [&] { return ssbroute::interface::explain(oracle->value, view(scenario, scenario_size)); });
+        [&] { return ssbroute::api::explain(oracle->value, view(scenario, scenario_size)); });
 }
 
 ssbroute_result* ssbroute_follow(ssbroute_oracle const* oracle, char const* scenario, size_t scenario_size,
                                  char const* options, size_t options_size) {
     return result_of_asking([&] {
-        return ssbroute::interface::follow(oracle->value, view(scenario, scenario_size),
-                                           view(options, options_size));
+        return ssbroute::api::follow(oracle->value, view(scenario, scenario_size),
+                                     view(options, options_size));
     });
 }
 
 ssbroute_result* ssbroute_picture(ssbroute_oracle const* oracle, char const* scenario, size_t scenario_size,
                                   char const* options, size_t options_size) {
     return result_of_asking([&] {
-        return ssbroute::interface::picture(oracle->value, view(scenario, scenario_size),
-                                            view(options, options_size));
+        return ssbroute::api::picture(oracle->value, view(scenario, scenario_size),
+                                      view(options, options_size));
     });
 }
 
 ssbroute_result* ssbroute_import_sql(char const* text, size_t text_size, char const* options,
                                      size_t options_size) {
     return result_of_asking(
-        [&] { return ssbroute::interface::import_sql(view(text, text_size), view(options, options_size)); });
+        [&] { return ssbroute::api::import_sql(view(text, text_size), view(options, options_size)); });
 }
 
 ssbroute_result* ssbroute_emit_sql(char const* text, size_t text_size, char const* options,
                                    size_t options_size) {
     return result_of_asking(
-        [&] { return ssbroute::interface::emit_sql(view(text, text_size), view(options, options_size)); });
+        [&] { return ssbroute::api::emit_sql(view(text, text_size), view(options, options_size)); });
 }
 
 ssbroute_result* ssbroute_lint(char const* text, size_t text_size, char const* options, size_t options_size) {
     return result_of_asking(
-        [&] { return ssbroute::interface::lint(view(text, text_size), view(options, options_size)); });
+        [&] { return ssbroute::api::lint(view(text, text_size), view(options, options_size)); });
 }
 
 ssbroute_result* ssbroute_where(char const* text, size_t text_size, char const* options,
                                 size_t options_size) {
     return result_of_asking(
-        [&] { return ssbroute::interface::where(view(text, text_size), view(options, options_size)); });
+        [&] { return ssbroute::api::where(view(text, text_size), view(options, options_size)); });
 }
 
 ssbroute_result* ssbroute_rules() {
-    return result_of_asking([] { return Expected<std::string>(ssbroute::interface::rules_and_readings()); });
+    return result_of_asking([] { return Expected<std::string>(ssbroute::api::rules_and_readings()); });
 }

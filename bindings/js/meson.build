@@ -4,7 +4,7 @@ linked = executable(
     files('../c/ssbroute.cpp'),
     name_suffix: 'wasm',
     cpp_args: with_exceptions,
-    dependencies: interface_dep,
+    dependencies: api_dep,
     link_args: [
         '--no-entry',
         '-sALLOW_MEMORY_GROWTH',
@@ -34,15 +34,15 @@ custom_target(
 )
 
 # The command line for Node.js, which has files, and follows messages over several instances: ./dev package builds it.
-over_time = static_library('over-time', sources_over_time, dependencies: interface_dep, build_by_default: false)
-over_instances = static_library('over-instances', sources_over_instances, dependencies: interface_dep, build_by_default: false)
+over_time = static_library('over-time', sources_over_time, dependencies: api_dep, build_by_default: false)
+over_instances = static_library('over-instances', sources_over_instances, dependencies: api_dep, build_by_default: false)
 command = executable(
     'command',
     package_commands,
     files('../../src/files/files.cpp', '../../src/import/included_files.cpp'),
     name_suffix: 'js',
     cpp_args: with_exceptions,
-    dependencies: [interface_dep, system_dep, cli11],
+    dependencies: [api_dep, system_dep, cli11],
     link_with: [over_instances, over_time, commit_library],
     link_args: [
         '-sALLOW_MEMORY_GROWTH',

@@ -8,7 +8,7 @@
 #include "diagnosis/checks/similar_names.hpp"
 #include "model/ascii.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 // Of the databases that are there, in a message.
@@ -34,8 +34,8 @@ Error unknown_database(std::string const& name, formats::Import const& import) {
 }
 
 bool names(Database const& database, ServiceName const& service) {
-    auto const is_meant = [wanted = review::folded(service.text())](ServiceName const& one) {
-        return review::folded(one.text()) == wanted;
+    auto const is_meant = [wanted = diagnosis::folded(service.text())](ServiceName const& one) {
+        return diagnosis::folded(one.text()) == wanted;
     };
     auto const routes = database.routes.as_given();
     return std::any_of(database.services.begin(), database.services.end(), is_meant) ||
@@ -102,4 +102,4 @@ Expected<std::vector<AskedMessage>> messages_read(formats::Import const& import,
     return asked;
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

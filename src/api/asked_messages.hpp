@@ -10,7 +10,7 @@
 #include "model/error.hpp"
 #include "model/scenario.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 struct AskedMessage {
     /// The place of its server in the import.
@@ -31,4 +31,4 @@ Expected<std::vector<AskedMessage>> messages_like(formats::Import const& import,
 /// The messages that were read: what scripts send, and what waits in queues.
 Expected<std::vector<AskedMessage>> messages_read(formats::Import const& import, UtcTime now);
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

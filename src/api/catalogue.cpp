@@ -6,7 +6,7 @@
 #include "json/json_text.hpp"
 #include "routing/reading.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::OrderedJson;
@@ -104,4 +104,4 @@ std::string rules_and_readings() {
     return formats::to_line(value);
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 /// A rule or reading of the specification.
 struct CatalogueEntry {
@@ -25,4 +25,4 @@ std::vector<CatalogueEntry> parse_catalogue(std::string_view markdown);
 /// `answers` too.
 std::string rules_and_readings();
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

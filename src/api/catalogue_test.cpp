@@ -12,7 +12,7 @@
 #include "routing/reading.hpp"
 #include "routing/rule.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using testing::ElementsAre;
@@ -120,4 +120,4 @@ TEST(RulesAndReadings, AreThoseOfTheSpecification) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -8,26 +8,26 @@
 
 #include "version.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::OrderedJson;
 
-OrderedJson write_rules(review::Kind kind) {
+OrderedJson write_rules(diagnosis::Kind kind) {
     auto rules = OrderedJson::array();
-    for (auto const rule : review::entry(kind).rules)
+    for (auto const rule : diagnosis::entry(kind).rules)
         if (!rule.empty()) rules.push_back(rule);
     return rules;
 }
 
-OrderedJson write_assumed(review::AssumedThere const& one) {
+OrderedJson write_assumed(diagnosis::AssumedThere const& one) {
     auto value = formats::write_assumption(one.assumption);
     value["instance"] = one.instance;
     return value;
 }
 
-OrderedJson write_finding(review::Finding const& finding) {
-    OrderedJson value = {{"id", review::id(finding.kind)},
+OrderedJson write_finding(diagnosis::Finding const& finding) {
+    OrderedJson value = {{"id", diagnosis::id(finding.kind)},
                          {"severity", name(finding.severity)},
                          {"rules", write_rules(finding.kind)},
                          {"instance", finding.instance}};
@@ -65,7 +65,7 @@ std::optional<OrderedJson> in_file(std::string_view path) {
 
 OrderedJson sarif_rules() {
     auto rules = OrderedJson::array();
-    for (auto const& one : review::kinds)
+    for (auto const& one : diagnosis::kinds)
         rules.push_back({{"id", one.id},
                          {"shortDescription", {{"text", one.sentence}}},
                          {"defaultConfiguration", {{"level", name(one.severity)}}},
@@ -77,7 +77,7 @@ OrderedJson logical_location(std::string_view kind, std::string const& full_name
     return {{"fullyQualifiedName", full_name}, {"kind", kind}};
 }
 
-OrderedJson logical_locations(review::Finding const& finding) {
+OrderedJson logical_locations(diagnosis::Finding const& finding) {
     auto locations = OrderedJson::array();
     for (auto const& one : finding.routes)
         locations.push_back(
@@ -98,19 +98,19 @@ std::string first_file_of(std::string const& instance, std::vector<formats::Inst
     return found == sources.end() ? "" : found->sources.front().name;
 }
 
-std::string text_of(review::Finding const& finding) {
+std::string text_of(diagnosis::Finding const& finding) {
     auto text = finding.what + ". " + finding.advice;
     for (auto const& one : finding.assumptions) text += " (" + one.assumption.sentence + ")";
     return text;
 }
 
-OrderedJson sarif_result(review::Finding const& finding,
+OrderedJson sarif_result(diagnosis::Finding const& finding,
                          std::vector<formats::InstanceSources> const& sources) {
     OrderedJson location = OrderedJson::object();
     if (auto file = in_file(first_file_of(finding.instance, sources)))
         location["physicalLocation"] = std::move(*file);
     location["logicalLocations"] = logical_locations(finding);
-    return {{"ruleId", review::id(finding.kind)},
+    return {{"ruleId", diagnosis::id(finding.kind)},
             {"ruleIndex", static_cast<std::size_t>(finding.kind)},
             {"level", name(finding.severity)},
             {"message", {{"text", text_of(finding)}}},
@@ -128,8 +128,8 @@ OrderedJson sarif_notification(formats::Reported const& reported) {
 
 }  // namespace
 
-std::vector<review::NamedInstance> named_instances(formats::Import const& import) {
-    std::vector<review::NamedInstance> instances;
+std::vector<diagnosis::NamedInstance> named_instances(formats::Import const& import) {
+    std::vector<diagnosis::NamedInstance> instances;
     instances.reserve(import.instances.size());
     for (auto const& one : import.instances) {
         instances.push_back({one.name, one.instance, one.background});
@@ -139,9 +139,9 @@ std::vector<review::NamedInstance> named_instances(formats::Import const& import
     return instances;
 }
 
-OrderedJson write_findings(std::vector<review::Finding> const& findings,
+OrderedJson write_findings(std::vector<diagnosis::Finding> const& findings,
                            std::vector<formats::Reported> const& reported,
-                           std::vector<review::AssumedThere> const& unseen) {
+                           std::vector<diagnosis::AssumedThere> const& unseen) {
     OrderedJson value = {{"findings", OrderedJson::array()}, {"reported", OrderedJson::array()}};
     for (auto const& one : findings) value["findings"].push_back(write_finding(one));
     for (auto const& one : reported) value["reported"].push_back(formats::write_reported(one));
@@ -149,10 +149,10 @@ OrderedJson write_findings(std::vector<review::Finding> const& findings,
     return value;
 }
 
-OrderedJson write_sarif(std::vector<review::Finding> const& findings,
+OrderedJson write_sarif(std::vector<diagnosis::Finding> const& findings,
                         std::vector<formats::Reported> const& reported,
                         std::vector<formats::InstanceSources> const& sources,
-                        std::vector<review::AssumedThere> const& unseen) {
+                        std::vector<diagnosis::AssumedThere> const& unseen) {
     auto results = OrderedJson::array();
     for (auto const& one : findings) results.push_back(sarif_result(one, sources));
     auto notifications = OrderedJson::array();
@@ -172,4 +172,4 @@ OrderedJson write_sarif(std::vector<review::Finding> const& findings,
             {"runs", OrderedJson::array({run})}};
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

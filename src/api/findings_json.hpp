@@ -9,21 +9,21 @@
 #include "import/import.hpp"
 #include "json/json_text.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 /// The instances of an import, as a review takes them.
-std::vector<review::NamedInstance> named_instances(formats::Import const& import);
+std::vector<diagnosis::NamedInstance> named_instances(formats::Import const& import);
 
 /// `findings`, what was remarked about the input, and, in `assumptions`, what the review could not see.
-formats::OrderedJson write_findings(std::vector<review::Finding> const& findings,
+formats::OrderedJson write_findings(std::vector<diagnosis::Finding> const& findings,
                                     std::vector<formats::Reported> const& reported,
-                                    std::vector<review::AssumedThere> const& unseen = {});
+                                    std::vector<diagnosis::AssumedThere> const& unseen = {});
 
 /// The same for what shows findings beside code. Where a route was made is not known, so a finding is placed
 /// in the first file of its instance, and names its routes; remarks have line and column.
-formats::OrderedJson write_sarif(std::vector<review::Finding> const& findings,
+formats::OrderedJson write_sarif(std::vector<diagnosis::Finding> const& findings,
                                  std::vector<formats::Reported> const& reported,
                                  std::vector<formats::InstanceSources> const& sources,
-                                 std::vector<review::AssumedThere> const& unseen = {});
+                                 std::vector<diagnosis::AssumedThere> const& unseen = {});
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

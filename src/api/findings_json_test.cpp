@@ -5,12 +5,12 @@
 
 #include "json/json_text.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
+using diagnosis::Finding;
+using diagnosis::Kind;
 using formats::Json;
-using review::Finding;
-using review::Kind;
 
 Finding about_routes() {
     return {Kind::hidden_by_network_route,
@@ -85,10 +85,10 @@ TEST(Sarif, ADocumentNamesItsFormAndItsTool) {
 
 TEST(Sarif, EveryKindIsARuleOfTheTool) {
     auto const rules = sarif({}).at("tool").at("driver").at("rules");
-    ASSERT_EQ(rules.size(), review::kinds.size());
+    ASSERT_EQ(rules.size(), diagnosis::kinds.size());
     for (std::size_t i = 0; i < rules.size(); ++i) {
-        EXPECT_EQ(rules.at(i).at("id"), review::kinds.at(i).id);
-        EXPECT_EQ(rules.at(i).at("defaultConfiguration").at("level"), name(review::kinds.at(i).severity));
+        EXPECT_EQ(rules.at(i).at("id"), diagnosis::kinds.at(i).id);
+        EXPECT_EQ(rules.at(i).at("defaultConfiguration").at("level"), name(diagnosis::kinds.at(i).severity));
     }
 }
 
@@ -167,4 +167,4 @@ TEST(Sarif, ARemarkIsANotificationWithItsPlace) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

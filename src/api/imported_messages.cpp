@@ -8,7 +8,7 @@
 
 #include "model/built_in_services.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 // `Stock from Shop`; where there are several servers `Stock from shop/Shop`.
@@ -60,4 +60,4 @@ ImportedConversations conversations_of(formats::Import const& import, UtcTime at
     return result;
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -10,7 +10,7 @@
 #include "model/instance.hpp"
 #include "model/utc_time.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 /// The service that messages come from where nothing says so: the only one that the database has beside the
 /// built-in ones.
@@ -27,4 +27,4 @@ struct ImportedConversations {
 /// For a timeline whose instances are those of the import, in its order.
 ImportedConversations conversations_of(formats::Import const& import, UtcTime at);
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

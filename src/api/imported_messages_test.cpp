@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using testing::ElementsAre;
@@ -64,4 +64,4 @@ TEST(ImportedMessagesTest, WhereNothingSaysWhoSendsItIsTheOnlyServiceOfTheDataba
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -10,7 +10,7 @@
 #include "import/catalog/servers.hpp"
 #include "model/ascii.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 constexpr std::string_view usual_port = "4022";
@@ -174,4 +174,4 @@ Expected<ImportedNetwork> network_of(formats::Import const& import,
     return servers.take();
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -8,7 +8,7 @@
 #include "import/import.hpp"
 #include "model/error.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 /// Another name of a server, such as that of a listener.
 struct OtherName {
@@ -39,4 +39,4 @@ struct ImportedNetwork {
 Expected<ImportedNetwork> network_of(formats::Import const& import,
                                      std::vector<OtherName> const& other_names = {});
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

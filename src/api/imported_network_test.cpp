@@ -5,7 +5,7 @@
 
 #include "delivery/simulation/trace_route.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using delivery::Arrival;
@@ -83,4 +83,4 @@ TEST(ImportedNetworkTest, TwoInstancesOfOneComputerNeedTheirPorts) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -17,7 +17,7 @@ specification = custom_target(
     ],
 )
 
-interface_sources = files(
+api_sources = files(
     'asked_messages.cpp',
     'catalogue.cpp',
     'findings_json.cpp',
@@ -29,22 +29,22 @@ interface_sources = files(
 )
 sources_over_instances = files('imported_messages.cpp', 'imported_network.cpp', 'whole_way.cpp')
 if not for_browsers
-    interface_sources += sources_over_instances
+    api_sources += sources_over_instances
 endif
-interface_library = static_library(
-    'ssbroute-interface',
-    interface_sources,
+api_library = static_library(
+    'ssbroute-api',
+    api_sources,
     specification,
-    dependencies: [formats_dep, import_dep, review_dep, picture_dep],
+    dependencies: [formats_dep, import_dep, diagnosis_dep, picture_dep],
     override_options: quickly_built,
 )
-interface_dep = declare_dependency(
-    link_with: interface_library,
-    dependencies: [formats_dep, import_dep, review_dep, picture_dep],
+api_dep = declare_dependency(
+    link_with: api_library,
+    dependencies: [formats_dep, import_dep, diagnosis_dep, picture_dep],
 )
 
-interface_tests = executable(
-    'interface-tests',
+api_tests = executable(
+    'api-tests',
     files(
         'catalogue_test.cpp',
         'findings_json_test.cpp',
@@ -56,7 +56,7 @@ interface_tests = executable(
         'routing_tables_test.cpp',
         'whole_way_test.cpp',
     ),
-    dependencies: [interface_dep, gtest, gmock],
+    dependencies: [api_dep, gtest, gmock],
     override_options: 'optimization=0',
 )
-test('interface', interface_tests, protocol: 'gtest', suite: ['units', 'interface'])
+test('api', api_tests, protocol: 'gtest', suite: ['units', 'api'])

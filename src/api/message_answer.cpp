@@ -13,7 +13,7 @@
 #include "json/object_reader.hpp"
 #include "json/scenario_json.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::ObjectReader;
@@ -39,11 +39,11 @@ bool is_delivered_to(std::string const& database, std::vector<ExplainedOutcome> 
     });
 }
 
-OrderedJson write_status(review::StatusComparison const& status) {
+OrderedJson write_status(diagnosis::StatusComparison const& status) {
     OrderedJson value = OrderedJson::object();
     if (status.number) value["number"] = *status.number;
-    if (status.agreement != review::Agreement::says_nothing)
-        value["agrees"] = status.agreement == review::Agreement::agrees;
+    if (status.agreement != diagnosis::Agreement::says_nothing)
+        value["agrees"] = status.agreement == diagnosis::Agreement::agrees;
     value["sentence"] = status.sentence;
     return value;
 }
@@ -98,45 +98,47 @@ Advisor::Advisor(formats::Import const& import, std::vector<AskedMessage> const&
     services_in_use_.assign(services.begin(), services.end());
 }
 
-review::Surroundings Advisor::around(std::size_t server) const { return {others_[server], services_in_use_}; }
+diagnosis::Surroundings Advisor::around(std::size_t server) const {
+    return {others_[server], services_in_use_};
+}
 
 Expected<MessageAnswer> Advisor::answer(AskedMessage const& asked) const {
     auto outcomes = outcomes_of(asked.scenario, limits_);
     if (!outcomes) return tl::unexpected(std::move(outcomes.error()));
     MessageAnswer answer{std::move(*outcomes), {}, {}, {}};
     auto const& status = asked.transmission_status;
-    if (status) answer.status = review::compare_status(*status, answer.outcomes);
+    if (status) answer.status = diagnosis::compare_status(*status, answer.outcomes);
     auto const& background = backgrounds_[asked.server];
-    answer.assumptions = review::resting_on(asked.scenario, answer.outcomes, background.assumptions);
+    answer.assumptions = diagnosis::resting_on(asked.scenario, answer.outcomes, background.assumptions);
     bool const are_routes_known = !rests_on_unknown_routes(asked, answer);
-    if (are_routes_known) answer.causes = review::causes(asked.scenario, around(asked.server));
+    if (are_routes_known) answer.causes = diagnosis::causes(asked.scenario, around(asked.server));
     auto const& service = asked.scenario.message().to_service_name.text();
     for (auto const& one : background.services_without_contract)
         if (one.service == service && is_delivered_to(one.database, answer.outcomes))
-            answer.causes.push_back(review::service_without_contract(one));
+            answer.causes.push_back(diagnosis::service_without_contract(one));
     // A status that the tables contradict is older than they are.
     bool const counts =
-        status && (!are_routes_known || answer.status->agreement != review::Agreement::disagrees);
-    if (counts && answer.causes.empty()) answer.causes.push_back(review::cause_by_status(*status));
+        status && (!are_routes_known || answer.status->agreement != diagnosis::Agreement::disagrees);
+    if (counts && answer.causes.empty()) answer.causes.push_back(diagnosis::cause_by_status(*status));
     return answer;
 }
 
 namespace {
 
-OrderedJson write_cause(review::Cause const& cause) {
+OrderedJson write_cause(diagnosis::Cause const& cause) {
     OrderedJson value = {{"id", id(cause.kind)}, {"sentence", cause.sentence}};
     if (cause.change) {
-        OrderedJson repair = {{"statement", review::tsql(*cause.change)}};
-        if (auto const database = review::where_to_run(*cause.change); !database.empty())
+        OrderedJson repair = {{"statement", diagnosis::tsql(*cause.change)}};
+        if (auto const database = diagnosis::where_to_run(*cause.change); !database.empty())
             repair["database"] = database;
-        if (auto const note = review::note(*cause.change); !note.empty()) repair["note"] = note;
+        if (auto const note = diagnosis::note(*cause.change); !note.empty()) repair["note"] = note;
         value["repair"] = std::move(repair);
     }
     if (!cause.advice.empty()) value["advice"] = cause.advice;
     return value;
 }
 
-OrderedJson write_causes(std::vector<review::Cause> const& causes) {
+OrderedJson write_causes(std::vector<diagnosis::Cause> const& causes) {
     auto value = OrderedJson::array();
     for (auto const& cause : causes) value.push_back(write_cause(cause));
     return value;
@@ -199,4 +201,4 @@ Expected<std::string> where(std::string_view text, std::string_view options) {
     return formats::to_line(value);
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -17,7 +17,7 @@
 #include "oracle/explanation.hpp"
 #include "oracle/limits.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 enum class WayPart : std::uint8_t { message, acknowledgement, reply };
 
@@ -26,7 +26,7 @@ struct Obstacle {
     WayPart part;
     /// The place of the server in the import.
     std::size_t server;
-    std::vector<review::Cause> causes;
+    std::vector<diagnosis::Cause> causes;
     /// Where it goes on to, if that is no server of the import.
     std::string address;
 };
@@ -36,11 +36,11 @@ struct MessageAnswer {
     /// explained.
     std::vector<ExplainedOutcome> outcomes;
     /// The first to be mended first.
-    std::vector<review::Cause> causes;
+    std::vector<diagnosis::Cause> causes;
     /// Those on which the answer rests.
     std::vector<Assumption> assumptions;
     /// What the queue says of the message, held against the answer.
-    std::optional<review::StatusComparison> status;
+    std::optional<diagnosis::StatusComparison> status;
     /// Where several servers are known, and the message gets off the first.
     std::optional<Obstacle> obstacle = std::nullopt;
 
@@ -58,11 +58,11 @@ public:
     /// An Error if the message goes beyond the limits.
     [[nodiscard]] Expected<MessageAnswer> answer(AskedMessage const& asked) const;
     /// What is known beside a server.
-    [[nodiscard]] review::Surroundings around(std::size_t server) const;
+    [[nodiscard]] diagnosis::Surroundings around(std::size_t server) const;
 
 private:
-    std::vector<std::vector<review::NamedInstance>> others_;  // for each server
-    std::vector<Background> backgrounds_;                     // of each server
+    std::vector<std::vector<diagnosis::NamedInstance>> others_;  // for each server
+    std::vector<Background> backgrounds_;                        // of each server
     std::vector<ServiceName> services_in_use_;
     Limits limits_;
 };
@@ -76,4 +76,4 @@ formats::OrderedJson write_message_answer(formats::Import const& import, AskedMe
 /// "script": "ALTER ROUTE ..."}`, the script with all repairs.
 Expected<std::string> where(std::string_view text, std::string_view options);
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

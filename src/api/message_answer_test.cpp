@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <string>
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 constexpr auto sales_script = R"(CREATE DATABASE Sales
@@ -69,4 +69,4 @@ TEST(Where, RefusesAnotherSide) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -21,7 +21,7 @@
 #include "picture/mermaid.hpp"
 #include "picture/svg.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::Json;
@@ -137,4 +137,4 @@ Expected<std::string> picture(Oracle const& oracle, std::string_view scenario, s
     });
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -8,7 +8,7 @@
 #include "oracle/exploration.hpp"
 #include "oracle/profile.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 /// How scenarios are answered.
 struct Oracle {
@@ -35,4 +35,4 @@ Expected<std::string> follow(Oracle const& oracle, std::string_view scenario, st
 /// (Graphviz).
 Expected<std::string> picture(Oracle const& oracle, std::string_view scenario, std::string_view options);
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

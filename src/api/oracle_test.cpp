@@ -6,7 +6,7 @@
 
 #include "json/json_text.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::Json;
@@ -130,4 +130,4 @@ TEST(DrawnWay, IsTheOneThatIsFollowed) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -9,10 +9,10 @@
 #include "import/sqlcmd_text.hpp"
 #include "model/tsql_text.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
-using review::Cause;
+using diagnosis::Cause;
 
 std::string statement_with_reason(Cause const& cause) {
     std::string text;
@@ -24,15 +24,16 @@ std::string statement_with_reason(Cause const& cause) {
         comment(cause.advice);
         return text;
     }
-    if (auto const note = review::note(*cause.change); !note.empty()) comment(fmt::format("Note: {}.", note));
-    return text + formats::for_sqlcmd(review::tsql(*cause.change)) + "\nGO\n";
+    if (auto const note = diagnosis::note(*cause.change); !note.empty())
+        comment(fmt::format("Note: {}.", note));
+    return text + formats::for_sqlcmd(diagnosis::tsql(*cause.change)) + "\nGO\n";
 }
 
 std::string script_of_one_server(std::vector<Cause> const& causes) {
     std::string text;
     std::string_view database;
     for (auto const& cause : causes) {
-        auto const where = cause.change ? review::where_to_run(*cause.change) : "";
+        auto const where = cause.change ? diagnosis::where_to_run(*cause.change) : "";
         if (!where.empty() && where != database) {
             text += fmt::format("USE {};\nGO\n", formats::for_sqlcmd(tsql_name(where)));
             database = where;
@@ -58,7 +59,7 @@ public:
         if (!answer || rests_on_unknown_routes(asked, *answer)) return;
         now_ = asked.scenario.now();
         if (auto const now_asked = in_mended_tables(asked))
-            apply(asked.server, review::causes(now_asked->scenario, advisor_.around(asked.server)));
+            apply(asked.server, diagnosis::causes(now_asked->scenario, advisor_.around(asked.server)));
         // Each may hide another: the message, its acknowledgement, the reply.
         constexpr int most_obstacles = 4;
         for (int i = 0; find_obstacle_ && i < most_obstacles; ++i) {
@@ -85,7 +86,7 @@ private:
         bool changes = false;
         for (auto& cause : causes) {
             if (cause.change)
-                if (auto changed = review::changed(instance, *cause.change, now_)) {
+                if (auto changed = diagnosis::changed(instance, *cause.change, now_)) {
                     instance = std::move(*changed);
                     changes = true;
                 }
@@ -123,4 +124,4 @@ std::string repair_script(formats::Import const& import, std::vector<AskedMessag
     return formats::sqlcmd_definitions(text) + text;
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

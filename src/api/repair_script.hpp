@@ -9,7 +9,7 @@
 #include "api/asked_messages.hpp"
 #include "api/message_answer.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 /// T-SQL for SSMS and sqlcmd, each statement with its reason as a comment. A later statement is made for
 /// tables in which the earlier ones have been carried out: run whole, it lets every message arrive that a
@@ -19,4 +19,4 @@ using FindObstacle = std::function<std::optional<Obstacle>(formats::Import const
 std::string repair_script(formats::Import const& import, std::vector<AskedMessage> const& asked,
                           FindObstacle const& find_obstacle = {});
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

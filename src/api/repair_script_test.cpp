@@ -8,7 +8,7 @@
 #include "test_support/builders.hpp"
 #include "test_support/imports.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using testing::HasSubstr;
@@ -148,4 +148,4 @@ TEST(RepairScript, HasEachReasonAsAComment) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

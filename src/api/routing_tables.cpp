@@ -17,7 +17,7 @@
 #include "json/json_text.hpp"
 #include "json/object_reader.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::Json;
@@ -75,7 +75,7 @@ Expected<UtcTime> read_emit_options(std::string_view text) {
 
 struct LintQuestion {
     UtcTime now;
-    review::LintOptions options;
+    diagnosis::LintOptions options;
 };
 
 Expected<std::int64_t> read_days(Json const& value) {
@@ -85,9 +85,9 @@ Expected<std::int64_t> read_days(Json const& value) {
     return value.get<std::int64_t>();
 }
 
-Expected<review::Kind> read_kind(Json const& value) {
+Expected<diagnosis::Kind> read_kind(Json const& value) {
     if (value.is_string())
-        if (auto const kind = review::kind_with_id(value.get_ref<std::string const&>())) return *kind;
+        if (auto const kind = diagnosis::kind_with_id(value.get_ref<std::string const&>())) return *kind;
     return tl::unexpected(Error{"", formats::expected_but_found("the id of a finding", value)});
 }
 
@@ -132,9 +132,9 @@ Expected<std::string> lint(std::string_view text, std::string_view options) {
     if (!question) return tl::unexpected(question.error());
     return import_at(question->now, text).map([&](formats::Import const& import) {
         auto const instances = named_instances(import);
-        auto const findings = review::lint(instances, question->now, question->options);
-        return formats::to_line(write_findings(findings, import.reported, review::unseen(instances)));
+        auto const findings = diagnosis::lint(instances, question->now, question->options);
+        return formats::to_line(write_findings(findings, import.reported, diagnosis::unseen(instances)));
     });
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

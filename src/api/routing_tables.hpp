@@ -6,7 +6,7 @@
 
 #include "model/error.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 // What is read is a T-SQL script, an export of catalog views, or JSON: an import, an instance, a scenario.
 // No other file can be read: `:r` is reported. No options are an empty text; each has `now`, what LIFETIME
@@ -26,4 +26,4 @@ Expected<std::string> emit_sql(std::string_view text, std::string_view options);
 /// (spec/schema/findings.schema.json).
 Expected<std::string> lint(std::string_view text, std::string_view options);
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -7,7 +7,7 @@
 
 #include "json/json_text.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using formats::Json;
@@ -107,4 +107,4 @@ TEST(LintOfTables, TellsWhereOptionsAreWrong) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

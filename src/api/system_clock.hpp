@@ -3,8 +3,8 @@
 
 #include "model/utc_time.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 
 UtcTime system_clock();
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

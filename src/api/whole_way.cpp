@@ -8,7 +8,7 @@
 #include "delivery/simulation/trace_route.hpp"
 #include "diagnosis/checks/checks.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 using delivery::Leg;
@@ -76,10 +76,10 @@ private:
                              message_at(part, *leg.to_blame == 0 ? std::optional(target) : std::nullopt),
                              asked_.scenario.now());
         if (!scenario) return found;
-        std::vector<review::NamedInstance> others;
+        std::vector<diagnosis::NamedInstance> others;
         for (std::size_t i = 0; i < import_.instances.size(); ++i)
             if (i != server) others.push_back({import_.instances[i].name, import_.instances[i].instance});
-        found.causes = review::causes(*scenario, {others, {}});
+        found.causes = diagnosis::causes(*scenario, {others, {}});
         return found;
     }
 
@@ -109,4 +109,4 @@ std::optional<Obstacle> first_obstacle(formats::Import const& import, AskedMessa
     return Way(import, asked).first_obstacle();
 }
 
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

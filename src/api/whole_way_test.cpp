@@ -7,7 +7,7 @@
 #include "api/repair_script.hpp"
 #include "test_support/imports.hpp"
 
-namespace ssbroute::interface {
+namespace ssbroute::api {
 namespace {
 
 constexpr auto ordering_server = R"(CREATE DATABASE Sales
@@ -55,7 +55,7 @@ TEST(FirstObstacle, IsTheServerThatLacksTheService) {
     EXPECT_EQ(found->part, WayPart::message);
     EXPECT_EQ(found->server, 1U);
     ASSERT_FALSE(found->causes.empty());
-    EXPECT_EQ(found->causes.front().kind, review::CauseKind::service_missing);
+    EXPECT_EQ(found->causes.front().kind, diagnosis::CauseKind::service_missing);
 }
 
 TEST(FirstObstacle, IsTheMissingWayBack) {
@@ -65,7 +65,7 @@ TEST(FirstObstacle, IsTheMissingWayBack) {
     EXPECT_EQ(found->part, WayPart::acknowledgement);
     ASSERT_FALSE(found->causes.empty());
     ASSERT_TRUE(found->causes.front().change);
-    EXPECT_EQ(review::tsql(*found->causes.front().change),
+    EXPECT_EQ(diagnosis::tsql(*found->causes.front().change),
               "CREATE ROUTE OrderEntry WITH SERVICE_NAME = 'OrderEntry', ADDRESS = 'TCP://sales:4022';");
 
     auto const script = repair_script(import, order_from_sales(import), first_obstacle);
@@ -81,4 +81,4 @@ TEST(FirstObstacle, MayBeAnAddressOfNoServerThatIsKnown) {
 }
 
 }  // namespace
-}  // namespace ssbroute::interface
+}  // namespace ssbroute::api

@@ -100,12 +100,12 @@ cli_library = static_library(
         'text/where_text.cpp',
     ),
     bundled,
-    dependencies: [interface_dep, conformance_dep, cli11],
+    dependencies: [api_dep, conformance_dep, cli11],
     override_options: quickly_built,
 )
 cli_dep = declare_dependency(
     link_with: [cli_library, commit_library],
-    dependencies: [interface_dep, conformance_dep, cli11],
+    dependencies: [api_dep, conformance_dep, cli11],
 )
 
 cli_tests = executable(

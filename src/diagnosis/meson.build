@@ -1,6 +1,6 @@
 # Advice on routing tables: values, no JSON, no printing.
-review_library = static_library(
-    'ssbroute-review',
+diagnosis_library = static_library(
+    'ssbroute-diagnosis',
     files(
         'checks/address_checks.cpp',
         'checks/address_repair.cpp',
@@ -29,10 +29,10 @@ review_library = static_library(
     dependencies: ssbroute_dep,
     override_options: quickly_built,
 )
-review_dep = declare_dependency(link_with: review_library, dependencies: ssbroute_dep)
+diagnosis_dep = declare_dependency(link_with: diagnosis_library, dependencies: ssbroute_dep)
 
-review_tests = executable(
-    'review-tests',
+diagnosis_tests = executable(
+    'diagnosis-tests',
     files(
         'checks/address_checks_test.cpp',
         'checks/address_repair_test.cpp',
@@ -55,7 +55,7 @@ review_tests = executable(
         'checks/similar_names_test.cpp',
         'status/transmission_status_test.cpp',
     ),
-    dependencies: [review_dep, gtest, gmock],
+    dependencies: [diagnosis_dep, gtest, gmock],
     override_options: 'optimization=0',
 )
-test('review', review_tests, protocol: 'gtest', suite: ['units', 'review'], timeout: 300)
+test('diagnosis', diagnosis_tests, protocol: 'gtest', suite: ['units', 'diagnosis'], timeout: 300)

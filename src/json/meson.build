@@ -21,4 +21,4 @@ formats_tests = executable(
     dependencies: [formats_dep, gtest_without_main, gmock],
     override_options: 'optimization=0',
 )
-test('formats', formats_tests, args: inputs_directory, protocol: 'gtest', suite: ['units', 'formats'])
+test('formats', formats_tests, args: inputs_directory, protocol: 'gtest', suite: ['units', 'json', 'files'])

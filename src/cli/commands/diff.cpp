@@ -19,9 +19,9 @@
 namespace ssbroute::cli {
 namespace {
 
+using diagnosis::Difference;
+using diagnosis::StandsFor;
 using formats::OrderedJson;
-using review::Difference;
-using review::StandsFor;
 
 // Identifiers beyond these are counted.
 constexpr std::size_t most_identifiers = 4;
@@ -29,7 +29,7 @@ constexpr std::size_t most_identifiers = 4;
 // What is compared: an instance of each configuration.
 struct Compared {
     std::string name;  // empty: there is only one
-    review::Comparison comparison;
+    diagnosis::Comparison comparison;
 };
 
 // Something that was assumed of one configuration, and not, or not alike, of the other.
@@ -72,13 +72,13 @@ void add_assumptions(std::string_view side, std::string const& instance, Backgro
 }
 
 Result compare(formats::Import const& first, formats::Import const& second, UtcTime now,
-               review::Compared what) {
+               diagnosis::Compared what) {
     Result result;
     auto const add = [&](std::string name, formats::ImportedInstance const& a,
                          formats::ImportedInstance const& b) {
         add_assumptions("first", name, a.background, b.background, result);
         add_assumptions("second", name, b.background, a.background, result);
-        result.compared.push_back({std::move(name), review::compare(a.instance, b.instance, now, what)});
+        result.compared.push_back({std::move(name), diagnosis::compare(a.instance, b.instance, now, what)});
     };
     // One instance is compared with the other, whatever they are called.
     if (first.instances.size() == 1 && second.instances.size() == 1) {
@@ -283,7 +283,8 @@ ExitStatus Diff::run() const {
     auto const second = read(second_);
     if (!second) return complain(second.error());
 
-    auto const what = contested_ ? review::Compared::permitted_and_contested : review::Compared::permitted;
+    auto const what =
+        contested_ ? diagnosis::Compared::permitted_and_contested : diagnosis::Compared::permitted;
     auto const result = compare(*first, *second, reading->now, what);
     Output output;
     output.write(json_ ? formats::to_line(write_result(result)) + "\n"

@@ -14,7 +14,7 @@
 namespace ssbroute::cli {
 namespace {
 
-using review::Finding;
+using diagnosis::Finding;
 
 // Routes beyond these are counted.
 constexpr std::size_t most_routes = 8;
@@ -28,9 +28,9 @@ Style style_of(Severity severity) {
     return Style::plain;
 }
 
-std::string rules_of(review::Kind kind) {
+std::string rules_of(diagnosis::Kind kind) {
     std::vector<std::string_view> rules;
-    for (auto const rule : review::entry(kind).rules)
+    for (auto const rule : diagnosis::entry(kind).rules)
         if (!rule.empty()) rules.push_back(rule);
     return fmt::format("{}", fmt::join(rules, ", "));
 }
@@ -49,7 +49,7 @@ std::string routes_of(Finding const& finding) {
     return fmt::format("{}{}", fmt::join(names, ", "), rest > 0 ? fmt::format(" and {} more", rest) : "");
 }
 
-std::string text_of(std::vector<review::AssumedThere> const& assumptions, bool several_instances) {
+std::string text_of(std::vector<diagnosis::AssumedThere> const& assumptions, bool several_instances) {
     std::string text;
     for (auto const& one : assumptions) {
         auto const whose = several_instances ? one.instance + ": " : std::string();
@@ -81,8 +81,8 @@ std::string summary(std::vector<Finding> const& findings) {
 
 void print_list(Output& output) {
     std::size_t widest = 0;
-    for (auto const& one : review::kinds) widest = std::max(widest, one.id.size());
-    for (auto const& one : review::kinds)
+    for (auto const& one : diagnosis::kinds) widest = std::max(widest, one.id.size());
+    for (auto const& one : diagnosis::kinds)
         output.write(fmt::format("{:<{}}  {:<7}  {} ({})\n", one.id, widest, name(one.severity), one.sentence,
                                  rules_of(one.kind)));
 }
@@ -117,11 +117,11 @@ Lint::Lint(CLI::App& program)
     options_.add_to(*command_);
 }
 
-Expected<review::LintOptions> Lint::lint_options() const {
-    review::LintOptions options;
+Expected<diagnosis::LintOptions> Lint::lint_options() const {
+    diagnosis::LintOptions options;
     options.soon = std::int64_t{soon_days_} * 86400;
     for (auto const& text : ignored_) {
-        auto const kind = review::kind_with_id(text);
+        auto const kind = diagnosis::kind_with_id(text);
         if (!kind)
             return tl::unexpected(
                 Error{"--ignore " + text, "expected the id of a finding; `ssbroute lint --list` lists them"});
@@ -145,13 +145,13 @@ ExitStatus Lint::run() const {
     auto const import = formats::import(*sources, *reading);
     if (!import) return complain(import.error());
 
-    auto const instances = interface::named_instances(*import);
-    auto const findings = review::lint(instances, reading->now, *lint_options);
-    auto const unseen = review::unseen(instances);
+    auto const instances = api::named_instances(*import);
+    auto const findings = diagnosis::lint(instances, reading->now, *lint_options);
+    auto const unseen = diagnosis::unseen(instances);
     if (format_ == "json") {
-        output.line(formats::to_line(interface::write_findings(findings, import->reported, unseen)));
+        output.line(formats::to_line(api::write_findings(findings, import->reported, unseen)));
     } else if (format_ == "sarif") {
-        output.line(formats::to_line(interface::write_sarif(findings, import->reported, *sources, unseen)));
+        output.line(formats::to_line(api::write_sarif(findings, import->reported, *sources, unseen)));
     } else {
         tell(import->reported, Severity::warning);
         for (auto const& finding : findings) output.write(text_of(finding, instances.size() > 1));

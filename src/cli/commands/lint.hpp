@@ -21,7 +21,7 @@ public:
     [[nodiscard]] ExitStatus run() const;
 
 private:
-    [[nodiscard]] Expected<review::LintOptions> lint_options() const;
+    [[nodiscard]] Expected<diagnosis::LintOptions> lint_options() const;
 
     CLI::App* command_;
     std::string format_ = "text";

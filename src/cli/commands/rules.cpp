@@ -20,8 +20,8 @@
 namespace ssbroute::cli {
 namespace {
 
-using interface::CatalogueEntry;
-using interface::parse_catalogue;
+using api::CatalogueEntry;
+using api::parse_catalogue;
 
 std::vector<CatalogueEntry> rules_and_readings() {
     auto entries = parse_catalogue(embedded::routing());

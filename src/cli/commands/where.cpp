@@ -65,28 +65,27 @@ Expected<formats::Import> Where::import(formats::ImportOptions const& reading) c
     if (!sources) return tl::unexpected(sources.error());
     auto import = formats::import(*sources, reading);
     if (!import || (import->instances.size() < 2 && aliases_.empty())) return import;
-    std::vector<interface::OtherName> other_names;
+    std::vector<api::OtherName> other_names;
     for (auto const& text : aliases_) {
         auto alias = name_and_value("--alias", text);
         if (!alias) return tl::unexpected(std::move(alias.error()));
         other_names.push_back({std::move(alias->name), std::move(alias->value)});
     }
-    auto network = interface::network_of(*import, other_names);
+    auto network = api::network_of(*import, other_names);
     if (!network) return tl::unexpected(std::move(network.error()));
     for (std::size_t i = 0; i < import->instances.size(); ++i)
         import->instances[i].instance = std::move(network->instances[i].instance);
     return import;
 }
 
-Expected<std::vector<interface::AskedMessage>> Where::asked(formats::Import const& import,
-                                                            UtcTime now) const {
+Expected<std::vector<api::AskedMessage>> Where::asked(formats::Import const& import, UtcTime now) const {
     if (to_) {
         Message message{.origin_database = from_, .to_service_name = ServiceName(*to_)};
         if (identifier_) message.to_broker_instance = BrokerIdentifier(*identifier_);
         if (sent_by_ == "target") message.sent_by = SentBy::target;
-        return interface::messages_like(import, message, now);
+        return api::messages_like(import, message, now);
     }
-    auto asked = interface::messages_read(import, now);
+    auto asked = api::messages_read(import, now);
     if (asked && asked->empty())
         return tl::unexpected(
             Error{"", "expected --to SERVICE, or a script or an export in which there are messages"});
@@ -94,11 +93,11 @@ Expected<std::vector<interface::AskedMessage>> Where::asked(formats::Import cons
 }
 
 ExitStatus Where::write_repairs(formats::Import const& import,
-                                std::vector<interface::AskedMessage> const& asked) const {
+                                std::vector<api::AskedMessage> const& asked) const {
     auto const& inputs = options_.files;
     if (std::find(inputs.begin(), inputs.end(), *repairs_) != inputs.end())
         return complain({"--fix " + *repairs_, "expected another file than those that are read"});
-    auto script = interface::repair_script(import, asked, interface::first_obstacle);
+    auto script = api::repair_script(import, asked, api::first_obstacle);
     // By it SSMS tells that a script is UTF-8.
     bool const is_ascii = std::all_of(script.begin(), script.end(),
                                       [](char c) { return static_cast<unsigned char>(c) < 0x80; });
@@ -106,11 +105,11 @@ ExitStatus Where::write_repairs(formats::Import const& import,
     return replace_file(*repairs_, script);
 }
 
-Expected<std::string> Where::answer_to(formats::Import const& import, interface::AskedMessage const& asked,
-                                       interface::Advisor const& advisor) const {
+Expected<std::string> Where::answer_to(formats::Import const& import, api::AskedMessage const& asked,
+                                       api::Advisor const& advisor) const {
     auto answer = advisor.answer(asked);
     if (!answer) return tl::unexpected(std::move(answer.error()));
-    answer->obstacle = interface::first_obstacle(import, asked);
+    answer->obstacle = api::first_obstacle(import, asked);
     if (json_) return formats::to_line(write_message_answer(import, asked, *answer)) + "\n";
     auto text = answer_text(import, asked, *answer, explains_ ? Depth::rules : Depth::causes);
     if (expected_) text += expected_text(asked.scenario, *expected_);
@@ -128,7 +127,7 @@ ExitStatus Where::run() const {
     if (repairs_)
         if (auto const status = write_repairs(*import, *messages); status != ExitStatus::done) return status;
 
-    interface::Advisor const advisor(*import, *messages, limits_);
+    api::Advisor const advisor(*import, *messages, limits_);
     Output output;
     if (summary_) {
         auto const text = summary(*import, *messages, advisor, json_ ? Form::json : Form::text);

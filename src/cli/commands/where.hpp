@@ -24,14 +24,14 @@ public:
 
 private:
     [[nodiscard]] Expected<formats::Import> import(formats::ImportOptions const& reading) const;
-    [[nodiscard]] Expected<std::vector<interface::AskedMessage>> asked(formats::Import const& import,
-                                                                       UtcTime now) const;
+    [[nodiscard]] Expected<std::vector<api::AskedMessage>> asked(formats::Import const& import,
+                                                                 UtcTime now) const;
     // What is printed of a message.
     [[nodiscard]] Expected<std::string> answer_to(formats::Import const& import,
-                                                  interface::AskedMessage const& asked,
-                                                  interface::Advisor const& advisor) const;
+                                                  api::AskedMessage const& asked,
+                                                  api::Advisor const& advisor) const;
     [[nodiscard]] ExitStatus write_repairs(formats::Import const& import,
-                                           std::vector<interface::AskedMessage> const& asked) const;
+                                           std::vector<api::AskedMessage> const& asked) const;
 
     CLI::App* command_;
     std::optional<std::string> to_;

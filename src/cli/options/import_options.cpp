@@ -74,7 +74,7 @@ Expected<formats::ImportOptions> ImportOptions::reading() const {
         if (!variable) return tl::unexpected(std::move(variable.error()));
         options.variables[std::move(variable->name)] = std::move(variable->value);
     }
-    auto const time = now ? UtcTime::parse(*now) : interface::system_clock();
+    auto const time = now ? UtcTime::parse(*now) : api::system_clock();
     if (!time) return tl::unexpected(Error{"--now " + *now, "expected a time such as 2026-01-01T00:00:00Z"});
     options.now = *time;
     return options;

@@ -109,13 +109,13 @@ Expected<delivery::Timeline> NetworkInput::network(
     if (!reading) return tl::unexpected(reading.error());
     auto const import = formats::import(sources, *reading);
     if (!import) return tl::unexpected(import.error());
-    std::vector<interface::OtherName> other_names;
+    std::vector<api::OtherName> other_names;
     for (auto const& text : other_names_) {
         auto named = name_and_value("--alias", text);
         if (!named) return tl::unexpected(std::move(named.error()));
         other_names.push_back({std::move(named->name), std::move(named->value)});
     }
-    auto network = interface::network_of(*import, other_names);
+    auto network = api::network_of(*import, other_names);
     if (!network) return tl::unexpected(std::move(network.error()));
 
     tell(import->reported, formats::Severity::warning);
@@ -123,7 +123,7 @@ Expected<delivery::Timeline> NetworkInput::network(
     for (auto const& one : network->elsewhere)
         complain({one.server, fmt::format("route {} of {} leads to {}, which is none of the given servers",
                                           one.route, one.database, one.address.text())});
-    auto sent = interface::conversations_of(*import, reading->now);
+    auto sent = api::conversations_of(*import, reading->now);
     for (auto const& remark : sent.remarks) complain({"", remark});
     return delivery::Timeline::create({reading->now,
                                        {},

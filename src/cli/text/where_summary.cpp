@@ -12,8 +12,8 @@
 namespace ssbroute::cli {
 namespace {
 
-using interface::AskedMessage;
-using interface::MessageAnswer;
+using api::AskedMessage;
+using api::MessageAnswer;
 
 struct Group {
     std::size_t messages = 0;
@@ -30,16 +30,16 @@ std::string told_of(formats::Import const& import, AskedMessage const& asked, Me
 }
 
 Expected<std::vector<Group>> groups_of(formats::Import const& import, std::vector<AskedMessage> const& asked,
-                                       interface::Advisor const& advisor) {
+                                       api::Advisor const& advisor) {
     std::vector<Group> groups;
     std::map<std::string, std::size_t> by_key;
     std::map<std::string, std::size_t> by_text;
     for (auto const& one : asked) {
-        auto const [known, is_new] = by_key.try_emplace(interface::key_of(one), 0);
+        auto const [known, is_new] = by_key.try_emplace(api::key_of(one), 0);
         if (is_new) {
             auto answer = advisor.answer(one);
             if (!answer) return tl::unexpected(Error{message_in_words(import, one), answer.error().message});
-            answer->obstacle = interface::first_obstacle(import, one);
+            answer->obstacle = api::first_obstacle(import, one);
             auto const [group, is_new_group] =
                 by_text.try_emplace(told_of(import, one, *answer), groups.size());
             if (is_new_group) groups.push_back({0, &one, std::move(*answer)});
@@ -70,7 +70,7 @@ std::string group_text(formats::Import const& import, Group const& group) {
 }  // namespace
 
 Expected<std::string> summary(formats::Import const& import, std::vector<AskedMessage> const& asked,
-                              interface::Advisor const& advisor, Form form) {
+                              api::Advisor const& advisor, Form form) {
     auto const groups = groups_of(import, asked, advisor);
     if (!groups) return tl::unexpected(groups.error());
     std::string text;

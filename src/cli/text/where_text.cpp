@@ -16,21 +16,21 @@
 namespace ssbroute::cli {
 namespace {
 
-using interface::MessageAnswer;
+using api::MessageAnswer;
 
 std::string line_below(std::string_view text) { return "    " + visible(text) + "\n"; }
 
 // What a change says, ready to be pasted: what is changed in another database than `here`, or made anew,
 // names the database before.
-std::string repair_text(review::Change const& change, std::string_view here) {
-    auto const database = review::where_to_run(change);
-    bool const makes_a_route = std::holds_alternative<review::CreateRoute>(change);
+std::string repair_text(diagnosis::Change const& change, std::string_view here) {
+    auto const database = diagnosis::where_to_run(change);
+    bool const makes_a_route = std::holds_alternative<diagnosis::CreateRoute>(change);
     bool const is_elsewhere = !database.empty() && database != here;
     auto text = is_elsewhere || makes_a_route ? fmt::format("USE {}; ", tsql_name(database)) : std::string();
-    text += review::tsql(change);
+    text += diagnosis::tsql(change);
     if (visible(text) != text)
         return "The statement has characters that cannot be shown here: --fix FILE writes it.";
-    if (auto const note = review::note(change); !note.empty()) text += fmt::format("  -- {}", note);
+    if (auto const note = diagnosis::note(change); !note.empty()) text += fmt::format("  -- {}", note);
     return text;
 }
 
@@ -72,7 +72,7 @@ std::string route_named(Instance const& instance, std::string const& name) {
 
 }  // namespace
 
-std::string message_in_words(formats::Import const& import, interface::AskedMessage const& asked) {
+std::string message_in_words(formats::Import const& import, api::AskedMessage const& asked) {
     auto const& message = asked.scenario.message();
     auto text = import.instances.size() > 1 ? import.instances[asked.server].name + ": " : std::string();
     text += message.to_service_name.text();
@@ -96,7 +96,7 @@ std::string outcomes_text(MessageAnswer const& answer) {
     return fmt::format("{}", fmt::join(parts, "; or "));
 }
 
-std::string text_of_causes(std::vector<review::Cause> const& causes, std::string_view database) {
+std::string text_of_causes(std::vector<diagnosis::Cause> const& causes, std::string_view database) {
     std::string text;
     for (auto const& cause : causes) {
         if (!cause.sentence.empty()) text += line_below(cause.sentence);
@@ -106,8 +106,8 @@ std::string text_of_causes(std::vector<review::Cause> const& causes, std::string
     return text;
 }
 
-std::string obstacle_text(formats::Import const& import, interface::Obstacle const& obstacle) {
-    using interface::WayPart;
+std::string obstacle_text(formats::Import const& import, api::Obstacle const& obstacle) {
+    using api::WayPart;
     auto const& server = import.instances[obstacle.server].name;
     auto const what = obstacle.part == WayPart::message           ? "message"
                       : obstacle.part == WayPart::acknowledgement ? "acknowledgement"
@@ -130,9 +130,9 @@ std::string obstacle_text(formats::Import const& import, interface::Obstacle con
 // the rules.
 std::string status_text(MessageAnswer const& answer, Depth depth) {
     if (answer.status) {
-        bool const agrees = answer.status->agreement == review::Agreement::agrees;
-        bool const is_the_cause =
-            !answer.causes.empty() && answer.causes.front().kind == review::CauseKind::reported_by_the_server;
+        bool const agrees = answer.status->agreement == diagnosis::Agreement::agrees;
+        bool const is_the_cause = !answer.causes.empty() &&
+                                  answer.causes.front().kind == diagnosis::CauseKind::reported_by_the_server;
         bool const is_told = depth == Depth::rules || (!agrees && !is_the_cause);
         return is_told ? line_below(answer.status->sentence) : "";
     }
@@ -148,7 +148,7 @@ std::string assumptions_text(std::vector<Assumption> const& assumptions) {
     return text;
 }
 
-std::string answer_text(formats::Import const& import, interface::AskedMessage const& asked,
+std::string answer_text(formats::Import const& import, api::AskedMessage const& asked,
                         MessageAnswer const& answer, Depth depth) {
     auto const line = fmt::format("{}: {}", message_in_words(import, asked), outcomes_text(answer));
     auto text = styled(visible(line), Style::bold) + "\n";
@@ -162,7 +162,7 @@ std::string answer_text(formats::Import const& import, interface::AskedMessage c
 
 std::string expected_text(Scenario const& scenario, std::string const& route) {
     auto const name = route_named(scenario.instance(), route);
-    auto const found = review::expected_route(scenario, name);
+    auto const found = diagnosis::expected_route(scenario, name);
     std::string text;
     if (!found.taken_for.empty())
         text += line_below(

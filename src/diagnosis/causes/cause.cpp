@@ -10,7 +10,7 @@
 #include "diagnosis/walk/failure.hpp"
 #include "model/tsql_text.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // Mended one behind the other; what needs more is no matter of one sentence.
@@ -92,4 +92,4 @@ Cause cause_by_status(std::string_view transmission_status) {
     return cause;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -13,7 +13,7 @@
 #include "model/background.hpp"
 #include "model/scenario.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 enum class CauseKind : std::uint8_t {
     broker_disabled,
@@ -62,4 +62,4 @@ Cause service_without_contract(ServiceOfDatabase const& service);
 /// known.
 Cause cause_by_status(std::string_view transmission_status);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

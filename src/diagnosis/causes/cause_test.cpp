@@ -10,7 +10,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::NamedInstance;
+using diagnosis::NamedInstance;
 using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
@@ -29,11 +29,11 @@ ScenarioBuilder sales_with(std::vector<Route> routes, std::vector<Database> othe
 }
 
 // Each cause, and behind it its statement or advice.
-ToldLines told(Scenario const& scenario, review::Surroundings const& surroundings = {}) {
+ToldLines told(Scenario const& scenario, diagnosis::Surroundings const& surroundings = {}) {
     ToldLines lines;
-    for (auto const& cause : review::causes(scenario, surroundings)) {
+    for (auto const& cause : diagnosis::causes(scenario, surroundings)) {
         lines.push_back(cause.sentence);
-        lines.push_back(cause.change ? review::tsql(*cause.change) : cause.advice);
+        lines.push_back(cause.change ? diagnosis::tsql(*cause.change) : cause.advice);
     }
     return lines;
 }
@@ -232,20 +232,20 @@ TEST(Causes, SeveralAreMendedOneBehindTheOther) {
                               .now(time_of_causes)
                               .in({database("Sales").disabled().routing_by(
                                   {route_to("orderparts").until("2025-01-01T00:00:00Z").at("TCP://a")})});
-    auto const causes = review::causes(scenario);
+    auto const causes = diagnosis::causes(scenario);
     ASSERT_THAT(causes, SizeIs(4));
-    EXPECT_EQ(causes[0].kind, review::CauseKind::broker_disabled);
-    EXPECT_EQ(causes[1].kind, review::CauseKind::route_for_another_service);
-    EXPECT_EQ(causes[2].kind, review::CauseKind::route_expired);
-    EXPECT_EQ(causes[3].kind, review::CauseKind::route_with_wrong_address);
+    EXPECT_EQ(causes[0].kind, diagnosis::CauseKind::broker_disabled);
+    EXPECT_EQ(causes[1].kind, diagnosis::CauseKind::route_for_another_service);
+    EXPECT_EQ(causes[2].kind, diagnosis::CauseKind::route_expired);
+    EXPECT_EQ(causes[3].kind, diagnosis::CauseKind::route_with_wrong_address);
 }
 
 TEST(CauseByStatus, SaysWhatTheServerSays) {
-    auto const queue_off = review::cause_by_status("The service queue \"Q\" is currently disabled.");
+    auto const queue_off = diagnosis::cause_by_status("The service queue \"Q\" is currently disabled.");
     EXPECT_EQ(queue_off.sentence, "The server says that the target queue is disabled (message 9617).");
     EXPECT_THAT(queue_off.advice, testing::HasSubstr("STATUS = ON"));
-    EXPECT_EQ(review::cause_by_status("Die Route ...").sentence, "The server says: 'Die Route ...'");
-    EXPECT_THAT(review::cause_by_status(" ").advice, testing::HasSubstr("way back"));
+    EXPECT_EQ(diagnosis::cause_by_status("Die Route ...").sentence, "The server says: 'Die Route ...'");
+    EXPECT_THAT(diagnosis::cause_by_status(" ").advice, testing::HasSubstr("way back"));
 }
 
 }  // namespace

@@ -12,7 +12,7 @@
 #include "oracle/explanation.hpp"
 #include "routing/routes_in_scope.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // Outcomes beyond these are not explained.
@@ -166,4 +166,4 @@ ExpectedRoute expected_route(Scenario const& scenario, std::string_view name) {
     return Explainer(scenario, name).run();
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

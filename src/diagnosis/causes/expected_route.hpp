@@ -9,7 +9,7 @@
 #include "model/scenario.hpp"
 #include "routing/rule.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// Why a route is not taken.
 struct Reason {
@@ -40,4 +40,4 @@ struct ExpectedRoute {
 
 ExpectedRoute expected_route(Scenario const& scenario, std::string_view name);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -19,14 +19,14 @@ using Lines = std::vector<std::string>;
 constexpr auto now = "2026-01-01T00:00:00Z";
 
 // `Sales.R: it is for ...`.
-Lines text(std::vector<review::AlikeRoute> const& alike) {
+Lines text(std::vector<diagnosis::AlikeRoute> const& alike) {
     Lines result;
     for (auto const& one : alike) result.push_back(one.database + "." + one.route + ": " + one.words);
     return result;
 }
 
 // `Sales.R MATCH-2: ...`.
-Lines text(std::vector<review::Reason> const& reasons) {
+Lines text(std::vector<diagnosis::Reason> const& reasons) {
     Lines result;
     for (auto const& one : reasons)
         result.push_back(one.database + (one.database.empty() ? "" : ".") + one.route +
@@ -45,7 +45,7 @@ ScenarioBuilder from_sales(std::vector<Route> routes) {
 RouteBuilder to(std::string service) { return route("R").to(std::move(service)).at("TCP://a:1"); }
 
 TEST(ExpectedRoute, IsTaken) {
-    auto const found = review::expected_route(from_sales({to("OrderParts")}), "R");
+    auto const found = diagnosis::expected_route(from_sales({to("OrderParts")}), "R");
     EXPECT_THAT(found.taken_for, ElementsAre("sent to TCP://a:1"));
     EXPECT_THAT(text(found.reasons), IsEmpty());
     EXPECT_THAT(text(found.alike), IsEmpty());
@@ -53,21 +53,21 @@ TEST(ExpectedRoute, IsTaken) {
 
 // CHOOSE-3 picks one of them.
 TEST(ExpectedRoute, IsTakenSometimes) {
-    auto const found = review::expected_route(
+    auto const found = diagnosis::expected_route(
         from_sales({to("OrderParts"), route("S").to("OrderParts").at("TCP://b:1")}), "S");
     EXPECT_THAT(found.taken_for, ElementsAre("sent to TCP://b:1"));
     EXPECT_THAT(text(found.reasons), ElementsAre("Sales.S CHOOSE-3: 'R' was picked among 2"));
 }
 
 TEST(ExpectedRoute, IsNotTakenForItsName) {
-    auto const found = review::expected_route(from_sales({to("orderparts")}), "R");
+    auto const found = diagnosis::expected_route(from_sales({to("orderparts")}), "R");
     EXPECT_THAT(found.taken_for, IsEmpty());
     EXPECT_THAT(text(found.reasons), ElementsAre("Sales.R MATCH-2: this route is for 'orderparts', the "
                                                  "message is for 'OrderParts': letter case counts"));
 }
 
 TEST(ExpectedRoute, IsNotTakenBecauseAnotherMatchesBefore) {
-    auto const found = review::expected_route(from_sales({to("OrderParts")}), "AutoCreatedLocal");
+    auto const found = diagnosis::expected_route(from_sales({to("OrderParts")}), "AutoCreatedLocal");
     EXPECT_THAT(
         text(found.reasons),
         ElementsAre("Sales.AutoCreatedLocal MATCH-2: a route for exactly this service was found first"));
@@ -75,7 +75,7 @@ TEST(ExpectedRoute, IsNotTakenBecauseAnotherMatchesBefore) {
 }
 
 TEST(ExpectedRoute, IsInTheTableOfAnotherDatabase) {
-    auto const found = review::expected_route(
+    auto const found = diagnosis::expected_route(
         outgoing("Sales", "OrderParts")
             .in({database("Sales").routing_by({local()}), database("msdb").routing_by({to("OrderParts")})}),
         "R");
@@ -85,31 +85,32 @@ TEST(ExpectedRoute, IsInTheTableOfAnotherDatabase) {
 }
 
 TEST(ExpectedRoute, IsNowhere) {
-    auto const found = review::expected_route(from_sales({to("Stock")}), "r");
+    auto const found = diagnosis::expected_route(from_sales({to("Stock")}), "r");
     EXPECT_THAT(text(found.reasons), ElementsAre("r: there is no route of this name"));
     EXPECT_THAT(text(found.alike), ElementsAre("Sales.R: its name differs in case"));
     EXPECT_THAT(
-        text(review::expected_route(from_sales({route("PartsRoute").to("Stock")}), "PartRoute").alike),
+        text(diagnosis::expected_route(from_sales({route("PartsRoute").to("Stock")}), "PartRoute").alike),
         ElementsAre("Sales.PartsRoute: it has a name like it"));
-    EXPECT_THAT(text(review::expected_route(from_sales({to("Stock")}), "Stock").alike),
+    EXPECT_THAT(text(diagnosis::expected_route(from_sales({to("Stock")}), "Stock").alike),
                 ElementsAre("Sales.R: it is for a service of this name"));
-    EXPECT_THAT(text(review::expected_route(from_sales({to("Stock")}), "Nothing like it").alike), IsEmpty());
+    EXPECT_THAT(text(diagnosis::expected_route(from_sales({to("Stock")}), "Nothing like it").alike),
+                IsEmpty());
 }
 
 // ENABLED-2, REPLY-1.
 TEST(ExpectedRoute, NoRouteIsLookedAt) {
-    auto const disabled = review::expected_route(
+    auto const disabled = diagnosis::expected_route(
         outgoing("Sales", "OrderParts").in({database("Sales").disabled().routing_by({to("OrderParts")})}),
         "R");
     EXPECT_THAT(text(disabled.reasons),
                 ElementsAre("R ENABLED-2: the broker is disabled: no route is looked at"));
     auto const reply =
-        review::expected_route(incoming("OrderParts")
-                                   .sent_by(SentBy::target)
-                                   .with(guid_1)
-                                   .in({database("Sales").identified_by(guid_1).offering({"OrderParts"}),
-                                        database("msdb").routing_by({to("OrderParts")})}),
-                               "R");
+        diagnosis::expected_route(incoming("OrderParts")
+                                      .sent_by(SentBy::target)
+                                      .with(guid_1)
+                                      .in({database("Sales").identified_by(guid_1).offering({"OrderParts"}),
+                                           database("msdb").routing_by({to("OrderParts")})}),
+                                  "R");
     EXPECT_THAT(text(reply.reasons), ElementsAre(StartsWith("R REPLY-1: ")));
 }
 
@@ -120,12 +121,12 @@ TEST(ExpectedRoute, OfMsdbIsTakenWhenAMessageComesBack) {
             .own_address("TCP://a:1")
             .in({database("Sales").routing_by({to("OrderParts")}), database("Parts").offering({"OrderParts"}),
                  database("msdb").routing_by({route("Here").to("OrderParts"), local()})});
-    EXPECT_THAT(review::expected_route(scenario, "Here").taken_for,
+    EXPECT_THAT(diagnosis::expected_route(scenario, "Here").taken_for,
                 ElementsAre("delivered to the service in database 'Parts'"));
-    EXPECT_THAT(review::expected_route(scenario, "R").taken_for,
+    EXPECT_THAT(diagnosis::expected_route(scenario, "R").taken_for,
                 ElementsAre("delivered to the service in database 'Parts'"));
     EXPECT_THAT(
-        text(review::expected_route(scenario, "AutoCreatedLocal").reasons),
+        text(diagnosis::expected_route(scenario, "AutoCreatedLocal").reasons),
         ElementsAre("msdb.AutoCreatedLocal MATCH-2: a route for exactly this service was found first"));
 }
 

@@ -13,7 +13,7 @@
 #include "model/utf_8.hpp"
 #include "routing/routes_in_scope.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // Each is tried.
@@ -476,4 +476,4 @@ std::vector<Cause> suspects(Scenario const& scenario, Known const& known, Failur
     return Search(scenario, known, failure).run();
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -6,7 +6,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 bool is_delivered(Outcome const& outcome) { return std::holds_alternative<Deliver>(outcome); }
@@ -162,4 +162,4 @@ void check_addresses(Table const& table, KnownServices const& services, UtcTime 
         if (is_matched(set)) check_transport(table, set, services, findings);
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

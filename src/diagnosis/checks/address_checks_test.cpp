@@ -6,7 +6,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
@@ -104,7 +104,7 @@ TEST(AddressChecks, ALastResortTransportRouteTakesKnownServices) {
 }
 
 TEST(AddressChecks, ALastResortTransportRouteTakesServicesOfOtherInstances) {
-    std::vector<review::NamedInstance> const instances = {
+    std::vector<diagnosis::NamedInstance> const instances = {
         instance("A").in({database("Sales").routing_by({auto_created_local(), route("T").at("TRANSPORT")})}),
         instance("B").in({database("Parts")
                               .offering({"Stock", "TCP://b:4022/Orders"})

@@ -11,7 +11,7 @@
 #include "diagnosis/fixes/change.hpp"
 #include "model/ascii.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // Where the Database Engine listens to its clients.
@@ -131,4 +131,4 @@ std::optional<Address> address_for_others(Instance const& instance) {
     return std::nullopt;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

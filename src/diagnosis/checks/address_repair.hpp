@@ -7,7 +7,7 @@
 #include "diagnosis/checks/lint.hpp"
 #include "model/address.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 struct AddressRepair {
     Address address;
@@ -21,4 +21,4 @@ std::optional<AddressRepair> repaired(Address const& address, std::span<NamedIns
 /// An address by which other servers reach this one; nothing if none is known.
 std::optional<Address> address_for_others(Instance const& instance);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

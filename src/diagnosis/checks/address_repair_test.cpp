@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 std::string repair_of(std::string const& address, std::vector<NamedInstance> const& servers = {}) {
@@ -54,4 +54,4 @@ TEST(AddressForOthers, IsNotThatOfTheServerItself) {
 }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -10,7 +10,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/walk/journeys.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 constexpr auto name_of_msdb = "msdb";
@@ -233,4 +233,4 @@ void check_between_instances(std::span<NamedInstance const> instances, std::span
     BetweenInstancesCheck(instances, tables, now, findings).run();
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -6,12 +6,12 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
-using Instances = std::vector<review::NamedInstance>;
+using Instances = std::vector<diagnosis::NamedInstance>;
 
 constexpr auto at_a = "TCP://a:4022";
 constexpr auto at_b = "TCP://b:4022";

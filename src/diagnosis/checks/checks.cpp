@@ -10,7 +10,7 @@
 #include "oracle/answer.hpp"
 #include "routing/routes_in_scope.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // More names than that are counted.
@@ -255,4 +255,4 @@ std::vector<Outcome> permitted(Instance const& instance, Message const& message,
     return answer(process, {}, OtherReadings::left_out).permitted;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -20,7 +20,7 @@
 #include "model/outcome_words.hpp"
 #include "model/utc_time.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// The routing table of a database, as the checks look at it. Everything is in the order in which a
 /// RoutingTable keeps its routes, which is that of service names: to go through a large table in another
@@ -154,4 +154,4 @@ void check_forwarding(Table const& msdb, Findings& findings);
 void check_between_instances(std::span<NamedInstance const> instances, std::span<Table const> tables,
                              UtcTime now, Findings& findings);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -8,7 +8,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 std::optional<ServiceName> const& service_of(RouteSet const& set) {
@@ -174,4 +174,4 @@ void check_choices(Table const& table, Findings& findings) {
     }
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

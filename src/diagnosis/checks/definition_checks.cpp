@@ -6,7 +6,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "routing/route_definition.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 struct Refused {
@@ -143,4 +143,4 @@ void check_definitions(Table const& table, UtcTime now, Findings& findings) {
     check_route_names(table, as_given, findings);
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

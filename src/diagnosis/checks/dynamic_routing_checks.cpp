@@ -4,7 +4,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 bool reaches_local_services(RouteSet const& last_resort) {
@@ -55,4 +55,4 @@ void check_dynamic_routing(Table const& table, Findings& findings) {
         "ones too (EventNotificationService, QueryNotificationService, ServiceBroker).");
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -6,7 +6,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;

@@ -12,7 +12,7 @@
 #include "model/background.hpp"
 #include "model/severity.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// The kinds of findings, in the order in which they are listed.
 enum class Kind : std::uint8_t {
@@ -374,4 +374,4 @@ struct Finding {
     std::vector<AssumedThere> assumptions = {};
 };
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

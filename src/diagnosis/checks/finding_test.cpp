@@ -8,7 +8,7 @@
 #include "routing/reading.hpp"
 #include "routing/rule.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 TEST(Kinds, TheTableIsInTheOrderOfTheEnumeration) {
@@ -65,4 +65,4 @@ TEST(Kinds, EveryRuleAboutDefinitionsHasAKind) {
 }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

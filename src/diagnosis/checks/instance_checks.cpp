@@ -5,7 +5,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // A database that sends or offers something, as far as can be seen.
@@ -176,4 +176,4 @@ void check_forwarding(Table const& msdb, Findings& findings) {
     check_forwarding_to_itself(msdb, findings);
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

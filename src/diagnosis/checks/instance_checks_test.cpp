@@ -6,7 +6,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -48,9 +48,9 @@ TEST(InstanceChecks, WithoutMsdbsBrokerNothingArrives) {
 }
 
 TEST(InstanceChecks, TheDatabaseIsNamedAsTSqlNamesIt) {
-    std::vector<review::NamedInstance> const instances = {
+    std::vector<diagnosis::NamedInstance> const instances = {
         instance().in({database("Sales [old]").disabled().offering({"Orders"})})};
-    for (auto const& finding : review::lint(instances, time(lint_time)))
+    for (auto const& finding : diagnosis::lint(instances, time(lint_time)))
         if (finding.kind == Kind::disabled_broker) {
             EXPECT_THAT(finding.advice, HasSubstr("ALTER DATABASE [Sales [old]]] SET ENABLE_BROKER"));
         }

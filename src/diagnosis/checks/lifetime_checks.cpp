@@ -4,7 +4,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "routing/routes_in_scope.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 constexpr auto renew =
@@ -34,4 +34,4 @@ void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options
     }
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -6,7 +6,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
@@ -28,7 +28,7 @@ TEST(LifetimeChecks, ARouteExpiresSoonWithinAWeek) {
 }
 
 TEST(LifetimeChecks, WhatIsSoonCanBeChosen) {
-    std::vector<review::NamedInstance> const instances = {
+    std::vector<diagnosis::NamedInstance> const instances = {
         instance().in({database("Sales").routing_by({route("R").until("2026-01-01T00:01:00Z")})})};
     EXPECT_THAT(found(Kind::route_expires_soon, instances, {.soon = 60}), ElementsAre("Sales.R"));
     EXPECT_THAT(found(Kind::route_expires_soon, instances, {.soon = 59}), IsEmpty());

@@ -5,7 +5,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/checks/resting_on.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 void check_table(Table const& table, KnownServices const& services, UtcTime now, LintOptions const& options,
@@ -39,4 +39,4 @@ std::vector<Finding> lint(std::span<NamedInstance const> instances, UtcTime now,
     return result;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

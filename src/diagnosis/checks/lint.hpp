@@ -12,7 +12,7 @@
 #include "model/message.hpp"
 #include "model/utc_time.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 struct NamedInstance {
     std::string name;
@@ -35,4 +35,4 @@ struct LintOptions {
 std::vector<Finding> lint(std::span<NamedInstance const> instances, UtcTime now,
                           LintOptions const& options = {});
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -13,14 +13,14 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Finding;
-using review::Kind;
+using diagnosis::Finding;
+using diagnosis::Kind;
 using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-std::vector<Finding> lint(std::vector<review::NamedInstance> const& instances) {
-    return review::lint(instances, time(lint_time));
+std::vector<Finding> lint(std::vector<diagnosis::NamedInstance> const& instances) {
+    return diagnosis::lint(instances, time(lint_time));
 }
 
 // Examples 1, 2, 5 and 6 of the documentation, the last with forwarding on.
@@ -63,16 +63,17 @@ TEST(Lint, AFindingTellsItsPlaceAndWhatToDo) {
     EXPECT_EQ(finding.severity, Severity::error);
     EXPECT_EQ(finding.instance, "Server1");
     EXPECT_EQ(finding.database, "Sales");
-    EXPECT_THAT(finding.routes, ElementsAre(review::RoutePlace{"Server1", "Sales", "R"}));
+    EXPECT_THAT(finding.routes, ElementsAre(diagnosis::RoutePlace{"Server1", "Sales", "R"}));
     EXPECT_FALSE(finding.what.empty());
     EXPECT_FALSE(finding.advice.empty());
 }
 
 TEST(Lint, IgnoredKindsAreNotTold) {
-    std::vector<review::NamedInstance> const instances = {instance().in(
+    std::vector<diagnosis::NamedInstance> const instances = {instance().in(
         {database("Sales").routing_by({auto_created_local(), route("R").to("Svc").at("TCP://a")})})};
-    EXPECT_THAT(review::lint(instances, time(lint_time), {.ignored = {Kind::port_missing}}), IsEmpty());
-    EXPECT_THAT(review::lint(instances, time(lint_time), {.ignored = {Kind::malformed_address}}), SizeIs(1));
+    EXPECT_THAT(diagnosis::lint(instances, time(lint_time), {.ignored = {Kind::port_missing}}), IsEmpty());
+    EXPECT_THAT(diagnosis::lint(instances, time(lint_time), {.ignored = {Kind::malformed_address}}),
+                SizeIs(1));
 }
 
 TEST(Lint, FindingsStandInTheOrderOfInstancesDatabasesAndKinds) {
@@ -136,7 +137,7 @@ TEST(Lint, WhatIsSaidToBeNeverChosenIsNeverChosen) {
         std::vector<Route> routes;
         auto const size = 1 + dice.roll(6);
         for (std::size_t i = 0; i < size; ++i) routes.push_back(some_route("R" + std::to_string(i), dice));
-        review::NamedInstance const here =
+        diagnosis::NamedInstance const here =
             instance().in({database("Sales").routing_by(std::move(routes)),
                            database("Parts").identified_by(guid_1).offering({"Svc"}),
                            database("Other").identified_by(guid_2)});
@@ -182,11 +183,11 @@ std::vector<Route> many_routes(std::size_t count) {
 }
 
 double seconds_for(std::size_t count) {
-    review::NamedInstance const one = instance()
-                                          .in({database("Sales").routing_by(many_routes(count)),
-                                               database("msdb").routing_by(many_routes(count))})
-                                          .own_address("TCP://host1:4022")
-                                          .forwarding();
+    diagnosis::NamedInstance const one = instance()
+                                             .in({database("Sales").routing_by(many_routes(count)),
+                                                  database("msdb").routing_by(many_routes(count))})
+                                             .own_address("TCP://host1:4022")
+                                             .forwarding();
     auto const start = std::chrono::steady_clock::now();
     EXPECT_FALSE(lint({one}).empty());
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();

@@ -42,7 +42,9 @@ public:
         if (!has_msdb) parts.databases.push_back(database("msdb").routing_by({auto_created_local()}));
         return Instance::create(std::move(parts)).value();
     }
-    operator review::NamedInstance() const { return {name_, made()}; }  // NOLINT(google-explicit-constructor)
+    operator diagnosis::NamedInstance() const {
+        return {name_, made()};
+    }  // NOLINT(google-explicit-constructor)
 
 private:
     std::string name_;
@@ -54,7 +56,7 @@ inline InstanceBuilder instance(std::string name = "Here") { return InstanceBuil
 using Lines = std::vector<std::string>;
 
 /// `Sales.Old, Sales.Older`; with the instance where it is another.
-inline std::string line(review::Finding const& finding) {
+inline std::string line(diagnosis::Finding const& finding) {
     std::string text;
     for (auto const& one : finding.routes) {
         text += text.empty() ? "" : ", ";
@@ -65,31 +67,31 @@ inline std::string line(review::Finding const& finding) {
 }
 
 /// The findings of one kind, a line each: the routes concerned, or the database.
-inline Lines found(review::Kind kind, std::vector<review::NamedInstance> const& instances,
-                   review::LintOptions const& options = {}) {
+inline Lines found(diagnosis::Kind kind, std::vector<diagnosis::NamedInstance> const& instances,
+                   diagnosis::LintOptions const& options = {}) {
     Lines result;
-    for (auto const& finding : review::lint(instances, time(lint_time), options))
+    for (auto const& finding : diagnosis::lint(instances, time(lint_time), options))
         if (finding.kind == kind) result.push_back(line(finding));
     return result;
 }
-inline Lines found(review::Kind kind, InstanceBuilder const& one) {
-    return found(kind, std::vector<review::NamedInstance>{one});
+inline Lines found(diagnosis::Kind kind, InstanceBuilder const& one) {
+    return found(kind, std::vector<diagnosis::NamedInstance>{one});
 }
 /// In the table of Sales beside AutoCreatedLocal.
-inline Lines found_in(std::vector<Route> routes, review::Kind kind) {
+inline Lines found_in(std::vector<Route> routes, diagnosis::Kind kind) {
     routes.insert(routes.begin(), auto_created_local());
     return found(kind, instance().in({database("Sales").routing_by(std::move(routes))}));
 }
 
 /// What is said in the only finding of a kind.
-inline std::string said(review::Kind kind, std::vector<review::NamedInstance> const& instances) {
+inline std::string said(diagnosis::Kind kind, std::vector<diagnosis::NamedInstance> const& instances) {
     std::string text;
-    for (auto const& finding : review::lint(instances, time(lint_time)))
+    for (auto const& finding : diagnosis::lint(instances, time(lint_time)))
         if (finding.kind == kind) text += (text.empty() ? "" : "\n") + finding.what;
     return text;
 }
-inline std::string said(review::Kind kind, InstanceBuilder const& one) {
-    return said(kind, std::vector<review::NamedInstance>{one});
+inline std::string said(diagnosis::Kind kind, InstanceBuilder const& one) {
+    return said(kind, std::vector<diagnosis::NamedInstance>{one});
 }
 
 /// A fixed sequence; the quality of chance does not matter.

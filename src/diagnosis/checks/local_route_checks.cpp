@@ -8,7 +8,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "model/ascii.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // The service of msdb that takes the mails.
@@ -244,4 +244,4 @@ private:
 
 void check_local_routes(Table const& table, Findings& findings) { LocalRoutesCheck(table, findings).run(); }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

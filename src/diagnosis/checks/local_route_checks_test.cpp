@@ -6,7 +6,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -54,8 +54,8 @@ TEST(LocalRouteChecks, ALocalRouteNeedsAnIdentifierOfTheInstance) {
 }
 
 Severity severity_of_unknown_identifier(std::vector<Database> databases) {
-    std::vector<review::NamedInstance> const instances = {instance().in(std::move(databases))};
-    for (auto const& finding : review::lint(instances, time(lint_time)))
+    std::vector<diagnosis::NamedInstance> const instances = {instance().in(std::move(databases))};
+    for (auto const& finding : diagnosis::lint(instances, time(lint_time)))
         if (finding.kind == Kind::local_route_with_unknown_identifier) return finding.severity;
     return Severity::note;
 }

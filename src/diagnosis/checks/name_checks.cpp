@@ -5,7 +5,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/checks/similar_names.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 std::string place(KnownService const& service) {
@@ -87,4 +87,4 @@ void check_names(Table const& table, KnownServices const& services, Findings& fi
     check_names_of_routes(table, services, findings);
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -6,7 +6,7 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Kind;
+using diagnosis::Kind;
 using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
@@ -46,7 +46,7 @@ TEST(NameChecks, TheRightNameBesideTheWrongOneIsNotTold) {
 }
 
 TEST(NameChecks, AServiceOfAnotherInstanceIsKnown) {
-    std::vector<review::NamedInstance> const instances = {
+    std::vector<diagnosis::NamedInstance> const instances = {
         instance("A").in({database("Sales").routing_by({auto_created_local(), named("stock")})}),
         instance("B").in({database("Parts").offering({"Stock"}).routing_by({auto_created_local()})})};
     EXPECT_THAT(found(Kind::similar_service_names, instances), ElementsAre("Sales.R"));

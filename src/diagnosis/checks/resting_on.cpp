@@ -6,7 +6,7 @@
 
 #include "model/ascii.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // What a way through the procedure looked at.
@@ -134,4 +134,4 @@ std::vector<AssumedThere> unseen(std::span<NamedInstance const> instances) {
     return result;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

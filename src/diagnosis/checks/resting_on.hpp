@@ -10,7 +10,7 @@
 #include "model/scenario.hpp"
 #include "oracle/explanation.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// Those of the assumptions about an instance that the ways to the outcomes of an answer made use of, in
 /// their order.
@@ -24,4 +24,4 @@ std::vector<AssumedThere> resting_on(Finding const& finding, std::span<NamedInst
 /// statements that were not evaluated.
 std::vector<AssumedThere> unseen(std::span<NamedInstance const> instances);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

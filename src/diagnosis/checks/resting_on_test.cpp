@@ -8,7 +8,7 @@
 #include "diagnosis/checks/lint_testing.hpp"
 #include "oracle/explanation.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 using testing::ElementsAre;
@@ -108,4 +108,4 @@ TEST(Unseen, DatabasesWithoutRoutesAndStatements) {
 }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -11,7 +11,7 @@
 #include "model/ascii.hpp"
 #include "model/utf_8.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 bool in(char32_t letter, char32_t first, char32_t last) { return letter >= first && letter <= last; }
@@ -226,4 +226,4 @@ bool differ_by_typing(std::string_view a, std::string_view b) {
     return typing_errors(x, y, limit) <= limit;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

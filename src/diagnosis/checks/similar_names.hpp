@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// The spelling that names share which differ only in case, in width (full-width letters, half-width
 /// katakana), or in space and invisible characters at their ends. As the usual collations of a server
@@ -56,4 +56,4 @@ std::string difference(std::string_view a, std::string_view b);
 /// replaced or exchanged with its neighbour. Names of fewer than four characters never do.
 bool differ_by_typing(std::string_view a, std::string_view b);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <string>
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 TEST(SimilarNames, CaseIsFolded) {
@@ -79,4 +79,4 @@ TEST(SimilarNames, OverlongNamesAreNotCompared) {
 }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -10,7 +10,7 @@
 #include "model/built_in_services.hpp"
 #include "model/scenario.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 struct Name {
@@ -248,4 +248,4 @@ Comparison compare(Instance const& first, Instance const& second, UtcTime now, C
     return Comparer(first, second, now, compared).run();
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -11,7 +11,7 @@
 #include "model/utc_time.hpp"
 #include "oracle/answer.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// What has to be the same for two answers to be the same.
 enum class Compared : std::uint8_t { permitted, permitted_and_contested };
@@ -60,4 +60,4 @@ struct Comparison {
 Comparison compare(Instance const& first, Instance const& second, UtcTime now,
                    Compared compared = Compared::permitted);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -10,10 +10,10 @@
 namespace ssbroute::test {
 namespace {
 
-using review::Compared;
-using review::Comparison;
-using review::Difference;
-using review::StandsFor;
+using diagnosis::Compared;
+using diagnosis::Comparison;
+using diagnosis::Difference;
+using diagnosis::StandsFor;
 using testing::AllOf;
 using testing::Contains;
 using testing::ElementsAre;
@@ -56,7 +56,7 @@ Lines lines(Comparison const& comparison) {
 
 Comparison compared(InstanceBuilder const& first, InstanceBuilder const& second,
                     Compared what = Compared::permitted) {
-    return review::compare(first.made(), second.made(), time(lint_time), what);
+    return diagnosis::compare(first.made(), second.made(), time(lint_time), what);
 }
 
 InstanceBuilder with(std::vector<Route> routes, std::vector<std::string> const& services = {}) {
@@ -290,7 +290,7 @@ TEST(Comparison, TellsOfEveryMessageThatIsAnsweredDifferently) {
     for (int round = 0; round < 150; ++round) {
         auto const first = some_instance(dice).made();
         auto const second = some_instance(dice).made();
-        auto const comparison = review::compare(first, second, time(lint_time));
+        auto const comparison = diagnosis::compare(first, second, time(lint_time));
         for (auto const& one : comparison.differences) {
             EXPECT_EQ(asked(first, one.witness), answer_text(one.first));
             EXPECT_EQ(asked(second, one.witness), answer_text(one.second));

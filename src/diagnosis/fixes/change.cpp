@@ -9,7 +9,7 @@
 #include "model/match.hpp"
 #include "model/tsql_text.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 class RouteOptions {
@@ -140,4 +140,4 @@ Expected<Instance> changed(Instance const& instance, Change const& change, std::
     return Instance::create(std::move(parts));
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

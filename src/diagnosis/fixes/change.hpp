@@ -12,7 +12,7 @@
 #include "model/instance.hpp"
 #include "model/utc_time.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// What is given is changed; the rest of the route stays as it is.
 struct AlterRoute {
@@ -59,4 +59,4 @@ inline constexpr std::string_view unknown_server = "SERVER";
 /// The port that Service Broker usually has.
 inline constexpr int usual_port = 4022;
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

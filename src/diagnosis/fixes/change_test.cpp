@@ -4,7 +4,7 @@
 
 #include "test_support/builders.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 using test::database;
@@ -47,4 +47,4 @@ TEST(Change, CannotEnableASecondBrokerWithTheSameIdentifier) {
 }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -5,7 +5,7 @@
 
 #include "model/ascii.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 constexpr std::string_view compare_names =
@@ -196,4 +196,4 @@ KnownStatus const* known_status(std::string_view transmission_status) {
     return known == known_statuses.end() ? nullptr : &*known;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// Which outcomes a status goes with.
 enum class GoesWith : std::uint8_t {
@@ -37,4 +37,4 @@ struct KnownStatus {
 /// Texts are known by telling parts of the English messages; nullptr: this one is not known.
 KnownStatus const* known_status(std::string_view transmission_status);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

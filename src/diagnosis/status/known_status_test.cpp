@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 int number_of(std::string_view text) {
@@ -48,4 +48,4 @@ TEST(KnownStatus, HasTheNumberOfTheMessage) {
 TEST(KnownStatus, KnowsNoTextInAnotherLanguage) { EXPECT_EQ(known_status("Keine Route ..."), nullptr); }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

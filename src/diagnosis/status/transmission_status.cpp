@@ -8,7 +8,7 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/status/known_status.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // The address that a message is sent to and its mirror address.
@@ -133,4 +133,4 @@ StatusComparison compare_status(std::string_view transmission_status,
         against + "; a status stays until the message is tried again, so it may be older than the tables"};
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

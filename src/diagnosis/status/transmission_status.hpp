@@ -9,7 +9,7 @@
 
 #include "oracle/explanation.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// Whether a status goes with an answer.
 enum class Agreement : std::uint8_t {
@@ -35,4 +35,4 @@ struct StatusComparison {
 StatusComparison compare_status(std::string_view transmission_status,
                                 std::span<ExplainedOutcome const> answer);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

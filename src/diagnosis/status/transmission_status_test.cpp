@@ -11,7 +11,7 @@
 #include "oracle/explanation.hpp"
 #include "test_support/builders.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 using test::database;
@@ -217,4 +217,4 @@ TEST(CompareStatus, NamesTheReadingByWhichItWouldAgree) {
 }
 
 }  // namespace
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -6,7 +6,7 @@
 #include "diagnosis/checks/address_repair.hpp"
 #include "oracle/answer.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // A message that can take more ways has no cause in a sentence.
@@ -51,4 +51,4 @@ std::optional<Scenario> after(Scenario const& scenario, Change const& change) {
     return std::move(*result);
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

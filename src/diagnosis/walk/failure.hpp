@@ -9,7 +9,7 @@
 #include "model/scenario.hpp"
 #include "oracle/trace.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// What is known beside a scenario, and which other servers have the service that its message is for.
 struct Known {
@@ -33,4 +33,4 @@ Address const* next_address(Outcome const& outcome);
 /// The same message in the tables after the change; nothing if the change cannot be.
 std::optional<Scenario> after(Scenario const& scenario, Change const& change);
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -7,7 +7,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 namespace {
 
 // The addresses of a next hop; none: the outcome is an end.
@@ -124,4 +124,4 @@ Journey Journeys::of(std::size_t instance, Message message) {
     return journey;
 }
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

@@ -14,7 +14,7 @@
 #include "model/outcome.hpp"
 #include "model/utc_time.hpp"
 
-namespace ssbroute::review {
+namespace ssbroute::diagnosis {
 
 /// Where a journey may end: in an instance, which delivers, delays or drops.
 struct End {
@@ -62,4 +62,4 @@ private:
     std::vector<std::optional<Hop>> of_any_other_;  // by instance
 };
 
-}  // namespace ssbroute::review
+}  // namespace ssbroute::diagnosis

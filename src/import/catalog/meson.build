@@ -13,4 +13,4 @@ catalogue_tests = executable(
     dependencies: [catalogue_dep, gtest, gmock],
     override_options: 'optimization=0',
 )
-test('catalogue', catalogue_tests, protocol: 'gtest', suite: ['units', 'catalogue'], timeout: 300)
+test('catalogue', catalogue_tests, protocol: 'gtest', suite: ['units', 'catalog'], timeout: 300)
