@@ -35,6 +35,7 @@ struct ImportedMessage {
     Place place = {};
     /// The service that sends it, where that was read.
     std::optional<ServiceName> from_service_name = std::nullopt;
+    DialogFacts dialog = {};
 };
 
 /// What a source was taken for.

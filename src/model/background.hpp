@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "model/facts.hpp"
+
 namespace ssbroute {
 
 /// What no source said.
@@ -61,6 +63,7 @@ struct Background {
     std::vector<Assumption> assumptions = {};
     /// They can begin conversations; messages reach them, and are refused there (CREATE SERVICE).
     std::vector<ServiceOfDatabase> services_without_contract = {};
+    ServerFacts facts = {};
 
     friend bool operator==(Background const&, Background const&) = default;
 };

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "model/place.hpp"
 #include "model/severity.hpp"
 
 namespace ssbroute::formats {
@@ -12,14 +13,7 @@ namespace ssbroute::formats {
 using ssbroute::name;
 using ssbroute::Severity;
 
-/// A place in a text; lines and columns count from 1, columns in characters.
-struct Place {
-    std::string file;
-    std::uint64_t line = 1;
-    std::uint64_t column = 1;
-
-    friend bool operator==(Place const&, Place const&) = default;
-};
+using ssbroute::Place;
 
 /// Whether the server says so for certain, or only if it is as it was assumed to be.
 enum class Certainty : std::uint8_t { certain, assumed };

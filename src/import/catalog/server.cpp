@@ -505,10 +505,11 @@ void Server::restore(Background const& background) {
 }
 
 Background Server::background() const {
-    Background result;
+    Background result{.facts = facts_};
     bool knows_services = true;
     databases_.for_each([&](DatabaseEntry const& entry) {
         if (!is_shown(entry)) return;
+        result.facts.databases[entry.name] = entry.facts;
         knows_services = knows_services && entry.knows_services;
         entry.services.for_each([&](ServiceName const& service) {
             if (entry.without_contract.contains(service.text()))

@@ -88,6 +88,11 @@ public:
     /// What had to be assumed because nothing has said it, and what else is known beside the instance.
     [[nodiscard]] Background background() const;
 
+    /// The facts recorded so far, for readers to add to.
+    ServerFacts& facts() { return facts_; }
+    /// The facts of one database, which is added if it is not there.
+    DatabaseFacts& facts(std::string_view database) { return database_or_new(database).facts; }
+
     // What statements do.
 
     /// A database that is named but was not made here: it is taken to exist, enabled, with AutoCreatedLocal.
@@ -165,6 +170,7 @@ private:
         bool is_known = false;
         bool knows_routes = false;
         bool knows_services = false;
+        DatabaseFacts facts = {};
     };
     // What was not evaluated; more than a few sentences are counted.
     struct Doubts {
@@ -194,6 +200,7 @@ private:
 
     std::string name_;
     Strictness strictness_;
+    ServerFacts facts_;  // without those of databases
     InOrder<DatabaseEntry, WithoutCase> databases_;
     std::unordered_map<std::string, std::size_t> enabled_identifiers_;  // by their canonical spelling
     std::optional<std::string> endpoint_;

@@ -1,0 +1,46 @@
+// Graded fixes, and the script that applies them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "model/utc_time.hpp"
+#include "sql/change.hpp"
+
+namespace ssbroute::sql {
+
+enum class Grade : std::uint8_t {
+    verified,       ///< checked against the routing model and the given files; executable
+    needs_value,    ///< has a placeholder for something that no file gives; commented out
+    your_decision,  ///< a guess, or a change with consequences; commented out
+};
+
+struct Fix {
+    Change change;
+    Grade grade = Grade::your_decision;
+    /// Sentences to read first: a side effect, the missing value and how to find it, or the consequence.
+    std::string note = {};
+};
+
+struct FixStep {
+    /// The name to connect to. Empty if the input does not name the server.
+    std::string server;
+    /// The problem that the step solves, as a sentence.
+    std::string reason;
+    Fix fix;
+};
+
+struct FixPlan {
+    std::vector<FixStep> steps = {};
+    /// Problems for which there is no statement, a sentence each.
+    std::vector<std::string> remaining = {};
+    /// Whether the input has several servers, even if only one of them needs a change.
+    bool has_several_servers = false;
+};
+
+/// A script for sqlcmd or SSMS. It stops at the first error, can be run twice, and has the undo statement
+/// beside each change. Only verified steps execute.
+std::string fix_script(FixPlan const& plan, UtcTime now);
+
+}  // namespace ssbroute::sql
