@@ -43,9 +43,6 @@ if get_option('fuzzing')
     add_project_arguments('-fsanitize=fuzzer-no-link', language: 'cpp')
 endif
 
-# Optimizing takes half of the build's time. Routing and reading JSON have to be fast; the rest is fast enough with less.
-quickly_built = get_option('optimization') == '2' ? ['optimization=g'] : []
-
 python = import('python').find_installation()
 
 # A project that has this one as a subproject gets the library alone.
@@ -58,36 +55,10 @@ gtest = dependency('gtest', main: true, required: tests, disabler: true)
 gtest_without_main = dependency('gtest', required: tests, disabler: true)
 gmock = dependency('gmock', required: tests, disabler: true)
 
-# What a browser needs is compiled without files, the protocol, and conversations over time.
 for_browsers = host_machine.system() == 'emscripten'
 for_windows = host_machine.system() == 'windows'
-with_exceptions = []
-for_speed = []
-if for_browsers
-    # Reading costs most of a decision; the rest is compiled to be small. Emscripten turns inlining off with -Os.
-    for_speed = ['-O2', '-finline-functions']
-    with_exceptions = ['-fexceptions', '-fwasm-exceptions']
-endif
 
-if for_browsers or (for_windows and meson.is_cross_build())
-    subdir('packaging/headers')
-    fmt = headers
-    expected = headers
-    json = headers
-    pegtl = headers
-    cli11 = headers
-else
-    fmt = dependency('fmt')
-    expected = dependency('tl-expected', method: 'cmake', modules: ['tl::expected'])
-    # Of utfcpp there are headers alone.
-    cpp.check_header('utf8.h', required: true)
-    json = dependency('nlohmann_json', required: whole)
-    # It compiles slowly: only four files know it.
-    pegtl = dependency('pegtl', method: 'cmake', modules: ['taocpp::pegtl'], required: whole)
-    pugixml = dependency('pugixml', required: whole)
-    cli11 = dependency('CLI11', required: whole)
-endif
-
+subdir('packaging/dependencies')
 subdir('src/test_support')
 subdir('src')
 if not whole
@@ -116,7 +87,6 @@ program = executable(
     'ssbroute',
     'src/cli/main.cpp',
     for_windows ? import('windows').compile_resources('packaging/windows.rc', depend_files: 'packaging/windows.manifest') : [],
-    objects: reading_first,
     dependencies: cli_dep,
     install: true,
 )

@@ -33,7 +33,6 @@ conformance_library = static_library(
     ),
     include_directories: include_directories('..'),
     dependencies: [formats_dep, pugixml, dependency('threads'), generation_dep, system_dep],
-    override_options: quickly_built,
 )
 conformance_dep = declare_dependency(
     link_with: conformance_library,

@@ -17,14 +17,10 @@ beside_program() {
 # What is committed.
 source() { git archive --prefix="$name/" --output="$dist/$name.tar.gz" HEAD; }
 
-# The objects of the ordinary build, linked so that they need nothing. Debian has no static fmt.
 linux() {
-    local folder=$place/$name-linux-$processor fmt=build-sources/fmtlib libraries
+    local folder=$place/$name-linux-$processor
     mkdir -p "$folder"
-    ccache g++ -std=c++20 -O2 -I "$fmt/include" -c "$fmt/src/format.cc" -o "$fmt/format.o"
-    mapfile -t libraries < <(find build/ -name 'libssbroute*.a')
-    g++ -static -s build/ssbroute.p/*.o -Wl,--start-group "${libraries[@]}" -Wl,--end-group "$fmt/format.o" -lpugixml \
-        -o "$folder/ssbroute"
+    cp build-static/ssbroute "$folder"
     beside_program "$folder"
     tar -C "$place" -czf "$dist/${folder##*/}.tar.gz" "${folder##*/}"
 }

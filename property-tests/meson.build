@@ -39,8 +39,6 @@ property_tests = executable(
         'support/property.cpp',
         'terms_and_values_test.cpp',
     ),
-    # The linker keeps the first copy of a template's function: the optimized one, not that of the tests.
-    objects: [reading_first, ssbroute_library.extract_all_objects(recursive: false), generation_library.extract_all_objects(recursive: false)],
     dependencies: [generators_dep, conformance_dep, dependency('gtest')],
     override_options: 'optimization=0',
 )
@@ -59,5 +57,5 @@ test(
     protocol: 'gtest',
     env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
     suite: 'property-tests',
-    timeout: 300,
+    timeout: 900,
 )

@@ -34,10 +34,6 @@ library_sources = files(
     'oracle/sample.cpp',
     'oracle/trace.cpp',
     'oracle/why_not.cpp',
-)
-
-# Over time and across instances; a browser does without.
-sources_over_time = files(
     'delivery/rules/acknowledgement.cpp',
     'delivery/simulation/arrival.cpp',
     'delivery/history/candidate.cpp',
@@ -64,9 +60,6 @@ sources_over_time = files(
     'delivery/simulation/trace_route.cpp',
     'delivery/simulation/what_if.cpp',
 )
-if not for_browsers
-    library_sources += sources_over_time
-endif
 
 # The program has the library inside; other programs link it as they like.
 ssbroute_library = static_library(
@@ -141,23 +134,14 @@ endif
 embed = files('embed.py')
 
 # JSON is above the library: model, routing and oracle know none.
-reading_library = static_library(
-    'ssbroute-reading',
-    files(
-        'json/document_builder.cpp',
-        'json/json_text.cpp',
-        'json/object_reader.cpp',
-        'json/scenario_json.cpp',
-    ),
-    cpp_args: for_speed,
-    dependencies: [ssbroute_dep, json, pegtl],
-)
-# Several libraries compile the same functions for JSON, and the linker keeps the first copy: programs link this one first, as it is optimized.
-reading_first = reading_library.extract_all_objects(recursive: false)
 formats_sources = files(
     'json/answer_json.cpp',
+    'json/document_builder.cpp',
     'json/explanation_json.cpp',
     'json/follow_json.cpp',
+    'json/json_text.cpp',
+    'json/object_reader.cpp',
+    'json/scenario_json.cpp',
     'files/source.cpp',
 )
 # Files, the protocol, and what the conformance kit reads.
@@ -178,11 +162,9 @@ endif
 formats_library = static_library(
     'ssbroute-formats',
     formats_sources,
-    link_with: reading_library,
     dependencies: [ssbroute_dep, json],
-    override_options: quickly_built,
 )
-formats_dep = declare_dependency(link_with: [formats_library, reading_library], dependencies: [ssbroute_dep, json])
+formats_dep = declare_dependency(link_with: formats_library, dependencies: [ssbroute_dep, json])
 
 # What each file of these floors does, beside the file; formats and cli test themselves.
 unit_tests = executable(

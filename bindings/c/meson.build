@@ -5,7 +5,6 @@ exported = meson.current_source_dir() / 'ssbroute.map'
 c_interface_library = library(
     'ssbroute-c',
     'ssbroute.cpp',
-    objects: reading_first,
     dependencies: api_dep,
     link_args: '-Wl,--version-script=' + exported,
     link_depends: exported,

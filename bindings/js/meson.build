@@ -1,9 +1,8 @@
 # The npm package, whole, in this folder of the build.
-linked = executable(
-    'linked',
+executable(
+    'ssbroute',
     files('../c/ssbroute.cpp'),
     name_suffix: 'wasm',
-    cpp_args: with_exceptions,
     dependencies: api_dep,
     link_args: [
         '--no-entry',
@@ -13,37 +12,15 @@ linked = executable(
         '-sEXPORTED_FUNCTIONS=_malloc,_free',
     ],
 )
-# Emscripten inlines either next to nothing, which is slow, or as much as is fast, which is large.
-custom_target(
-    'ssbroute.wasm',
-    input: linked,
-    output: 'ssbroute.wasm',
-    command: [
-        find_program('wasm-opt'),
-        '--enable-exception-handling',
-        '--enable-mutable-globals',
-        '--enable-sign-ext',
-        '-Oz',
-        '--always-inline-max-function-size=6',
-        '--converge',
-        '@INPUT@',
-        '-o',
-        '@OUTPUT@',
-    ],
-    build_by_default: true,
-)
 
-# The command line for Node.js, which has files, and follows messages over several instances: ./dev package builds it.
-over_time = static_library('over-time', sources_over_time, dependencies: api_dep, build_by_default: false)
-over_instances = static_library('over-instances', sources_over_instances, dependencies: api_dep, build_by_default: false)
+# The command line for Node.js, built by ./dev package.
 command = executable(
     'command',
     package_commands,
     files('../../src/files/files.cpp', '../../src/import/included_files.cpp'),
     name_suffix: 'js',
-    cpp_args: with_exceptions,
     dependencies: [api_dep, system_dep, cli11],
-    link_with: [over_instances, over_time, commit_library],
+    link_with: commit_library,
     link_args: [
         '-sALLOW_MEMORY_GROWTH',
         '-sENVIRONMENT=node',

@@ -21,22 +21,20 @@ api_sources = files(
     'asked_messages.cpp',
     'catalogue.cpp',
     'findings_json.cpp',
+    'imported_messages.cpp',
+    'imported_network.cpp',
     'message_answer.cpp',
     'oracle.cpp',
     'repair_script.cpp',
     'routing_tables.cpp',
     'system_clock.cpp',
+    'whole_way.cpp',
 )
-sources_over_instances = files('imported_messages.cpp', 'imported_network.cpp', 'whole_way.cpp')
-if not for_browsers
-    api_sources += sources_over_instances
-endif
 api_library = static_library(
     'ssbroute-api',
     api_sources,
     specification,
     dependencies: [formats_dep, import_dep, diagnosis_dep, picture_dep],
-    override_options: quickly_built,
 )
 api_dep = declare_dependency(
     link_with: api_library,

@@ -101,7 +101,6 @@ cli_library = static_library(
     ),
     bundled,
     dependencies: [api_dep, conformance_dep, cli11],
-    override_options: quickly_built,
 )
 cli_dep = declare_dependency(
     link_with: [cli_library, commit_library],

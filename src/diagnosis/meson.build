@@ -26,8 +26,7 @@ diagnosis_library = static_library(
         'causes/suspects.cpp',
         'status/transmission_status.cpp',
     ),
-    dependencies: ssbroute_dep,
-    override_options: quickly_built,
+    dependencies: [ssbroute_dep, utf8proc],
 )
 diagnosis_dep = declare_dependency(link_with: diagnosis_library, dependencies: ssbroute_dep)
 

@@ -3,7 +3,6 @@ generation_library = static_library(
     'ssbroute-generation',
     files('drawing.cpp', 'scenario_parts.cpp', 'simpler.cpp'),
     dependencies: ssbroute_dep,
-    override_options: quickly_built,
 )
 generation_dep = declare_dependency(link_with: generation_library, dependencies: ssbroute_dep)
 

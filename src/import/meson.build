@@ -15,7 +15,6 @@ import_library = static_library(
     'ssbroute-import',
     import_sources,
     dependencies: [tsql_dep, exports_dep],
-    override_options: quickly_built,
 )
 import_dep = declare_dependency(link_with: import_library, dependencies: [tsql_dep, exports_dep])
 

@@ -12,7 +12,7 @@ picture_sources = files(
 if not for_browsers
     picture_sources += files('sequence_diagram.cpp')
 endif
-picture_library = static_library('ssbroute-picture', picture_sources, dependencies: ssbroute_dep, override_options: quickly_built)
+picture_library = static_library('ssbroute-picture', picture_sources, dependencies: ssbroute_dep)
 picture_dep = declare_dependency(link_with: picture_library, dependencies: ssbroute_dep)
 
 picture_tests = executable(

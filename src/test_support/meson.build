@@ -3,9 +3,6 @@ sanitizer_args = []
 if get_option('b_sanitize') != 'none'
     # Otherwise UBSan prints what it finds, and the test passes.
     sanitizer_args += '-fno-sanitize-recover=all'
-    if cpp.get_id() == 'clang'
-        sanitizer_args += '-fsanitize-ignorelist=' + meson.current_source_dir() / 'sanitizer_ignorelist.txt'
-    endif
 endif
 test_build_dep = [declare_dependency(compile_args: sanitizer_args)]
 

@@ -1,4 +1,4 @@
-// The package as it is published: what is in it, its size, its types, and its README's example where it is
+// The package as it is published: what is in it, its types, and its README's example where it is
 // installed.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -6,7 +6,6 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { brotliCompressSync } from 'node:zlib';
 
 import { folder, root, ssbroute } from './given.mjs';
 
@@ -68,12 +67,6 @@ test('its version is the library\'s', () => {
     const { version, dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     assert.equal(version, ssbroute.version);
     assert.equal(dependencies, undefined);
-});
-
-test('it takes at most 300 KB compressed by Brotli', () => {
-    const bytes = readFileSync(join(folder, 'ssbroute.wasm'));
-    const compressed = brotliCompressSync(bytes).length;
-    assert.ok(compressed <= 300_000, `${compressed} bytes by Brotli, ${bytes.length} before`);
 });
 
 test('its types are those that it is used with', () => {

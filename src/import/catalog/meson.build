@@ -3,7 +3,6 @@ catalogue_library = static_library(
     'ssbroute-catalogue',
     files('lifetime.cpp', 'server.cpp', 'servers.cpp'),
     dependencies: formats_dep,
-    override_options: quickly_built,
 )
 catalogue_dep = declare_dependency(link_with: catalogue_library, dependencies: formats_dep)
 

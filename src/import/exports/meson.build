@@ -24,8 +24,7 @@ exports_library = static_library(
         'xml_table.cpp',
     ),
     queries,
-    dependencies: [catalogue_dep],
-    override_options: quickly_built,
+    dependencies: [catalogue_dep, pugixml],
 )
 exports_dep = declare_dependency(link_with: exports_library, dependencies: [catalogue_dep])
 

@@ -1,8 +1,7 @@
-# Scripts to statements. What knows PEGTL throws, and catches it.
+# Scripts to statements. The parser is a separate library because PEGTL is slow to compile.
 parser_library = static_library(
     'ssbroute-tsql-parser',
     files('parse.cpp', 'sqlcmd_line.cpp'),
-    cpp_args: with_exceptions,
     dependencies: [catalogue_dep, pegtl],
 )
 tsql_library = static_library(
@@ -25,7 +24,6 @@ tsql_library = static_library(
     ),
     link_with: parser_library,
     dependencies: catalogue_dep,
-    override_options: quickly_built,
 )
 tsql_dep = declare_dependency(link_with: [tsql_library, parser_library], dependencies: catalogue_dep)
 

@@ -1,0 +1,49 @@
+# Third-party libraries. Where Debian has no suitable binary, ./dev unpacks the Debian source package into build-sources.
+unpacked = '../../build-sources'
+
+if for_browsers or (for_windows and meson.is_cross_build())
+    # Header-only libraries work on any target. Symbolic links expose them without the rest of /usr/include.
+    run_command(
+        'sh', '-c', 'mkdir -p "$1" && for name in boost CLI fmt nlohmann tao tl utf8 utf8.h; do ln -sfn "/usr/include/$name" "$1/$name"; done', 'sh',
+        meson.current_build_dir(),
+        check: true,
+    )
+    headers = declare_dependency(compile_args: '-isystem' + meson.current_build_dir())
+    expected = headers
+    json = headers
+    pegtl = headers
+    cli11 = headers
+    compile_fmt = true
+
+    pugixml = declare_dependency(
+        link_with: static_library('pugixml', unpacked / 'pugixml/src/pugixml.cpp', cpp_args: '-w'),
+        include_directories: include_directories(unpacked / 'pugixml/src', is_system: true),
+    )
+    add_languages('c', native: false)
+    utf8proc = declare_dependency(
+        link_with: static_library('utf8proc', unpacked / 'utf8proc/utf8proc.c', c_args: ['-w', '-DUTF8PROC_STATIC']),
+        include_directories: include_directories(unpacked / 'utf8proc', is_system: true),
+        compile_args: '-DUTF8PROC_STATIC',
+    )
+else
+    headers = []
+    expected = dependency('tl-expected', method: 'cmake', modules: ['tl::expected'])
+    # utfcpp
+    cpp.check_header('utf8.h', required: true)
+    json = dependency('nlohmann_json', required: whole)
+    pegtl = dependency('pegtl', method: 'cmake', modules: ['taocpp::pegtl'], required: whole)
+    cli11 = dependency('CLI11', required: whole)
+    pugixml = dependency('pugixml', required: whole)
+    utf8proc = dependency('libutf8proc', required: whole)
+    # Debian ships fmt only as a shared library.
+    compile_fmt = get_option('prefer_static') and import('fs').is_dir(unpacked / 'fmtlib')
+endif
+
+if compile_fmt
+    fmt = declare_dependency(
+        link_with: static_library('fmt', unpacked / 'fmtlib/src/format.cc', cpp_args: '-w', dependencies: headers),
+        dependencies: headers,
+    )
+else
+    fmt = dependency('fmt')
+endif
