@@ -26,9 +26,9 @@ diagnosis_library = static_library(
         'causes/suspects.cpp',
         'status/transmission_status.cpp',
     ),
-    dependencies: [ssbroute_dep, utf8proc],
+    dependencies: [sql_dep, utf8proc],
 )
-diagnosis_dep = declare_dependency(link_with: diagnosis_library, dependencies: ssbroute_dep)
+diagnosis_dep = declare_dependency(link_with: diagnosis_library, dependencies: sql_dep)
 
 diagnosis_tests = executable(
     'diagnosis-tests',

@@ -14,9 +14,9 @@ endif
 import_library = static_library(
     'ssbroute-import',
     import_sources,
-    dependencies: [tsql_dep, exports_dep],
+    dependencies: [sql_dep, tsql_dep, exports_dep],
 )
-import_dep = declare_dependency(link_with: import_library, dependencies: [tsql_dep, exports_dep])
+import_dep = declare_dependency(link_with: import_library, dependencies: [sql_dep, tsql_dep, exports_dep])
 
 import_tests = executable(
     'import-tests',

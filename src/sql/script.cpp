@@ -1,0 +1,155 @@
+#include "sql/script.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "model/tsql_text.hpp"
+#include "model/utf_8.hpp"
+
+namespace ssbroute::sql {
+namespace {
+
+constexpr std::string_view indentation = "    ";
+
+// Editors also break lines at U+0085, U+2028 and U+2029.
+bool is_control(char32_t c) { return c < 0x20 || (c >= 0x7F && c <= 0x9F) || c == 0x2028 || c == 0x2029; }
+
+// The start of a SQLCMD variable, or a comment delimiter.
+bool is_special_pair(char32_t first, char32_t second) {
+    return (first == '$' && second == '(') || (first == '/' && second == '*') ||
+           (first == '*' && second == '/');
+}
+
+// SSMS template parameters have the form <name, type, value>.
+bool may_have_template_parameter(std::string_view text) {
+    for (auto open = text.find('<'); open != std::string_view::npos; open = text.find('<', open + 1)) {
+        auto const next = text.find_first_of("<>,", open + 1);
+        if (next != std::string_view::npos && text[next] == ',') return true;
+    }
+    return false;
+}
+
+bool is_safe_for_clients(std::string_view text) {
+    auto const letters = letters_of(text);
+    return std::none_of(letters.begin(), letters.end(), is_control) &&
+           std::adjacent_find(letters.begin(), letters.end(), is_special_pair) == letters.end() &&
+           !may_have_template_parameter(text);
+}
+
+// An expression that has the text as its value and is safe for clients.
+std::string string_expression(std::string_view text) {
+    std::string result = "N'";
+    char32_t previous = 0;
+    for (auto const c : letters_of(doubled(text, '\''))) {
+        if (is_special_pair(previous, c) || previous == '<') result += "' + N'";
+        if (is_control(c))
+            result += fmt::format("' + NCHAR({}) + N'", static_cast<unsigned>(c));
+        else
+            append(result, c);
+        previous = c;
+    }
+    return result + "'";
+}
+
+std::string safe_prose(std::string_view prose) {
+    std::string result;
+    char32_t previous = 0;
+    for (auto const c : letters_of(prose)) {
+        if (is_special_pair(previous, c)) result += ' ';
+        append(result, is_control(c) ? U' ' : c);
+        previous = c;
+    }
+    return result;
+}
+
+}  // namespace
+
+bool is_connectable(std::string_view server) {
+    return !server.empty() && server.front() != '-' && is_safe_for_clients(server) &&
+           server.find('"') == std::string_view::npos && server.find(" -") == std::string_view::npos;
+}
+
+Script::Script(std::string_view title) { line(fmt::format("{}: {}", signature, safe_prose(title))); }
+
+void Script::line(std::string_view content) { text_ += fmt::format("{}{}\n", margin_, content); }
+
+void Script::blank_line() { text_ += '\n'; }
+
+void Script::comment(std::string_view prose) {
+    constexpr std::size_t width = 110;
+    auto const safe = safe_prose(prose);
+    std::string_view rest = safe;
+    while (rest.size() > width) {
+        auto space = rest.rfind(' ', width);
+        if (space == std::string_view::npos) space = rest.find(' ');
+        if (space == std::string_view::npos) break;
+        line(fmt::format("-- {}", rest.substr(0, space)));
+        rest.remove_prefix(space + 1);
+    }
+    line(rest.empty() ? "--" : fmt::format("-- {}", rest));
+}
+
+void Script::use(std::string_view database) {
+    auto const statement = fmt::format("USE {};", tsql_name(database));
+    use_prefix_.clear();
+    if (is_safe_for_clients(statement))
+        line(statement);
+    else
+        use_prefix_ = statement + ' ';
+}
+
+void Script::add(std::string_view statement) {
+    auto const whole = use_prefix_ + std::string(statement);
+    if (is_safe_for_clients(whole)) return line(whole);
+    // Starting from an nvarchar(max) keeps the concatenation from being truncated at 4,000 characters.
+    line(fmt::format("DECLARE @sql{0} nvarchar(max) = N''; SET @sql{0} = @sql{0} + {1}; EXEC (@sql{0});",
+                     ++variables_, string_expression(whole)));
+}
+
+void Script::add_if(std::string_view condition, std::string_view statement) {
+    if (condition.empty()) return add(statement);
+    auto const whole = fmt::format("IF {} {}", condition, statement);
+    if (!is_safe_for_clients(use_prefix_ + whole)) return add(whole);
+    line(fmt::format("IF {}", condition));
+    line(fmt::format("{}{}", indentation, statement));
+}
+
+void Script::end_batch() { line("GO"); }
+
+void Script::begin_try() {
+    line("BEGIN TRY");
+    margin_ += indentation;
+}
+
+void Script::end_try() {
+    margin_.resize(margin_.size() - indentation.size());
+    line("END TRY");
+    line("BEGIN CATCH");
+    line("    THROW;");
+    line("END CATCH;");
+}
+
+void Script::require_sqlcmd_mode() {
+    requires_sqlcmd_mode_ = true;
+    text_ += R"sql(:on error exit
+:setvar SqlcmdMode "on"
+GO
+IF N'$(SqlcmdMode)' <> N'on'
+BEGIN
+    RAISERROR (N'Nothing was changed. Run this script with sqlcmd, or select Query > SQLCMD Mode in SSMS.', 16, 1);
+    SET NOEXEC ON;
+END;
+GO
+)sql";
+}
+
+void Script::connect(std::string_view server) {
+    use_prefix_.clear();
+    if (!is_connectable(server)) return line(":connect <server>");
+    bool const needs_quotes = server.find_first_of(" '") != std::string_view::npos;
+    line(needs_quotes ? fmt::format(":connect \"{}\"", server) : fmt::format(":connect {}", server));
+}
+
+std::string Script::text() const { return requires_sqlcmd_mode_ ? text_ + "\nSET NOEXEC OFF;\nGO\n" : text_; }
+
+}  // namespace ssbroute::sql
