@@ -16,6 +16,7 @@ diagnosis_library = static_library(
         'walk/failure.cpp',
         'checks/instance_checks.cpp',
         'walk/journeys.cpp',
+        'status/inner_error.cpp',
         'status/known_status.cpp',
         'checks/lifetime_checks.cpp',
         'checks/lint.cpp',

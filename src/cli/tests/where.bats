@@ -296,7 +296,7 @@ SQL
         'Sales,Nobody,"The target service name matched a LOCAL route, but there is no service by that name in the local SQL Server instance."' \
         'Sales,OrderParts,"The target service name matched a LOCAL route, but there is no service by that name in the local SQL Server instance."' >queue.csv
     where tables.sql queue.csv
-    contains "Nobody from Sales: delay" "OrderParts from Sales: send to" "the answer does not agree"
+    contains "Nobody from Sales: delay" "OrderParts from Sales: send to" "does not agree"
 }
 
 @test "without --to and without a message there is nothing to answer" {

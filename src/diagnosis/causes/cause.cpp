@@ -85,7 +85,7 @@ Cause cause_by_status(std::string_view transmission_status) {
     } else if (auto const* status = known_status(transmission_status)) {
         auto const number = status->number ? fmt::format(" (message {})", *status->number) : "";
         cause.sentence = fmt::format("The server says that {}{}.", status->meaning, number);
-        cause.advice = status->next;
+        cause.advice = status->advice;
     } else {
         cause.sentence = fmt::format("The server says: {}", in_quotes(transmission_status));
     }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace ssbroute::diagnosis {
@@ -31,10 +32,25 @@ struct KnownStatus {
     GoesWith goes_with;
     std::string_view meaning;
     /// What to do or to look at next, in sentences.
-    std::string_view next;
+    std::string_view advice;
 };
 
 /// Texts are known by telling parts of the English messages; nullptr: this one is not known.
 KnownStatus const* known_status(std::string_view transmission_status);
+
+/// SQL Server leaves the status blank until an attempt to send fails.
+bool is_blank_status(std::string_view transmission_status);
+
+/// The most specific known meaning, as a clause with its error numbers. Empty if the status is unknown.
+std::string summarize_status(std::string_view transmission_status);
+
+struct StatusMeaning {
+    /// Quotes the status in full, so different statuses never share a sentence.
+    std::string sentence;
+    std::string advice;
+};
+
+/// Explains any status: blank, known, unknown or localized. An error inside the status determines the advice.
+StatusMeaning explain_status(std::string_view transmission_status);
 
 }  // namespace ssbroute::diagnosis

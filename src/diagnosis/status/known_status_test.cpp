@@ -1,5 +1,6 @@
 #include "diagnosis/status/known_status.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
 #include <utility>
@@ -7,6 +8,8 @@
 
 namespace ssbroute::diagnosis {
 namespace {
+
+using testing::HasSubstr;
 
 int number_of(std::string_view text) {
     auto const* status = known_status(text);
@@ -46,6 +49,54 @@ TEST(KnownStatus, HasTheNumberOfTheMessage) {
 }
 
 TEST(KnownStatus, KnowsNoTextInAnotherLanguage) { EXPECT_EQ(known_status("Keine Route ..."), nullptr); }
+
+TEST(ExplainStatus, AdvisesOnTheErrorInsideAFailedEnqueue) {
+    std::vector<std::pair<std::string, char const*>> const errors = {
+        {"15581", "CREATE MASTER KEY"},   {"916", "TRUSTWORTHY ON"}, {"15517", "ALTER AUTHORIZATION"},
+        {"33009", "ALTER AUTHORIZATION"}, {"33019", "dbo"},          {"15404", "domain"}};
+    for (auto const& [number, advice] : errors) {
+        auto const meaning =
+            explain_status("... enqueueing a message in the target queue. Error: " + number + ", State: 1.");
+        EXPECT_THAT(meaning.sentence, HasSubstr("(error " + number + " in message 28005)"));
+        EXPECT_THAT(meaning.advice, HasSubstr(advice));
+    }
+}
+
+TEST(ExplainStatus, DoesNotGuessAtAnUnknownInnerError) {
+    for (std::string const number : {"9160", "1916"})
+        EXPECT_THAT(
+            explain_status("... enqueueing a message in the target queue. Error: " + number + ", State: 1.")
+                .advice,
+            HasSubstr("the error quoted"));
+}
+
+TEST(ExplainStatus, RecognizesAnInnerErrorByNumberOrByText) {
+    EXPECT_THAT(explain_status("Ausnahme ... Fehler: 15581, Status: 7.").advice, HasSubstr("MASTER KEY"));
+    EXPECT_THAT(
+        explain_status("... is not able to access the database \"B\" under the current security context.")
+            .sentence,
+        HasSubstr("(error 916)"));
+}
+
+TEST(ExplainStatus, DistinguishesConnectionFailures) {
+    EXPECT_THAT(explain_status("Connection attempt failed with error: '10061(...)'.").advice,
+                HasSubstr("STARTED"));
+    EXPECT_THAT(explain_status("Connection attempt failed with error: '10060(...)'.").sentence,
+                HasSubstr("timed out"));
+    EXPECT_THAT(explain_status("Connection handshake failed. ...: Certificate expired. State 85.").advice,
+                HasSubstr("valid now"));
+}
+
+TEST(ExplainStatus, QuotesEveryStatusInFull) {
+    for (std::string const start : {"Connection handshake failed. ", "Fehler beim Handshake. "}) {
+        auto const status = start + std::string(1000, 'x') + " State 84.";
+        EXPECT_THAT(explain_status(status).sentence, HasSubstr(status));
+    }
+}
+
+TEST(ExplainStatus, PointsToTheReturnRouteWhenBlank) {
+    EXPECT_THAT(explain_status(" \r\n").advice, HasSubstr("return route"));
+}
 
 }  // namespace
 }  // namespace ssbroute::diagnosis

@@ -83,11 +83,6 @@ std::string readings_in(Deviations deviations) {
     return names;
 }
 
-std::string what_it_says(KnownStatus const& status) {
-    auto const number = status.number ? fmt::format(" (message {})", *status.number) : std::string();
-    return fmt::format("transmission_status says: {}{}", status.meaning, number);
-}
-
 StatusComparison of_blank(std::span<ExplainedOutcome const> answer) {
     bool const is_sender_disabled =
         std::any_of(answer.begin(), answer.end(), [](ExplainedOutcome const& found) {
@@ -95,25 +90,24 @@ StatusComparison of_blank(std::span<ExplainedOutcome const> answer) {
         });
     return {Agreement::says_nothing, std::nullopt,
             is_sender_disabled
-                ? "transmission_status is blank, as it may be where the broker of the sending "
-                  "database is disabled"
-                : "transmission_status is blank: the message was not sent yet, or is not acknowledged "
-                  "yet"};
+                ? "transmission_status is blank, which can happen when Service Broker is disabled in the "
+                  "sending database"
+                : "transmission_status is blank: the message has not been sent or acknowledged yet"};
 }
 
 }  // namespace
 
 StatusComparison compare_status(std::string_view transmission_status,
                                 std::span<ExplainedOutcome const> answer) {
-    if (transmission_status.find_first_not_of(" \t\r\n") == std::string_view::npos) return of_blank(answer);
+    if (is_blank_status(transmission_status)) return of_blank(answer);
     auto const* status = known_status(transmission_status);
     if (status == nullptr)
-        return {
-            Agreement::says_nothing, std::nullopt,
-            "transmission_status is a text that is not known here; its words are compared in English only"};
-    auto const says = what_it_says(*status);
+        return {Agreement::says_nothing, std::nullopt,
+                fmt::format("transmission_status is not a recognized English status: \"{}\"",
+                            transmission_status)};
+    auto const says = "transmission_status reports that " + summarize_status(transmission_status);
     if (status->goes_with == GoesWith::any)
-        return {Agreement::says_nothing, status->number, says + "; that says nothing about where it goes"};
+        return {Agreement::says_nothing, status->number, says + "; this does not depend on the route"};
 
     auto const matching = [&](Permission permission) {
         return std::find_if(answer.begin(), answer.end(), [&](ExplainedOutcome const& found) {
@@ -122,15 +116,15 @@ StatusComparison compare_status(std::string_view transmission_status,
     };
     if (auto const found = matching(Permission::permitted); found != answer.end())
         return {Agreement::agrees, status->number,
-                fmt::format("{}; the answer agrees: {}", says, as_done(found->outcome))};
-    auto const against = fmt::format("{}; the answer does not agree: {}", says, as_done(permitted(answer)));
+                fmt::format("{}; this agrees with the routes ({})", says, as_done(found->outcome))};
+    auto const against =
+        fmt::format("{}; this does not agree with the routes ({})", says, as_done(permitted(answer)));
     if (auto const found = matching(Permission::contested); found != answer.end())
         return {Agreement::disagrees, status->number,
-                fmt::format("{}; it would be {} by another reading of {}", against, as_done(found->outcome),
-                            readings_in(found->readings))};
-    return {
-        Agreement::disagrees, status->number,
-        against + "; a status stays until the message is tried again, so it may be older than the tables"};
+                fmt::format("{}, but the message would be {} under another reading of {}", against,
+                            as_done(found->outcome), readings_in(found->readings))};
+    return {Agreement::disagrees, status->number,
+            against + ", but a status can be out of date until the next retry"};
 }
 
 }  // namespace ssbroute::diagnosis

@@ -147,8 +147,8 @@ TEST(CompareStatus, OfTheTargetQueueAgreesWhereTheMessageStays) {
 TEST(CompareStatus, ThatIsBlankSaysNothing) {
     for (auto const* status : {"", "  \r\n"}) {
         EXPECT_EQ(agreement(status, sending()), Agreement::says_nothing);
-        EXPECT_THAT(compared(status, sending()).sentence, HasSubstr("not sent yet"));
-        EXPECT_THAT(compared(status, disabled()).sentence, HasSubstr("as it may be where the broker"));
+        EXPECT_THAT(compared(status, sending()).sentence, HasSubstr("not been sent"));
+        EXPECT_THAT(compared(status, disabled()).sentence, HasSubstr("disabled in the sending database"));
     }
 }
 
@@ -172,7 +172,7 @@ TEST(CompareStatus, ThatIsNotKnownSaysNothing) {
     auto const result = compared("Ninguna ruta coincide ...", without_route());
     EXPECT_EQ(result.agreement, Agreement::says_nothing);
     EXPECT_EQ(result.number, std::nullopt);
-    EXPECT_THAT(result.sentence, HasSubstr("not known"));
+    EXPECT_THAT(result.sentence, HasSubstr("Ninguna ruta coincide ..."));
 }
 
 TEST(CompareStatus, IsKnownInAnyCase) {
@@ -198,11 +198,11 @@ TEST(CompareStatus, OfAnInvalidAddressAgreesWhereTheRouteHasOne) {
 
 TEST(CompareStatus, SaysWhatTheAnswerIs) {
     EXPECT_EQ(compared("No route matches ...", without_route()).sentence,
-              "transmission_status says: no route matches (message 9750); the answer agrees: delayed");
-    EXPECT_EQ(
-        compared("No route matches ...", sending()).sentence,
-        "transmission_status says: no route matches (message 9750); the answer does not agree: sent to "
-        "TCP://a:1; a status stays until the message is tried again, so it may be older than the tables");
+              "transmission_status reports that no route matches (message 9750); this agrees with the routes "
+              "(delayed)");
+    EXPECT_EQ(compared("No route matches ...", sending()).sentence,
+              "transmission_status reports that no route matches (message 9750); this does not agree with "
+              "the routes (sent to TCP://a:1), but a status can be out of date until the next retry");
 }
 
 TEST(CompareStatus, NamesTheReadingByWhichItWouldAgree) {
@@ -213,7 +213,7 @@ TEST(CompareStatus, NamesTheReadingByWhichItWouldAgree) {
                                    database("B").identified_by(guid_1), database("C").offering({"Svc"})});
     auto const result = compared("Target queue is busy; ...", scenario);
     EXPECT_EQ(result.agreement, Agreement::disagrees);
-    EXPECT_THAT(result.sentence, HasSubstr("by another reading of identified-database-without-service"));
+    EXPECT_THAT(result.sentence, HasSubstr("under another reading of identified-database-without-service"));
 }
 
 }  // namespace
