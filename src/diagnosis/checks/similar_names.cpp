@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <iterator>
 #include <map>
 #include <vector>
 
@@ -116,12 +117,29 @@ std::uint64_t folded_hash(std::string_view name) {
     return ascii::hash_without_case(folded_by(name, Folds{}));
 }
 
+// The length of a service name column. Comparing two names takes quadratic time.
+constexpr std::size_t longest_compared_name = 256;
+
+// How many typos a name of this length can have and still be recognized.
+std::size_t tolerated_typos(std::size_t length) {
+    constexpr std::size_t long_enough_for_one = 4;
+    constexpr std::size_t long_enough_for_two = 8;
+    if (length < long_enough_for_one || length > longest_compared_name) return 0;
+    return length < long_enough_for_two ? 1 : 2;
+}
+
+std::string digits_in(std::string_view name) {
+    std::string digits;
+    std::copy_if(name.begin(), name.end(), std::back_inserter(digits),
+                 [](char c) { return c >= '0' && c <= '9'; });
+    return digits;
+}
+
 // The least number of typing errors between two names (optimal string alignment); `limit` + 1 if there are
 // more.
 std::size_t typing_errors(Letters const& a, Letters const& b, std::size_t limit) {
-    constexpr std::size_t longest = 256;  // of the columns; the work grows with the square
     auto const longer = std::max(a.size(), b.size());
-    if (longer > longest || longer - std::min(a.size(), b.size()) > limit) return limit + 1;
+    if (longer > longest_compared_name || longer - std::min(a.size(), b.size()) > limit) return limit + 1;
 
     std::vector<std::size_t> before_previous(b.size() + 1);
     std::vector<std::size_t> previous(b.size() + 1);
@@ -218,12 +236,108 @@ std::string difference(std::string_view a, std::string_view b) {
 bool differ_by_typing(std::string_view a, std::string_view b) {
     auto const x = letters_of(a);
     auto const y = letters_of(b);
-    constexpr std::size_t shortest = 4;
-    constexpr std::size_t long_enough_for_two = 8;
-    auto const shorter = std::min(x.size(), y.size());
-    if (shorter < shortest || a == b) return false;
-    std::size_t const limit = shorter < long_enough_for_two ? 1 : 2;
-    return typing_errors(x, y, limit) <= limit;
+    auto const limit = std::min(tolerated_typos(x.size()), tolerated_typos(y.size()));
+    return a != b && typing_errors(x, y, limit) <= limit;
+}
+
+// Walks a sorted list of names as a trie, spending one typo at each mismatch.
+class NameIndex::TypoSearch {
+public:
+    using Names = std::span<Spelling const>;
+
+    TypoSearch(std::string_view name, std::size_t at_most) : name_(name), at_most_(at_most) {}
+
+    std::vector<std::string_view> among(Names names) && {
+        auto const letters = letters_of(name_);
+        for (typos_ = 1; typos_ <= tolerated_typos(letters.size()); ++typos_)
+            descend(names, 0, letters, typos_);
+        return std::move(found_);
+    }
+
+private:
+    static std::u32string_view tail(Spelling const& spelling, std::size_t depth) {
+        return std::u32string_view(spelling.letters).substr(depth);
+    }
+
+    // All `names` share their first `depth` letters. Returns those that continue with `next`.
+    static Names continuing_with(Names names, std::size_t depth, std::u32string_view next) {
+        auto const order = [&](Spelling const& one) {
+            return tail(one, depth).substr(0, next.size()).compare(next);
+        };
+        auto const first =
+            std::partition_point(names.begin(), names.end(), [&](auto const& one) { return order(one) < 0; });
+        auto const last =
+            std::partition_point(first, names.end(), [&](auto const& one) { return order(one) == 0; });
+        return names.subspan(static_cast<std::size_t>(first - names.begin()),
+                             static_cast<std::size_t>(last - first));
+    }
+
+    // Collects the names whose letters from `depth` on are within `budget` typos of `rest`.
+    void descend(Names names, std::size_t depth, std::u32string_view rest, std::size_t budget) {
+        if (budget == 0) {
+            auto const exact = continuing_with(names, depth, rest);
+            if (!exact.empty() && tail(exact.front(), depth) == rest) collect(exact.front());
+            return;
+        }
+        if (!names.empty() && tail(names.front(), depth).empty()) {
+            if (rest.size() <= budget) collect(names.front());
+            names = names.subspan(1);
+        }
+        while (!names.empty() && found_.size() < at_most_) {
+            auto const letter = tail(names.front(), depth).substr(0, 1);
+            auto const branch = continuing_with(names, depth, letter);
+            if (rest.starts_with(letter))
+                descend(branch, depth + 1, rest.substr(1), budget);
+            else
+                try_each_typo(branch, depth, rest, budget - 1);
+            names = names.subspan(branch.size());
+        }
+    }
+
+    void try_each_typo(Names branch, std::size_t depth, std::u32string_view rest, std::size_t budget) {
+        descend(branch, depth + 1, rest, budget);  // omitted
+        if (rest.empty()) return;
+        descend(branch, depth + 1, rest.substr(1), budget);               // replaced
+        descend(branch, depth, rest.substr(1), budget);                   // added
+        if (rest.size() > 1 && rest[1] == branch.front().letters[depth])  // transposed
+            descend(continuing_with(branch, depth + 1, rest.substr(0, 1)), depth + 2, rest.substr(2), budget);
+    }
+
+    void collect(Spelling const& candidate) {
+        if (found_.size() == at_most_ || typos_ > tolerated_typos(candidate.letters.size())) return;
+        bool const is_new = std::find(found_.begin(), found_.end(), candidate.name) == found_.end();
+        if (is_new && folded(candidate.name) != folded(name_)) found_.emplace_back(candidate.name);
+    }
+
+    std::string_view name_;
+    std::size_t at_most_;
+    std::size_t typos_ = 0;
+    std::vector<std::string_view> found_;
+};
+
+NameIndex::NameIndex(std::vector<std::string> names) {
+    std::map<Letters, std::string> sorted;
+    for (auto& name : names) {
+        auto letters = letters_of(name);
+        sorted.emplace(std::move(letters), std::move(name));
+    }
+    for (auto const& [letters, name] : sorted) {
+        by_folded_name_.emplace(folded(name), name);
+        by_digits_[digits_in(name)].push_back({letters, name});
+    }
+}
+
+std::vector<std::string_view> NameIndex::look_alikes(std::string_view name) const {
+    std::vector<std::string_view> found;
+    for (auto [at, end] = by_folded_name_.equal_range(folded(name)); at != end; ++at)
+        if (at->second != name) found.emplace_back(at->second);
+    return found;
+}
+
+std::vector<std::string_view> NameIndex::misspellings(std::string_view name, std::size_t at_most) const {
+    auto const candidates = by_digits_.find(digits_in(name));
+    if (candidates == by_digits_.end()) return {};
+    return TypoSearch(name, at_most).among(candidates->second);
 }
 
 }  // namespace ssbroute::diagnosis

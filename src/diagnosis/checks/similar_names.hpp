@@ -2,7 +2,9 @@
 // otherwise.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -55,5 +57,32 @@ std::string difference(std::string_view a, std::string_view b);
 /// Whether one name becomes the other by one or two typing errors: a character that is left out, added,
 /// replaced or exchanged with its neighbour. Names of fewer than four characters never do.
 bool differ_by_typing(std::string_view a, std::string_view b);
+
+/// Finds the names that a given name may have been meant to be, without comparing it with each of them.
+/// Results point into the index and never include the given name.
+class NameIndex {
+public:
+    explicit NameIndex(std::vector<std::string> names);
+
+    /// The names for which `only_look_alike` holds, sorted.
+    [[nodiscard]] std::vector<std::string_view> look_alikes(std::string_view name) const;
+
+    /// The names that `differ_by_typing`, closest first, except look-alikes and names with other digits:
+    /// `Parts1` is not a typo of `Parts2`. Among generated names, thousands can be that close, hence
+    /// `at_most`.
+    [[nodiscard]] std::vector<std::string_view> misspellings(std::string_view name,
+                                                             std::size_t at_most = 16) const;
+
+private:
+    struct Spelling {
+        std::u32string letters;
+        std::string name;
+    };
+    class TypoSearch;
+
+    std::multimap<std::string, std::string> by_folded_name_;
+    /// Each list is sorted by its letters.
+    std::map<std::string, std::vector<Spelling>> by_digits_;
+};
 
 }  // namespace ssbroute::diagnosis

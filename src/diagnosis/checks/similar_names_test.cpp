@@ -1,7 +1,10 @@
 #include "diagnosis/checks/similar_names.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -76,6 +79,29 @@ TEST(SimilarNames, OverlongNamesAreNotCompared) {
     std::string const name(257, 'a');
     EXPECT_FALSE(differ_by_typing(name, name + "b"));
     EXPECT_TRUE(differ_by_typing(name.substr(2), name.substr(2) + "b"));
+}
+
+TEST(NameIndex, SeparatesLookAlikesFromMisspellings) {
+    NameIndex const index(
+        {"OrderParts", "orderParts", "orderParts", "OderPart", "OrdreParts", "OrderParts2", "Billing", ""});
+    EXPECT_THAT(index.look_alikes("OrderParts"), testing::ElementsAre("orderParts"));
+    EXPECT_THAT(index.misspellings("OrderParts"), testing::ElementsAre("OrdreParts", "OderPart"));
+    EXPECT_THAT(index.misspellings("OrderParts", 1), testing::ElementsAre("OrdreParts"));
+    EXPECT_THAT(index.misspellings("OrderParts3"), testing::IsEmpty());
+}
+
+TEST(NameIndex, FindsTheSameMisspellingsAsPairwiseComparison) {
+    std::vector<std::string> names = {"xy", "names"};
+    for (std::size_t i = 0; names.size() < 242; ++i)
+        for (auto const* letter : {"a", "b", "é"}) names.push_back(names[i] + letter);
+    NameIndex const index(names);
+    for (auto const& name : names) {
+        std::vector<std::string_view> expected;
+        for (auto const& other : names)
+            if (differ_by_typing(name, other)) expected.emplace_back(other);
+        EXPECT_THAT(index.misspellings(name, names.size()), testing::UnorderedElementsAreArray(expected))
+            << name;
+    }
 }
 
 }  // namespace
