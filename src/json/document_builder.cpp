@@ -9,7 +9,7 @@ namespace ssbroute::formats {
 namespace {
 
 // What nlohmann's parser says of an error, without its own prefix and with the text it quotes shortened.
-std::string in_our_words(std::string_view what) {
+std::string syntax_error_text(std::string_view what) {
     auto const place = what.find("line ");
     if (place != std::string_view::npos) what.remove_prefix(place);
     constexpr std::string_view quote = "last read: '";
@@ -34,7 +34,7 @@ bool DocumentBuilder::parse_error(std::size_t position, std::string const& token
                                   Json::exception const& error) {
     // A number beyond a double's range is the one fault of which the parser tells no place.
     constexpr int number_overflow = 406;
-    if (error.id != number_overflow) return fail({"", in_our_words(error.what())});
+    if (error.id != number_overflow) return fail({"", syntax_error_text(error.what())});
     return fail({"", fmt::format("{}: expected a number within the range of a double, found {}",
                                  end_of(text_.substr(0, position)), shortened(token))});
 }

@@ -33,14 +33,6 @@ Expected<Address> read_address(Json const& value) {
     return read_string(value).map([](std::string text) { return Address(std::move(text)); });
 }
 
-Expected<BrokerIdentifier> read_guid(Json const& value) {
-    if (value.is_string())
-        if (auto guid = BrokerIdentifier::from_guid(value.get_ref<std::string const&>()))
-            return std::move(*guid);
-    return tl::unexpected(
-        Error{"", expected_but_found("a GUID like 0f0e0d0c-0b0a-0908-0706-050403020100", value)});
-}
-
 // The other columns of sys.routes: any integer, ignored.
 void ignore_integer(ObjectReader& reader, std::string_view name) {
     auto const* member = reader.find(name);
@@ -69,6 +61,14 @@ Expected<SentBy> read_sent_by(Json const& value) {
 }
 
 }  // namespace
+
+Expected<BrokerIdentifier> read_guid(Json const& value) {
+    if (value.is_string())
+        if (auto guid = BrokerIdentifier::from_guid(value.get_ref<std::string const&>()))
+            return std::move(*guid);
+    return tl::unexpected(
+        Error{"", expected_but_found("a GUID like 0f0e0d0c-0b0a-0908-0706-050403020100", value)});
+}
 
 Expected<Route> read_route(Json const& value) {
     ObjectReader reader(value, {"name", "route_id", "principal_id", "remote_service_name", "broker_instance",

@@ -16,6 +16,8 @@ Expected<Route> read_route(Json const& value);
 Expected<Instance> read_instance(Json const& value);
 /// A message; an Error's place is the pointer inside the message.
 Expected<Message> read_message(Json const& value);
+/// A broker identifier in GUID form.
+Expected<BrokerIdentifier> read_guid(Json const& value);
 
 /// The scenario as its format says; members that have their default are left out.
 OrderedJson write_scenario(Scenario const& scenario);

@@ -32,13 +32,6 @@ constexpr std::int64_t longest = 2147483647;  // BEGIN DIALOG, LIFETIME: an int
 
 Expected<Seconds> read_seconds(Json const& value) { return read_integer(value, 1, longest); }
 
-Expected<BrokerIdentifier> read_guid(Json const& value) {
-    if (value.is_string())
-        if (auto guid = BrokerIdentifier::from_guid(value.get_ref<std::string const&>()))
-            return std::move(*guid);
-    return expected("a GUID like 0f0e0d0c-0b0a-0908-0706-050403020100", value);
-}
-
 Expected<Acknowledgements> read_acknowledgements(Json const& value) {
     if (value == "at-once") return Acknowledgements::at_once;
     if (value == "by-event") return Acknowledgements::by_event;
