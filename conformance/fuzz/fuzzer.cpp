@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "conformance/runner/asking.hpp"
+#include "conformance/verdicts/generated_case.hpp"
 #include "generation/drawing.hpp"
 #include "generation/simpler.hpp"
 #include "json/scenario_json.hpp"
-#include "oracle/answer.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -58,28 +58,10 @@ OrderedJson asked(Scenario const& scenario, std::uint64_t seed) {
     return json;
 }
 
-std::vector<Rule> rules_of(RoutingProcess& process) {
-    auto const passed = rules_passed(process);
-    std::vector<Rule> result;
-    for (auto const& rule : rules)
-        if (passed.contains(rule.rule)) result.push_back(rule.rule);
-    return result;
-}
-
-// What the oracle knows of a scenario, as a golden case.
 formats::GoldenCase golden_of(Scenario const& scenario, std::uint64_t seed) {
-    RoutingProcess process(scenario);
-    formats::GoldenCase golden{fmt::format("found/{}/shrunk", seed),
-                               "",
-                               "",
-                               scenario,
-                               asked(scenario, seed),
-                               rules_of(process),
-                               {},
-                               {}};
-    auto all = answer(process);
-    golden.permitted = std::move(all.permitted);
-    for (auto& one : all.contested) golden.contested.push_back({std::move(one.outcome), one.readings});
+    auto golden = generated_case(scenario);
+    golden.id = fmt::format("found/{}/shrunk", seed);
+    golden.scenario_json = asked(scenario, seed);
     return golden;
 }
 
@@ -111,22 +93,12 @@ public:
     }
     void put(Number number, OrFault<Response> const& answer, double /*seconds*/) {
         auto const parts = scenario_of(seed_of(number));
-        auto const scenario = parts.built();
         result_.asked = std::max(result_.asked, number + 1);
-        if (!answer) {
-            auto judgement = judge(golden_of(scenario, seed_of(number)), options_.declared, answer.error());
-            disagree(number, parts, std::move(judgement), answer.error().error_tail);
-            return;
-        }
-        if (std::holds_alternative<Unsupported>(*answer)) {
-            ++result_.unsupported;
-            return;
-        }
-        Expectation const expectation(scenario);
-        note_evidence(number, expectation, *answer);
-        if (expectation.is_right(*answer, options_.declared.answers)) return;
-        auto judgement = judge(golden_of(scenario, seed_of(number)), expectation, options_.declared, *answer);
-        if (is_failure(judgement.verdict)) disagree(number, parts, std::move(judgement), "");
+        auto [judgement, evidence] = assess(parts.built(), options_.declared, answer);
+        if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;
+        if (evidence) note_evidence(number, std::move(*evidence));
+        if (is_failure(judgement.verdict))
+            disagree(number, parts, std::move(judgement), answer ? "" : answer.error().error_tail);
     }
 
     FuzzResult result() && {
@@ -142,11 +114,9 @@ private:
                !result_.disagreements.empty();
     }
 
-    void note_evidence(Number number, Expectation const& expectation, Response const& response) {
-        if (evidence_.size() == most_evidence) return;
-        auto shown = expectation.evidence(response);
-        if (shown && seen_.insert(*shown).second)
-            evidence_.push_back({fmt::format("seed {}", seed_of(number)), std::move(*shown)});
+    void note_evidence(Number number, Evidence shown) {
+        if (evidence_.size() < most_evidence && seen_.insert(shown).second)
+            evidence_.push_back({fmt::format("seed {}", seed_of(number)), std::move(shown)});
     }
 
     // One example is kept for each set of rules, of the scenario as found and as shrunk.
@@ -186,13 +156,10 @@ private:
         auto answer = shrinker_.ask(question);
         if (!answer && answer.error().is_about_previous) answer = shrinker_.ask(question);
         if (answer && !*answer) return false;  // stopped
-        Expectation const expectation(scenario);
-        if (answer && expectation.is_right(**answer, options_.declared.answers)) return false;
-        auto golden = golden_of(scenario, found.seed);
-        auto judgement = answer ? judge(golden, expectation, options_.declared, **answer)
-                                : judge(golden, options_.declared, answer.error());
+        auto const response = answer.map([](std::optional<Response> const& given) { return *given; });
+        auto judgement = assess(scenario, options_.declared, response).judgement;
         if (judgement.verdict != found.judgement.verdict) return false;
-        found = {found.seed, std::move(golden), std::move(judgement),
+        found = {found.seed, golden_of(scenario, found.seed), std::move(judgement),
                  answer ? "" : answer.error().error_tail};
         return true;
     }

@@ -120,11 +120,13 @@ std::vector<std::string_view> rule_ids();
 /// The id of a rule of decisions or over time, as long as the program lives; nothing: there is no such rule.
 std::optional<std::string_view> rule_id(std::string_view wanted);
 
+using VerdictCounts = std::array<std::size_t, verdicts.size()>;
+
 struct RuleScore {
     std::string_view rule;
     std::size_t cases = 0;
     std::size_t conform = 0;
-    std::array<std::size_t, verdicts.size()> by_verdict{};
+    VerdictCounts by_verdict{};
 };
 
 /// A rule that an implementation probably gets wrong.
@@ -151,7 +153,7 @@ struct UnsupportedReason {
 };
 
 struct Summary {
-    std::array<std::size_t, verdicts.size()> by_verdict{};
+    VerdictCounts by_verdict{};
     /// Of the rules that a case passes, in the order of the specification.
     std::vector<RuleScore> by_rule;
     ReadingProfile profile;

@@ -1,10 +1,17 @@
 // Many questions, one after the other.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <mutex>
 #include <optional>
+#include <thread>
+#include <vector>
 
 #include "conformance/runner/implementation.hpp"
+#include "conformance/runner/runner.hpp"
 
 namespace ssbroute::conformance {
 
@@ -38,6 +45,34 @@ void ask_all(Questions& questions, Implementation& implementation) {
     }
     auto fault = implementation.finish();
     if (fault && previous) questions.put(*previous, tl::unexpected(std::move(*fault)), 0);
+}
+
+/// Runs `ask_all` in `options.jobs` threads, and reports `questions.progress()` to `watch` until they end.
+template <typename Questions>
+void run_jobs(Questions& questions, RunOptions const& options, Stop const& stop,
+              std::function<void(Progress const&)> const& watch) {
+    constexpr std::chrono::milliseconds tick{100};
+    std::mutex mutex;
+    std::condition_variable changed;
+    std::size_t running = std::min(options.jobs, questions.progress().all);
+    std::vector<std::thread> jobs;
+    for (std::size_t i = running; i > 0; --i)
+        jobs.emplace_back([&] {
+            Implementation implementation(options.command, options.limits, stop, subject_of(options.suite));
+            ask_all(questions, implementation);
+            std::lock_guard const lock(mutex);
+            --running;
+            changed.notify_one();
+        });
+    {
+        std::unique_lock lock(mutex);
+        while (running > 0) {
+            changed.wait_for(lock, tick);
+            watch(questions.progress());
+        }
+    }
+    for (auto& job : jobs) job.join();
+    watch(questions.progress());
 }
 
 }  // namespace ssbroute::conformance

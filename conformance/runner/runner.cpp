@@ -2,11 +2,8 @@
 
 #include <algorithm>
 #include <atomic>
-#include <chrono>
-#include <condition_variable>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <utility>
 
 #include "conformance/runner/asking.hpp"
@@ -18,9 +15,6 @@ namespace ssbroute::conformance {
 namespace {
 
 using formats::OrderedJson;
-
-// How often a watcher is told.
-constexpr std::chrono::milliseconds tick{100};
 
 struct Answer {
     OrFault<Response> what;
@@ -87,32 +81,6 @@ private:
     std::atomic<std::size_t> done_{0};
     std::atomic<std::size_t> failures_{0};
 };
-
-// Runs all jobs to their end, and tells how far they are meanwhile.
-void run_jobs(Questions& questions, RunOptions const& options, Stop const& stop,
-              std::function<void(Progress const&)> const& watch) {
-    std::mutex mutex;
-    std::condition_variable changed;
-    std::size_t running = std::min(options.jobs, questions.progress().all);
-    std::vector<std::thread> jobs;
-    for (std::size_t i = running; i > 0; --i)
-        jobs.emplace_back([&] {
-            Implementation implementation(options.command, options.limits, stop, subject_of(options.suite));
-            ask_all(questions, implementation);
-            std::lock_guard const lock(mutex);
-            --running;
-            changed.notify_one();
-        });
-    {
-        std::unique_lock lock(mutex);
-        while (running > 0) {
-            changed.wait_for(lock, tick);
-            watch(questions.progress());
-        }
-    }
-    for (auto& job : jobs) job.join();
-    watch(questions.progress());
-}
 
 bool is_same(Answer const& one, Answer const& other) {
     if (one.what && other.what) return *one.what == *other.what;

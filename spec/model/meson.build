@@ -10,7 +10,7 @@ if find_program('clingo', required: false).found()
     test(
         'scope',
         python,
-        args: [files('../../conformance/exhaust.py'), '--every', '500', '--program', program],
+        args: [files('../../conformance/exhaustive/exhaust.py'), '--every', '500', '--program', program],
         suite: 'evidence',
         timeout: 300,
     )
@@ -34,7 +34,7 @@ endif
 test(
     'comparison',
     python,
-    args: files('../../conformance/test_exhaust.py'),
+    args: files('../../conformance/exhaustive/test_exhaust.py'),
     suite: 'evidence',
 )
 test(

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <fmt/format.h>
 #include <fstream>
 #include <memory>
@@ -16,6 +15,7 @@
 #include "cli/interrupts.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/text/output.hpp"
+#include "cli/text/progress_bar.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
 #include "conformance/reports/comparison.hpp"
@@ -23,7 +23,6 @@
 #include "files/files.hpp"
 #include "json/corpus.hpp"
 #include "json/golden_timeline_json.hpp"
-#include "system/system.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -32,26 +31,6 @@ using conformance::ErrorCase;
 using conformance::Report;
 using formats::GoldenCase;
 using formats::GoldenTimeline;
-
-// A bar on standard error while it is a terminal.
-class ProgressBar {
-public:
-    void show(conformance::Progress const& progress) const {
-        if (!is_shown_ || progress.all == 0) return;
-        constexpr std::size_t width = 40;
-        auto const filled = width * progress.done / progress.all;
-        auto const line =
-            fmt::format("\r[{}{}] {}/{}, {} failed ", std::string(filled, '#'),
-                        std::string(width - filled, '-'), progress.done, progress.all, progress.failures);
-        std::fputs(line.c_str(), stderr);
-    }
-    void clear() const {
-        if (is_shown_) std::fputs("\r\x1b[K", stderr);
-    }
-
-private:
-    bool is_shown_ = system::is_terminal(stderr);
-};
 
 template <typename Case>
 std::vector<std::string> ids_of(std::vector<Case> const& corpus) {
@@ -125,6 +104,12 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
     command_->add_flag("--errors", errors_, "Test inputs that have to be refused instead of decisions");
     command_->add_flag("--laws", laws_, "Test with many routes whether the answers agree with each other");
+    auto* exhaustive = command_->add_flag("--exhaustive", exhaustive_,
+                                          "Test every scenario with up to two routes (about a million)");
+    command_->add_option("--every", every_, "Run only one of every N scenarios")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""))
+        ->needs(exhaustive);
     command_->add_option("--jobs", jobs_, "Number of processes that run at the same time")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
@@ -152,6 +137,7 @@ Conform::Conform(CLI::App& program)
 ExitStatus Conform::run() const {
     if (auto const sound = reports_.check(); !sound) return complain(sound.error());
     if (auto const error = contradiction()) return complain(*error);
+    if (exhaustive_) return run_exhaustive();
     if (laws_) {
         auto const options = this->options();
         return options ? check_laws(implementations_, options->limits, stop_on_interrupt())
@@ -180,6 +166,9 @@ std::optional<Error> Conform::contradiction() const {
         if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout")
             return Error{name, "expected without --laws, which takes only --impl and --timeout"};
     }
+    for (auto const* name :
+         {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
+        if (exhaustive_ && command_->count(name) > 0) return Error{name, "cannot be used with --exhaustive"};
     if (timelines_ && errors_) return Error{"--errors", "expected without --timelines"};
     if (errors_ && !paths_.empty())
         return Error{"--errors", "expected without --cases: its inputs are built in"};
@@ -189,19 +178,27 @@ std::optional<Error> Conform::contradiction() const {
     if (!list_ && implementations_.empty())
         return Error{"--impl", "expected the command that starts the implementation"};
     if (implementations_.size() < 2) return std::nullopt;
+    if (exhaustive_) return Error{"--exhaustive", "cannot be used with more than one --impl"};
     if (!known_.empty() || !known_to_update_.empty())
         return Error{known_.empty() ? "--update-known" : "--known", "expected only one --impl with it"};
     return reports_.only_html() ? std::nullopt
                                 : std::optional(Error{"--report", "expected html with more than one --impl"});
 }
 
+Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
+    auto const shard = conformance::shard_from(shard_);
+    if (!shard) return tl::unexpected(Error{"--shard " + shard_, "expected K/N with K from 1 to N"});
+    auto places = conformance::select(ids, globs_, *shard);
+    if (places.empty()) return tl::unexpected(Error{"", "expected at least one case to run, found none"});
+    return places;
+}
+
 template <typename Case>
 ExitStatus Conform::run(std::vector<Case> const& corpus) const {
-    auto const shard = conformance::shard_from(shard_);
-    if (!shard) return complain({"--shard " + shard_, "expected K/N with K from 1 to N"});
     auto const ids = ids_of(corpus);
-    auto const places = conformance::select(ids, globs_, *shard);
-    if (places.empty()) return complain({"", "expected at least one case to run, found none"});
+    auto const selected = select(ids);
+    if (!selected) return complain(selected.error());
+    auto const& places = *selected;
     if (list_) {
         Output output;
         for (auto const place : places) output.line(ids[place]);
@@ -220,7 +217,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     for (auto const& implementation : implementations_) {
         auto report = run(implementation, corpus, places, *options);
         if (!report) return complain_of(implementation, report.error());
-        report->shard = *shard;
+        report->shard = *conformance::shard_from(shard_);
         // Parts of a run are put together from what is written.
         if (!reports_.wanted.empty()) report->selection = {globs_, fingerprint(corpus)};
         report->is_strict = strict_;
@@ -240,10 +237,8 @@ conformance::OrFault<Report> Conform::run(std::string const& implementation, std
     cases.reserve(places.size());
     for (auto const place : places)
         cases.push_back({place, corpus[place].id, suite_case(corpus[place], options.declared, reports_)});
-    ProgressBar const bar;
-    auto report = conformance::run(cases, options, stop_on_interrupt(),
-                                   [&](conformance::Progress const& progress) { bar.show(progress); });
-    bar.clear();
+    auto report = conformance::run(cases, options, stop_on_interrupt(), show_progress);
+    clear_progress();
     return report;
 }
 

@@ -21,6 +21,9 @@ public:
 
 private:
     [[nodiscard]] std::optional<Error> contradiction() const;
+    /// The positions of the ids that --filter and --shard select.
+    [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
+    [[nodiscard]] ExitStatus run_exhaustive() const;
     template <typename Case>
     [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
     template <typename Case>
@@ -43,6 +46,8 @@ private:
     bool timelines_ = false;
     bool errors_ = false;
     bool laws_ = false;
+    bool exhaustive_ = false;
+    std::size_t every_ = 1;
     std::size_t jobs_ = 1;
     double timeout_ = 10;
     std::size_t repeat_ = 1;

@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <numeric>
 #include <sstream>
 #include <string_view>
 #include <vector>
@@ -32,15 +33,6 @@ std::string indented(std::string const& text) {
     std::string result = "      ";
     for (char const c : printable(text)) result += c == '\n' ? "\n      " : std::string(1, c);
     return result;
-}
-
-std::string case_text(CaseReport const& one) {
-    auto const known = one.known == conformance::Known::yes ? " (known)" : "";
-    auto text = fmt::format("{}{} {}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
-                            styled(printable(one.id), Style::bold), printable(one.explanation));
-    if (!one.error_tail.empty())
-        text += fmt::format("    standard error ends:\n{}\n", indented(one.error_tail));
-    return text;
 }
 
 // Each with the case that shows it best.
@@ -113,11 +105,22 @@ std::string frequencies_text(Report const& report) {
     return text;
 }
 
-std::string profile_text(Report const& report, Summary const& summary) {
+}  // namespace
+
+std::string case_text(CaseReport const& one) {
+    auto const known = one.known == conformance::Known::yes ? " (known)" : "";
+    auto text = fmt::format("{}{} {}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
+                            styled(printable(one.id), Style::bold), printable(one.explanation));
+    if (!one.error_tail.empty())
+        text += fmt::format("    standard error ends:\n{}\n", indented(one.error_tail));
+    return text;
+}
+
+std::string readings_text(std::span<ReadingEntry const> listed, conformance::ReadingProfile const& profile) {
     std::string text;
     std::vector<std::string_view> not_seen;
-    for (auto const& reading : readings_of(report)) {
-        auto const& finding = summary.profile.of(reading.reading);
+    for (auto const& reading : listed) {
+        auto const& finding = profile.of(reading.reading);
         bool const is_inconsistent = std::holds_alternative<conformance::Inconsistent>(finding);
         if (std::holds_alternative<conformance::NotSeen>(finding))
             not_seen.push_back(reading.id);
@@ -132,23 +135,29 @@ std::string profile_text(Report const& report, Summary const& summary) {
     return "\nWhere the documents leave a question open, it answers:\n" + text;
 }
 
-std::string counts_text(Report const& report, Summary const& summary) {
-    auto text = fmt::format("\n{} {}: {} cases", printable(report.implementation.name),
-                            printable(report.implementation.version), report.cases.size());
-    for (std::size_t i = 0; i < conformance::verdicts.size(); ++i)
-        if (summary.by_verdict[i] > 0)
-            text += fmt::format(", {} {}", summary.by_verdict[i], conformance::verdicts[i]);
+std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
+                        std::size_t selected) {
+    auto const cases = std::accumulate(counts.begin(), counts.end(), std::size_t{0});
+    auto text = fmt::format("\n{} {}: {} cases", printable(implementation.name),
+                            printable(implementation.version), cases);
+    for (std::size_t i = 0; i < counts.size(); ++i)
+        if (counts[i] > 0) text += fmt::format(", {} {}", counts[i], conformance::verdicts[i]);
+    if (cases < selected) text += fmt::format("\nended after {} of {} cases", cases, selected);
     return text + "\n";
 }
 
-std::string last_line(Report const& report, Summary const& summary) {
-    auto text = passes(report, summary) ? styled("passed", Style::good) : styled("failed", Style::bad);
-    if (auto const count = summary.count(Verdict::unsupported); count > 0)
-        text += fmt::format("; {} of {} cases were not answered", count, report.cases.size());
-    return text + "\n";
+std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
+                        std::size_t cases) {
+    auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
+    std::vector<std::string_view> inconsistent;
+    for (auto const& reading : readings)
+        if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading.reading)))
+            inconsistent.push_back(reading.id);
+    if (!inconsistent.empty())
+        text += fmt::format("; inconsistent readings: {}", fmt::join(inconsistent, ", "));
+    if (unsupported > 0) text += fmt::format("; {} of {} cases were not answered", unsupported, cases);
+    return text;
 }
-
-}  // namespace
 
 std::string report_text(Report const& report, Summary const& summary) {
     auto text = causes_text(report, summary);
@@ -157,14 +166,15 @@ std::string report_text(Report const& report, Summary const& summary) {
             text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
                                 printable(check.text));
     text += cases_text(report) + not_asked_text(report) + unsupported_text(summary) +
-            frequencies_text(report) + profile_text(report, summary);
+            frequencies_text(report) + readings_text(readings_of(report), summary.profile);
     if (!report.ratchet.empty())
         text += "\nLines to change in the list of known failures (--update-known FILE does it):\n";
     for (auto const& line : report.ratchet) text += "  " + printable(line) + "\n";
-    text += counts_text(report, summary);
-    if (report.ending == conformance::Ending::interrupted)
-        text += fmt::format("ended after {} of {} cases\n", report.cases.size(), report.selected);
-    return text + last_line(report, summary);
+    text += counts_text(report.implementation, summary.by_verdict, report.selected);
+    return text +
+           result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
+                       report.cases.size()) +
+           "\n";
 }
 
 ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault) {

@@ -1,0 +1,110 @@
+#include "conformance/exhaustive/exhaustive_run.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "conformance/runner/asking.hpp"
+#include "conformance/verdicts/generated_case.hpp"
+#include "json/scenario_json.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+// Hands out scenarios to the jobs and tallies the answers. A question is an index into `numbers`.
+class ScopeQuestions {
+public:
+    ScopeQuestions(Scope const& scenarios, std::span<std::size_t const> numbers, RunOptions const& options)
+        : scope_(scenarios), numbers_(numbers), options_(options), verdicts_(numbers.size()) {}
+
+    std::optional<std::size_t> next() {
+        std::lock_guard const lock(mutex_);
+        bool const has_failed_enough = options_.most_failures && failures_ >= *options_.most_failures;
+        if (has_failed_enough || next_ == numbers_.size()) return std::nullopt;
+        return next_++;
+    }
+
+    [[nodiscard]] std::string question(std::size_t index) const {
+        return formats::to_line(formats::write_scenario(scenario(index)));
+    }
+
+    void put(std::size_t index, OrFault<Response> const& answer, double /*seconds*/) {
+        auto assessment = assess(scenario(index), options_.declared, answer);
+        std::lock_guard const lock(mutex_);
+        auto const earlier = std::exchange(verdicts_[index], assessment.judgement.verdict);
+        if (!earlier) ++done_;
+        if (assessment.evidence) {
+            auto& first = evidence_.try_emplace(std::move(*assessment.evidence), index).first->second;
+            first = std::min(first, index);
+        }
+        if (!is_failure(assessment.judgement.verdict)) return;
+        if (!earlier || !is_failure(*earlier)) ++failures_;
+        keep_example(index, std::move(assessment.judgement), answer ? "" : answer.error().error_tail);
+    }
+
+    [[nodiscard]] Progress progress() {
+        std::lock_guard const lock(mutex_);
+        return {done_, failures_, numbers_.size()};
+    }
+
+    // Call it after all jobs have ended.
+    ExhaustiveResult result() {
+        ExhaustiveResult totals;
+        totals.progress = progress();
+        for (auto const verdict : verdicts_)
+            if (verdict) ++totals.by_verdict[static_cast<std::size_t>(*verdict)];
+        for (auto const& [index, example] : examples_) totals.examples.push_back(example);
+        std::vector<EvidenceOfCase> evidence;
+        evidence.reserve(evidence_.size());
+        for (auto const& [shown, index] : evidence_) evidence.push_back({scope_.id(numbers_[index]), shown});
+        totals.profile = derive_profile(evidence);
+        return totals;
+    }
+
+private:
+    [[nodiscard]] Scenario scenario(std::size_t index) const {
+        return scope_.scenario(numbers_[index]).built();
+    }
+
+    void keep_example(std::size_t index, Judgement judgement, std::string error_tail) {
+        constexpr std::size_t most_examples = 5;
+        auto& example = examples_[index];
+        example.id = scope_.id(numbers_[index]);
+        example.question = formats::write_scenario(scenario(index));
+        example.verdict = judgement.verdict;
+        example.explanation = std::move(judgement.explanation);
+        example.error_tail = std::move(error_tail);
+        if (examples_.size() > most_examples) examples_.erase(std::prev(examples_.end()));
+    }
+
+    Scope const& scope_;
+    std::span<std::size_t const> numbers_;
+    RunOptions const& options_;
+    std::mutex mutex_;
+    std::vector<std::optional<Verdict>> verdicts_;
+    std::map<std::size_t, CaseReport> examples_;
+    std::map<Evidence, std::size_t> evidence_;  // each with the first question that gave it
+    std::size_t next_ = 0;
+    std::size_t done_ = 0;
+    std::size_t failures_ = 0;
+};
+
+}  // namespace
+
+OrFault<ExhaustiveResult> run_exhaustively(Scope const& scenarios, std::span<std::size_t const> numbers,
+                                           RunOptions const& options, Stop const& stop,
+                                           std::function<void(Progress const&)> const& watch) {
+    auto const identity = Implementation(options.command, options.limits, stop).start();
+    if (!identity) return tl::unexpected(identity.error());
+    ScopeQuestions questions(scenarios, numbers, options);
+    run_jobs(questions, options, stop, watch);
+    auto result = questions.result();
+    result.implementation = identity->value_or(Identity{});
+    return result;
+}
+
+}  // namespace ssbroute::conformance
