@@ -47,6 +47,7 @@ library_sources = files(
     'delivery/history/independence.cpp',
     'delivery/history/judge.cpp',
     'delivery/simulation/message_index.cpp',
+    'delivery/simulation/message_verdicts.cpp',
     'delivery/rules/mirroring.cpp',
     'delivery/history/missing.cpp',
     'delivery/simulation/moment.cpp',

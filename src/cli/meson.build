@@ -84,7 +84,6 @@ cli_library = static_library(
         'options/import_options.cpp',
         'interrupts.cpp',
         'commands/lint.cpp',
-        'message_verdicts.cpp',
         'options/network_input.cpp',
         'options/numbers.cpp',
         'text/output.cpp',

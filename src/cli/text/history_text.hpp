@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "cli/message_verdicts.hpp"
 #include "cli/text/output.hpp"
+#include "delivery/simulation/message_verdicts.hpp"
 #include "delivery/simulation/observation.hpp"
 #include "delivery/simulation/timeline.hpp"
 
@@ -33,7 +33,7 @@ private:
 
     delivery::Timeline const& timeline_;
     Output& output_;
-    MessageVerdicts verdicts_;
+    delivery::MessageVerdicts verdicts_;
     std::size_t printed_ = 0;
 };
 

@@ -10,7 +10,7 @@
 #include "delivery/simulation/observation.hpp"
 #include "delivery/simulation/timeline.hpp"
 
-namespace ssbroute::cli {
+namespace ssbroute::delivery {
 
 struct MessageVerdict {
     std::string message;
@@ -21,18 +21,17 @@ struct MessageVerdict {
 class MessageVerdicts {
 public:
     /// Of all conversations, or of one.
-    explicit MessageVerdicts(delivery::Timeline const& timeline,
-                             std::optional<std::size_t> only = std::nullopt)
+    explicit MessageVerdicts(Timeline const& timeline, std::optional<std::size_t> only = std::nullopt)
         : timeline_(timeline), messages_(timeline), only_(only) {}
 
-    void hear(delivery::Observation const& one);
+    void hear(Observation const& one);
     /// In the order in which they were heard of; then those that nothing was heard of.
     [[nodiscard]] std::vector<MessageVerdict> all() const;
 
 private:
     // What was heard last, without its rules.
     struct Last {
-        delivery::ObservationKind kind;
+        ObservationKind kind;
         std::string instance;
         std::string object;
         bool may_not_forward = false;
@@ -49,14 +48,14 @@ private:
     };
 
     [[nodiscard]] std::string words(Course const& course) const;
-    [[nodiscard]] std::string why_not(Course const& course, Last const& last, delivery::Part part) const;
-    [[nodiscard]] MessageVerdict unheard(delivery::SendMessage const& send) const;
+    [[nodiscard]] std::string why_not(Course const& course, Last const& last, Part part) const;
+    [[nodiscard]] MessageVerdict unheard(SendMessage const& send) const;
 
-    delivery::Timeline const& timeline_;
-    delivery::MessageIndex messages_;
+    Timeline const& timeline_;
+    MessageIndex messages_;
     std::optional<std::size_t> only_;
     std::vector<Course> courses_;
     std::unordered_map<std::string, std::size_t> places_;
 };
 
-}  // namespace ssbroute::cli
+}  // namespace ssbroute::delivery

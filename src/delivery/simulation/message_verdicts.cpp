@@ -1,12 +1,10 @@
-#include "cli/message_verdicts.hpp"
+#include "delivery/simulation/message_verdicts.hpp"
 
 #include <fmt/format.h>
 #include <variant>
 
-namespace ssbroute::cli {
+namespace ssbroute::delivery {
 namespace {
-
-using namespace delivery;
 
 std::string times(std::size_t count) { return count == 1 ? "once" : fmt::format("{} times", count); }
 
@@ -109,4 +107,4 @@ std::string MessageVerdicts::why_not(Course const& course, Last const& last, Par
     }
 }
 
-}  // namespace ssbroute::cli
+}  // namespace ssbroute::delivery
