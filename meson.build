@@ -66,6 +66,7 @@ if not whole
 endif
 subdir('src/system')
 subdir('src/json')
+subdir('src/files')
 subdir('src/sql')
 subdir('src/import/catalog')
 subdir('src/import/tsql')

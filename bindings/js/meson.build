@@ -19,7 +19,7 @@ command = executable(
     package_commands,
     files('../../src/files/files.cpp', '../../src/import/included_files.cpp'),
     name_suffix: 'js',
-    dependencies: [api_dep, system_dep, cli11],
+    dependencies: [api_dep, output_dep, cli11],
     link_with: commit_library,
     link_args: [
         '-sALLOW_MEMORY_GROWTH',

@@ -23,6 +23,7 @@ if for_browsers
         'main_of_package.cpp',
         'options/numbers.cpp',
         'text/output.cpp',
+        'text/progress.cpp',
         'options/question_options.cpp',
         'commands/where.cpp',
         'text/where_summary.cpp',
@@ -87,6 +88,7 @@ cli_library = static_library(
         'options/network_input.cpp',
         'options/numbers.cpp',
         'text/output.cpp',
+        'text/progress.cpp',
         'options/question_options.cpp',
         'commands/report.cpp',
         'options/report_options.cpp',
@@ -101,11 +103,11 @@ cli_library = static_library(
         'text/where_text.cpp',
     ),
     bundled,
-    dependencies: [api_dep, conformance_dep, cli11],
+    dependencies: [api_dep, conformance_dep, output_dep, cli11],
 )
 cli_dep = declare_dependency(
     link_with: [cli_library, commit_library],
-    dependencies: [api_dep, conformance_dep, cli11],
+    dependencies: [api_dep, conformance_dep, output_dep, cli11],
 )
 
 cli_tests = executable(
@@ -127,6 +129,7 @@ command_tests = files(
     'tests/diff.bats',
     'tests/import.bats',
     'tests/lint.bats',
+    'tests/output_files.bats',
     'tests/program.bats',
     'tests/rules.bats',
     'tests/serve.bats',

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <iostream>
 #include <optional>
+#include <set>
 #include <system_error>
 #include <utility>
 
@@ -30,6 +31,7 @@ Expected<std::string> read_all(std::istream& stream, std::string const& name, st
 }
 
 Expected<std::string> read_file(std::string const& path, std::size_t most_bytes) {
+    record_input(path);
     errno = 0;
     std::ifstream file(path, std::ios::binary);
     if (!file) return tl::unexpected(Error{path, "expected a readable file: " + reason(errno)});
@@ -53,7 +55,16 @@ Expected<std::vector<std::string>> files_below(std::string const& directory) {
 
 std::string const standard_input = "-";
 
+std::set<std::string>& input_paths() {
+    static std::set<std::string> paths;
+    return paths;
+}
+
 }  // namespace
+
+void record_input(std::string const& path) { input_paths().insert(path); }
+
+std::vector<std::string> recorded_inputs() { return {input_paths().begin(), input_paths().end()}; }
 
 Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths, std::size_t most_bytes) {
     std::vector<Source> sources;
@@ -62,6 +73,7 @@ Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths
             if (std::cin.eof())
                 return tl::unexpected(
                     Error{known_as(path), "expected to be read once, found it at its end already"});
+            record_input(path);
             auto text = read_all(std::cin, known_as(path), most_bytes);
             if (!text) return tl::unexpected(std::move(text.error()));
             sources.push_back({path, std::move(*text)});

@@ -16,4 +16,8 @@ namespace ssbroute::formats {
 Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths,
                                            std::size_t most_bytes = std::string::npos);
 
+/// Protects a file from being overwritten by this process. read_sources calls it for everything it reads.
+void record_input(std::string const& path);
+std::vector<std::string> recorded_inputs();
+
 }  // namespace ssbroute::formats

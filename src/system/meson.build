@@ -1,7 +1,7 @@
 # What differs between systems.
 system_library = static_library(
     'ssbroute-system',
-    for_windows ? 'windows.cpp' : 'posix.cpp',
+    for_windows ? ['windows.cpp', 'windows_file.cpp'] : ['posix.cpp', 'posix_file.cpp'],
     # Boost.Process would need a library for its paths.
     cpp_args: for_windows ? '-DBOOST_PROCESS_USE_STD_FS' : [],
     dependencies: ssbroute_dep,

@@ -19,7 +19,10 @@
 
 namespace ssbroute::system {
 
-void prepare_standard_streams() { std::signal(SIGPIPE, SIG_IGN); }
+void prepare_standard_streams() {
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGXFSZ, SIG_IGN);
+}
 
 bool is_terminal(std::FILE* stream) { return isatty(fileno(stream)) == 1; }
 
@@ -96,7 +99,7 @@ public:
         sigset_t signals;
         sigemptyset(&signals);
         posix_spawnattr_setsigmask(&value_, &signals);
-        for (int const number : {SIGPIPE, SIGINT, SIGTERM}) sigaddset(&signals, number);
+        for (int const number : {SIGPIPE, SIGXFSZ, SIGINT, SIGTERM}) sigaddset(&signals, number);
         posix_spawnattr_setsigdefault(&value_, &signals);
     }
     SpawnAttributes(SpawnAttributes const&) = delete;

@@ -94,15 +94,7 @@ Expected<std::vector<api::AskedMessage>> Where::asked(formats::Import const& imp
 
 ExitStatus Where::write_repairs(formats::Import const& import,
                                 std::vector<api::AskedMessage> const& asked) const {
-    auto const& inputs = options_.files;
-    if (std::find(inputs.begin(), inputs.end(), *repairs_) != inputs.end())
-        return complain({"--fix " + *repairs_, "expected another file than those that are read"});
-    auto script = api::repair_script(import, asked, api::first_obstacle);
-    // By it SSMS tells that a script is UTF-8.
-    bool const is_ascii = std::all_of(script.begin(), script.end(),
-                                      [](char c) { return static_cast<unsigned char>(c) < 0x80; });
-    if (!is_ascii) script.insert(0, "\xEF\xBB\xBF");
-    return replace_file(*repairs_, script);
+    return replace_script(*repairs_, api::repair_script(import, asked, api::first_obstacle));
 }
 
 Expected<std::string> Where::answer_to(formats::Import const& import, api::AskedMessage const& asked,

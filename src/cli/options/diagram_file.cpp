@@ -17,17 +17,23 @@ bool ends_with(std::string_view text, std::string_view end) {
 
 void DiagramFile::add_to(CLI::App& command, std::string const& what,
                          std::vector<std::string> const& endings) {
+    default_ending_ = endings.front();
     auto const expected = fmt::format("{}", fmt::join(endings, " or "));
-    command.add_option("--diagram", name_, fmt::format("Draw {} to FILE, which ends in {}", what, expected))
+    command
+        .add_option("--diagram", name_,
+                    fmt::format("Draw {} to FILE ({}); - writes {} to standard output", what, expected,
+                                endings.front()))
         ->type_name("FILE")
         ->check([endings, expected](std::string const& file) {
             bool const is_known = std::any_of(endings.begin(), endings.end(),
                                               [&](std::string const& end) { return ends_with(file, end); });
-            return is_known ? std::string() : "expected a name that ends in " + expected;
+            return is_known || file == "-" ? std::string() : "expected a name that ends in " + expected;
         });
 }
 
-bool DiagramFile::ends_in(std::string_view ending) const { return ends_with(name_, ending); }
+bool DiagramFile::ends_in(std::string_view ending) const {
+    return ends_with(name_ == "-" ? default_ending_ : name_, ending);
+}
 
 ExitStatus DiagramFile::write(std::string_view text) const { return replace_file(name_, text); }
 

@@ -24,6 +24,7 @@ public:
 
 private:
     std::string name_;
+    std::string default_ending_;
 };
 
 }  // namespace ssbroute::cli

@@ -96,7 +96,7 @@ where() {
 
 @test "--fix does not write over what it reads" {
     tables
-    refused "--fix tables.sql: expected another file" ssbroute where --to OrderLines --from Sales --fix tables.sql tables.sql
+    refused "refusing to overwrite input file tables.sql" ssbroute where --to OrderLines --from Sales --fix tables.sql tables.sql
     refused "missing/repairs.sql: could not be written" \
         ssbroute where --to OrderLines --from Sales --fix missing/repairs.sql tables.sql
 }

@@ -3,8 +3,8 @@
 #include <cstdio>
 #include <cstdlib>
 #include <fmt/format.h>
-#include <fstream>
 
+#include "files/output_file.hpp"
 #include "json/json_text.hpp"
 #include "system/system.hpp"
 
@@ -30,6 +30,10 @@ std::string_view escape(Style style) {
         case Style::open: return "\x1b[33m";
     }
     return "";
+}
+
+void print_diagnostic(std::string_view message) {
+    std::fputs(fmt::format("ssbroute: {}\n", visible(message)).c_str(), stderr);
 }
 
 }  // namespace
@@ -58,9 +62,12 @@ std::string visible(std::string_view text) {
     std::string result;
     result.reserve(text.size());
     for (char const c : text) {
-        bool const is_control = static_cast<unsigned char>(c) < 0x20 || c == '\x7f';
-        if (is_control)
-            result += fmt::format("\\u{:04x}", c);
+        auto const byte = static_cast<unsigned char>(c);
+        // In UTF-8, the C1 controls U+0080 to U+009F are C2 80 to C2 9F.
+        bool const ends_c1_control = byte >= 0x80 && byte <= 0x9F && result.ends_with('\xC2');
+        if (ends_c1_control) result.pop_back();
+        if (byte < 0x20 || byte == 0x7F || ends_c1_control)
+            result += fmt::format("\\u{:04x}", byte);
         else
             result += c;
     }
@@ -68,15 +75,20 @@ std::string visible(std::string_view text) {
 }
 
 ExitStatus replace_file(std::string const& name, std::string_view text) {
-    std::ofstream file(name, std::ios::binary);
-    file << text;
-    file.close();
-    return file ? ExitStatus::done : complain({name, "could not be written"});
+    auto const written = formats::write_output(name, text);
+    return written ? ExitStatus::done : complain(written.error());
+}
+
+ExitStatus replace_script(std::string const& name, std::string_view text) {
+    auto const backup = formats::write_script(name, text);
+    if (!backup) return complain(backup.error());
+    if (!backup->empty())
+        print_diagnostic(fmt::format("replaced {}; a backup of the old file is in {}", name, *backup));
+    return ExitStatus::done;
 }
 
 ExitStatus complain(Error const& error) {
-    auto const line = "ssbroute: " + visible(formats::place_and_message(error)) + "\n";
-    std::fputs(line.c_str(), stderr);
+    print_diagnostic(formats::place_and_message(error));
     return ExitStatus::unusable;
 }
 

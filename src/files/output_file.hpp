@@ -1,0 +1,27 @@
+// Output files. Every file that the program writes goes through here.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "model/error.hpp"
+
+namespace ssbroute::formats {
+
+enum class Overwrite : std::uint8_t { refuse_input, allow_input };
+
+/// Fails if the path is a directory, is in a missing directory, is read-only, or is an input that has been
+/// read under any name. Call it before a long run; writing checks again.
+Expected<void> check_output(std::string const& path, Overwrite overwrite = Overwrite::refuse_input);
+
+/// Replaces a regular file atomically, keeping its permissions and any symbolic links to it. Devices and
+/// pipes are written in place, and `-` is standard output.
+Expected<void> write_output(std::string const& path, std::string_view text,
+                            Overwrite overwrite = Overwrite::refuse_input);
+
+/// Writes a T-SQL script. An existing file is first copied to `PATH.bak`, or `PATH.2.bak` and so on, unless
+/// it is empty or an unedited generated script. Returns the name of the backup, or an empty string.
+Expected<std::string> write_script(std::string const& path, std::string_view script);
+
+}  // namespace ssbroute::formats

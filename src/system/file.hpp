@@ -1,0 +1,19 @@
+// File operations that the standard library lacks.
+#pragma once
+
+#include <cstdio>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+namespace ssbroute::system {
+
+/// Whether the stream is connected to the file at `path`.
+bool is_open_as(std::FILE* stream, std::string const& path);
+
+/// Creates a file that must not exist yet and flushes it to disk. A failure leaves no file behind. On POSIX
+/// systems the file gets the permissions of `original`, if that exists, and where allowed its owner and
+/// group.
+std::error_code create_file(std::string const& path, std::string_view text, std::string const& original);
+
+}  // namespace ssbroute::system
