@@ -160,7 +160,8 @@ void Importer::read_script(Source const& source, std::string const& instance, Sc
     result_.sources.push_back({source.name, "T-SQL"});
     for (auto& one : read.messages)
         result_.messages.push_back({std::move(one.server), std::move(one.message), std::nullopt,
-                                    std::move(one.place), std::move(one.from_service_name)});
+                                    std::move(one.place), std::move(one.from_service_name),
+                                    std::move(one.dialog)});
     if (!read.concerns_routing)
         result_.reported.push_back(
             {{source.name}, Severity::warning, "found no statement that has to do with routing"});

@@ -4,6 +4,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "import/facts_json.hpp"
 #include "import/import.hpp"
 #include "json/object_reader.hpp"
 #include "json/scenario_json.hpp"
@@ -35,12 +36,14 @@ Expected<ServiceOfDatabase> read_service_of_database(Json const& value) {
 }
 
 Expected<ImportedInstance> read_imported_instance(Json const& value) {
-    ObjectReader reader(value, {"name", "instance", "assumptions", "services_without_contract"});
+    ObjectReader reader(value, {"name", "instance", "assumptions", "services_without_contract", "facts"});
     auto name = reader.required_text("name");
     auto instance = reader.made("instance", reader.require("instance"), read_instance);
-    Background background{reader.list("assumptions", reader.find("assumptions"), read_assumption),
-                          reader.list("services_without_contract", reader.find("services_without_contract"),
-                                      read_service_of_database)};
+    Background background{
+        reader.list("assumptions", reader.find("assumptions"), read_assumption),
+        reader.list("services_without_contract", reader.find("services_without_contract"),
+                    read_service_of_database),
+        reader.made("facts", reader.find("facts"), read_server_facts).value_or(ServerFacts{})};
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return ImportedInstance{std::move(name), std::move(*instance), std::move(background)};
 }
@@ -52,6 +55,7 @@ OrderedJson write_imported_instance(ImportedInstance const& one) {
     for (auto const& [database, service] : one.background.services_without_contract)
         value["services_without_contract"].push_back(
             OrderedJson{{"database", database}, {"service", service}});
+    if (auto facts = write_facts(one.background.facts); !facts.empty()) value["facts"] = std::move(facts);
     return value;
 }
 
@@ -64,30 +68,24 @@ struct PlacedMessage {
 Expected<PlacedMessage> read_imported_message(Json const& value) {
     ObjectReader reader(value,
                         {"instance", "origin_database", "sent_by", "to_service_name", "to_broker_instance",
-                         "conversation_begun_at", "transmission_status", "from_service_name"});
+                         "conversation_begun_at", "transmission_status", "from_service_name", "dialog"});
     auto instance = reader.text("instance");
     auto from = reader.text("from_service_name");
     auto status = reader.text("transmission_status");
+    auto dialog = reader.made("dialog", reader.find("dialog"), read_dialog_facts);
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
     auto its_own = value;
     its_own.erase("instance");
+    its_own.erase("dialog");
     its_own.erase("transmission_status");
     its_own.erase("from_service_name");
     auto message = read_message(its_own);
     if (!message) return tl::unexpected(std::move(message.error()));
     ImportedMessage imported{"", std::move(*message), std::move(status)};
     if (from) imported.from_service_name = ServiceName(std::move(*from));
+    if (dialog) imported.dialog = std::move(*dialog);
     return PlacedMessage{std::move(instance), std::move(imported)};
-}
-
-Expected<std::uint64_t> read_count_from_one(Json const& value) {
-    constexpr std::uint64_t greatest = 9007199254740991;  // that every reader of JSON knows exactly
-    if (value.is_number_unsigned()) {
-        auto const count = value.get<std::uint64_t>();
-        if (count >= 1 && count <= greatest) return count;
-    }
-    return tl::unexpected(Error{"", expected_but_found("a whole number from 1", value)});
 }
 
 Expected<Severity> read_severity(Json const& value) {
@@ -143,6 +141,7 @@ OrderedJson write_imported_message(ImportedMessage const& message) {
     value.update(write_message(message.message));
     if (message.from_service_name) value["from_service_name"] = message.from_service_name->text();
     if (message.transmission_status) value["transmission_status"] = *message.transmission_status;
+    if (auto dialog = write_facts(message.dialog); !dialog.empty()) value["dialog"] = std::move(dialog);
     return value;
 }
 

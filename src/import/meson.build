@@ -1,6 +1,7 @@
 # Scripts, exports and JSON to instances, and instances to T-SQL.
 import_sources = files(
     'emit_tsql.cpp',
+    'facts_json.cpp',
     'foreign_files.cpp',
     'import.cpp',
     'import_json.cpp',

@@ -281,6 +281,7 @@ Complaints Server::drop_service(std::string_view database, std::string_view serv
     auto* entry = databases_.find(database);
     if (entry == nullptr) return no_database(database);
     entry->without_contract.erase(std::string(service));
+    entry->facts.services.erase(std::string(service));
     if (entry->services.remove(service)) return {};
     return without_effect_unless(!entry->knows_services && !entry->services.was_removed(service),
                                  numbered(15151, fmt::format("there is no service {} in database {}",
@@ -355,6 +356,7 @@ Complaints Server::alter_unknown_route(DatabaseEntry& entry, std::string_view ro
 Complaints Server::drop_route(std::string_view database, std::string_view route) {
     auto* entry = databases_.find(database);
     if (entry == nullptr) return no_database(database);
+    if (auto const* existing = entry->routes.find(route)) entry->facts.routes.erase(existing->name);
     if (entry->routes.remove(route)) return {};
     return without_effect_unless(!entry->knows_routes && !entry->routes.was_removed(route),
                                  no_route(route, entry->name));
@@ -364,34 +366,29 @@ Complaints Server::drop_route(std::string_view database, std::string_view route)
 
 void Server::set_endpoint(std::optional<int> port, std::optional<MessageForwarding> forwarding) {
     if (port) port_ = port;
-    has_no_endpoint_ = false;
+    if (!is_known_to_be(facts_.endpoint.exists, true)) facts_.endpoint.exists = Known<bool>{true};
     if (forwarding) forwarding_ = *forwarding;
 }
 
-void Server::name_endpoint(std::string_view endpoint) { endpoint_ = std::string(endpoint); }
-
-Complaints Server::drop_endpoint(std::string_view endpoint) {
-    if (!endpoint_ || !ascii::equal_without_case(*endpoint_, endpoint))
-        return without_effect(
-            numbered(15151, fmt::format("no Service Broker endpoint {} is known", in_quotes(endpoint))));
-    endpoint_.reset();
+void Server::drop_endpoint(Place const& place) {
     port_.reset();
     assumed_port_.reset();
-    has_no_endpoint_ = true;
+    loaded_addresses_.clear();
+    facts_.endpoint = {.exists = Known<bool>{false, place}};
     forwarding_ = MessageForwarding::disabled;
-    return {};
 }
 
 void Server::assume_port(int port) {
-    bool const is_needed = !port_ && !has_no_endpoint_ && loaded_addresses_.empty() && !hosts_.empty();
+    bool const is_needed = !port_ && !is_known_to_be(facts_.endpoint.exists, false) &&
+                           loaded_addresses_.empty() && !facts_.hosts.empty();
     if (is_needed) assumed_port_ = port;
 }
 
 void Server::add_host(std::string_view host) {
     if (!Address(fmt::format("TCP://{}:1", host)).is_well_formed()) return;
     bool const is_known =
-        std::any_of(hosts_.begin(), hosts_.end(), [&](auto const& one) { return is(one, host); });
-    if (!is_known) hosts_.emplace_back(host);
+        std::any_of(facts_.hosts.begin(), facts_.hosts.end(), [&](auto const& one) { return is(one, host); });
+    if (!is_known) facts_.hosts.emplace_back(host);
 }
 
 // Exports.
@@ -412,6 +409,7 @@ void Server::set_identifier(std::string_view database, BrokerIdentifier identifi
 Complaints Server::set_routes(std::string_view database, std::vector<Route> routes) {
     auto& entry = database_or_new(database);
     entry.routes = {};
+    entry.facts.routes.clear();
     entry.is_known = entry.knows_routes = true;
     doubts_.remove(database);
     Complaints complaints;
@@ -427,6 +425,8 @@ void Server::set_services(std::string_view database, std::vector<ServiceName> se
                           std::vector<ServiceName> const& without_contract) {
     auto& entry = database_or_new(database);
     entry.services = {};
+    entry.facts.services.clear();
+    entry.queue_statuses.clear();
     entry.is_known = entry.knows_services = true;
     for (auto& service : services) {
         auto const name = service.text();
@@ -482,6 +482,7 @@ void Server::doubt(std::string_view database, std::string sentence) {
 }
 
 void Server::restore(Background const& background) {
+    restore_facts(background.facts);
     for (auto const& [database, service] : background.services_without_contract)
         if (auto* entry = databases_.find(database)) entry->without_contract.insert(service);
     for (auto const& one : background.assumptions) {
@@ -496,7 +497,9 @@ void Server::restore(Background const& background) {
                 break;
             case Unknown::port:
                 for (auto const& address : loaded_addresses_)
-                    if (address.is_network() && address.is_well_formed()) add_host(host_of(address));
+                    if (address.is_network() && address.is_well_formed() &&
+                        !is_this_computer(host_of(address)))
+                        add_host(host_of(address));
                 loaded_addresses_.clear();
                 break;
             case Unknown::statement: doubt(one.database, one.sentence); break;
@@ -509,10 +512,10 @@ Background Server::background() const {
     bool knows_services = true;
     databases_.for_each([&](DatabaseEntry const& entry) {
         if (!is_shown(entry)) return;
-        result.facts.databases[entry.name] = entry.facts;
+        result.facts.databases[entry.name] = facts_of(entry);
         knows_services = knows_services && entry.knows_services;
         entry.services.for_each([&](ServiceName const& service) {
-            if (entry.without_contract.contains(service.text()))
+            if (has_no_contract(entry, service))
                 result.services_without_contract.push_back({entry.name, service.text()});
         });
         if (entry.knows_routes) return;
@@ -560,7 +563,7 @@ Expected<Instance> Server::instance() const {
     };
     if (auto const port = port_ ? port_ : assumed_port_) {
         std::vector<std::string> hosts = {"localhost", "127.0.0.1", "[::1]"};
-        hosts.insert(hosts.end(), hosts_.begin(), hosts_.end());
+        hosts.insert(hosts.end(), facts_.hosts.begin(), facts_.hosts.end());
         for (auto const& host : hosts) {
             Address address(fmt::format("TCP://{}:{}", host, *port));
             if (!is_there(address)) parts.addresses.push_back(std::move(address));

@@ -1,14 +1,17 @@
 // An instance while scripts and exports of it are read: its catalog views, and what statements do to them.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 #include <vector>
 
 #include "import/catalog/in_order.hpp"
@@ -29,6 +32,21 @@ enum class BrokerChange : std::uint8_t { enable, disable, renew };
 
 /// Whether a service was made with contracts. Without one it can begin conversations, not be their target.
 enum class Contracts : std::uint8_t { none, some };
+
+/// A group of facts that a statement can change.
+enum class Topic : std::uint8_t {
+    broker,
+    master_key,
+    trustworthy,
+    owner,
+    bindings,
+    queues,
+    contracts,
+    endpoint
+};
+inline constexpr std::array all_topics = {Topic::broker,    Topic::master_key, Topic::trustworthy,
+                                          Topic::owner,     Topic::bindings,   Topic::queues,
+                                          Topic::contracts, Topic::endpoint};
 
 /// What the server would say to a statement. An error has no effect; a warning is a definition that the
 /// server would refuse and that was taken all the same.
@@ -78,8 +96,6 @@ public:
     /// further than it must.
     bool any_route(std::string_view database, std::function<bool(Route const&)> const& test) const;
     bool any_service(std::string_view database, std::function<bool(ServiceName const&)> const& test) const;
-    /// The Service Broker endpoint that was made last and not dropped.
-    [[nodiscard]] std::optional<std::string> const& endpoint() const { return endpoint_; }
     /// Whether something has said which databases there are, and not only what some of them hold.
     [[nodiscard]] bool knows_its_databases() const { return knows_databases_; }
     /// Whether all routes, or services, of a database were given.
@@ -92,6 +108,16 @@ public:
     ServerFacts& facts() { return facts_; }
     /// The facts of one database, which is added if it is not there.
     DatabaseFacts& facts(std::string_view database) { return database_or_new(database).facts; }
+
+    /// Applies to every service on the queue, including those that are created later.
+    void set_queue_status(std::string_view database, std::string_view schema, std::string_view queue,
+                          Fact<bool> is_enabled);
+    void create_binding(std::string_view database, std::string_view binding, Known<std::string> service);
+    void drop_binding(std::string_view database, std::string_view binding, Place const& place);
+    /// Makes facts about one database unknown, if it exists.
+    void forget(std::string_view database, Topic topic);
+    /// The same for the whole server. Returns how many objects it visited.
+    std::size_t forget(Topic topic);
 
     // What statements do.
 
@@ -120,14 +146,14 @@ public:
 
     /// CREATE or ALTER ENDPOINT ... FOR SERVICE_BROKER; what is not given stays. There is one at most.
     void set_endpoint(std::optional<int> port, std::optional<MessageForwarding> forwarding);
-    void name_endpoint(std::string_view endpoint);
+
     /// DROP ENDPOINT: no port is known any more, and nothing is forwarded.
-    Complaints drop_endpoint(std::string_view endpoint);
+    void drop_endpoint(Place const& place);
     /// The port, if nothing says it and there may be an endpoint; for a server whose computer has a name.
     void assume_port(int port);
     /// Another name of the computer it runs on; what cannot stand in an address is passed over.
     void add_host(std::string_view host);
-    [[nodiscard]] std::vector<std::string> const& hosts() const { return hosts_; }
+    [[nodiscard]] std::vector<std::string> const& hosts() const { return facts_.hosts; }
     /// An identifier that stands for the unknown one of a database.
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
     /// Something that may have changed routes of a database, or of any (empty), was not evaluated.
@@ -171,6 +197,10 @@ private:
         bool knows_routes = false;
         bool knows_services = false;
         DatabaseFacts facts = {};
+        /// Set by scripts, by lowercase schema and name. These override the status in `facts`.
+        std::map<std::pair<std::string, std::string>, Fact<bool>> queue_statuses = {};
+        /// The service of each remote service binding that a script created, by lowercase name.
+        std::map<std::string, std::string> bindings = {};
     };
     // What was not evaluated; more than a few sentences are counted.
     struct Doubts {
@@ -184,6 +214,9 @@ private:
     static void add_built_in_services(DatabaseEntry& entry);
     Complaints alter_unknown_route(DatabaseEntry& entry, std::string_view route,
                                    RouteDefinition const& definition, UtcTime now);
+    static DatabaseFacts facts_of(DatabaseEntry const& entry);
+    static bool has_no_contract(DatabaseEntry const& entry, ServiceName const& service);
+    void restore_facts(ServerFacts const& saved);
     void restore(Background const& background);
     void set_state(DatabaseEntry& entry, std::optional<BrokerIdentifier> service_broker_guid, Broker broker);
     [[nodiscard]] bool is_shown(DatabaseEntry const& entry) const;
@@ -203,15 +236,12 @@ private:
     ServerFacts facts_;  // without those of databases
     InOrder<DatabaseEntry, WithoutCase> databases_;
     std::unordered_map<std::string, std::size_t> enabled_identifiers_;  // by their canonical spelling
-    std::optional<std::string> endpoint_;
     std::optional<int> port_;
     MessageForwarding forwarding_ = MessageForwarding::disabled;
-    std::vector<std::string> hosts_;
     std::vector<Address> loaded_addresses_;
     std::vector<ServiceName> pending_route_requests_;
     InOrder<Doubts, WithoutCase> doubts_;
     std::optional<int> assumed_port_;
-    bool has_no_endpoint_ = false;
     bool knows_databases_ = false;
     bool shows_master_ = false;
 };

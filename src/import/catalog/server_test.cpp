@@ -466,14 +466,11 @@ TEST(Server, WhatIsNotGivenOfAnEndpointStays) {
 
 TEST(Server, ADroppedEndpointIsGone) {
     Server server("S");
-    server.name_endpoint("Broker");
     server.set_endpoint(4022, MessageForwarding::enabled);
-    EXPECT_EQ(server.endpoint(), "Broker");
-    EXPECT_THAT(said(server.drop_endpoint("Other")), StartsWith("error: message 15151: "));
-    EXPECT_THAT(server.drop_endpoint("BROKER"), IsEmpty());
+    server.drop_endpoint({});
     EXPECT_THAT(addresses(server), IsEmpty());
     EXPECT_EQ(server.instance()->message_forwarding(), MessageForwarding::disabled);
-    EXPECT_THAT(said(server.drop_endpoint("Broker")), StartsWith("error: message 15151: "));
+    EXPECT_TRUE(is_known_to_be(server.facts().endpoint.exists, false));
 }
 
 // --- what is not given ---
@@ -564,11 +561,7 @@ TEST(Server, APortIsAssumedWhereNothingSaysIt) {
     EXPECT_EQ(addresses_with([](Server&) {}).back(), "TCP://db1:4022");
     EXPECT_EQ(addresses_with([](Server& server) { server.set_endpoint(5000, std::nullopt); }).back(),
               "TCP://db1:5000");
-    EXPECT_THAT(addresses_with([](Server& server) {
-                    server.name_endpoint("E");
-                    server.drop_endpoint("E");
-                }),
-                IsEmpty());
+    EXPECT_THAT(addresses_with([](Server& server) { server.drop_endpoint({}); }), IsEmpty());
     Server nameless("(local)");
     nameless.assume_port(4022);
     EXPECT_THAT(addresses(nameless), IsEmpty());

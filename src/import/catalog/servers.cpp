@@ -5,6 +5,23 @@
 #include <fmt/format.h>
 
 namespace ssbroute::formats {
+namespace {
+
+std::string_view without_protocol(std::string_view server) {
+    for (std::string_view const prefix : {"tcp:", "np:\\\\", "np:", "lpc:", "admin:"})
+        if (ascii::equal_without_case(server.substr(0, prefix.size()), prefix))
+            return server.substr(prefix.size());
+    return server;
+}
+
+// The protocol and the default port do not distinguish servers.
+std::string server_key(std::string_view server) {
+    constexpr std::string_view default_port = ",1433";
+    if (server.ends_with(default_port)) server.remove_suffix(default_port.size());
+    return ascii::lower(without_protocol(server));
+}
+
+}  // namespace
 
 bool is_this_computer(std::string_view host) {
     constexpr std::array<std::string_view, 6> names = {".",         local_server, "localhost",
@@ -14,16 +31,17 @@ bool is_this_computer(std::string_view host) {
 }
 
 Server& Servers::named(std::string_view name) {
-    auto const [place, is_new] = places_.emplace(ascii::lower(name), servers_.size());
+    auto const [place, is_new] = places_.emplace(server_key(name), servers_.size());
     if (is_new) {
         servers_.emplace_back(std::string(name), strictness_);
-        auto const host = name.substr(0, name.find_first_of("\\,"));
+        auto const server = without_protocol(name);
+        auto const host = server.substr(0, server.find_first_of("\\,"));
         if (!is_this_computer(host)) servers_.back().add_host(host);
     }
     return servers_[place->second];
 }
 
-bool Servers::has(std::string_view name) const { return places_.contains(ascii::lower(name)); }
+bool Servers::has(std::string_view name) const { return places_.contains(server_key(name)); }
 
 void Servers::assume_ports() {
     constexpr int conventional_port = 4022;  // CREATE ENDPOINT

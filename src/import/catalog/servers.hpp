@@ -28,6 +28,7 @@ public:
 
     /// The server of this name, made where it is met for the first time. It stays where it is.
     Server& named(std::string_view name);
+    [[nodiscard]] Strictness strictness() const { return strictness_; }
     [[nodiscard]] bool has(std::string_view name) const;
     [[nodiscard]] std::deque<Server> const& all() const { return servers_; }
     /// Endpoints whose port nothing says are taken to have the conventional one, but where several servers

@@ -30,10 +30,12 @@ std::optional<QueriedView> view(std::vector<std::optional<Name>> const& parts) {
         std::string_view name;
         QueriedView view;
     };
-    constexpr std::array<Known, 5> known{{{"routes", QueriedView::routes},
+    constexpr std::array<Known, 7> known{{{"routes", QueriedView::routes},
                                           {"services", QueriedView::services},
                                           {"databases", QueriedView::databases},
                                           {"endpoints", QueriedView::endpoints},
+                                          {"symmetric_keys", QueriedView::symmetric_keys},
+                                          {"service_contract_usages", QueriedView::contract_usages},
                                           {"service_broker_endpoints", QueriedView::endpoints}}};
     auto const& name = parts.back()->text;
     if (parts.size() > 3) return std::nullopt;  // of another server
@@ -48,7 +50,7 @@ std::optional<QueriedView> view(std::vector<std::optional<Name>> const& parts) {
 
 // One row of each database is not what a view of the server has.
 bool is_of_a_database(QueriedView view) {
-    return view == QueriedView::routes || view == QueriedView::services;
+    return view != QueriedView::databases && view != QueriedView::endpoints;
 }
 
 // Whether `count OPERATOR number` says that there is a row, or that there is none.
@@ -222,6 +224,10 @@ std::optional<CatalogueQuery::Comparison> ConditionBuilder::row_comparison(Node 
         }
     };
     CatalogueQuery::Comparison result{column(*children(node).find(Kind::column)), operator_of(node.kind)};
+    if (node.kind == Kind::row_by_name) {
+        auto const other_view = source_.qualified_name(*children(node).find(Kind::qualified_name));
+        result.column = ascii::lower(other_view.back()->text) + ".name";
+    }
     if (node.kind == Kind::row_is_null) {
         result.comparison = is_negated(node) ? Operator::is_not_null : Operator::is_null;
         return result;

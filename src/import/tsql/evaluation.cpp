@@ -1,5 +1,6 @@
 #include "import/tsql/evaluation.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <functional>
 #include <optional>
@@ -132,10 +133,10 @@ Truth passes_all(std::vector<Wanted> const& wanted, QueriedView view, CellOf con
     return truth;
 }
 
-// `name = 'text'`, which is looked up and not searched for.
-std::optional<std::string> wanted_name(std::vector<Wanted> const& wanted) {
+// `column = 'text'`, which is looked up and not searched for.
+std::optional<std::string> wanted_name(std::vector<Wanted> const& wanted, std::string_view column = "name") {
     for (auto const& one : wanted) {
-        bool const is_name = one.column == "name" && one.comparison == Comparison::Operator::equal;
+        bool const is_name = one.column == column && one.comparison == Comparison::Operator::equal;
         if (is_name && one.values.size() == 1 && one.values.front().kind == Value::Kind::text)
             return std::string(without_trailing_spaces(one.values.front().text));
     }
@@ -168,8 +169,8 @@ Value cell_of_database(Server const& server, std::string const& database, std::s
     return {};
 }
 
-Value cell_of_endpoint(std::string const& endpoint, std::string_view column) {
-    if (column == "name") return text_value(endpoint);
+Value cell_of_endpoint(EndpointFacts const& endpoint, std::string_view column) {
+    if (column == "name" && endpoint.name) return text_value(endpoint.name->value);
     if (column == "type_desc") return text_value("SERVICE_BROKER");
     if (column == "type") return {Value::Kind::number, "3"};
     if (column == "protocol_desc") return text_value("TCP");
@@ -237,6 +238,11 @@ Value Evaluation::value(Operand const& operand) {
                 name.kind == Value::Kind::text ? server_.identifier(name.text) : std::nullopt;
             return identifier ? text_value(identifier->text()) : Value{};
         }
+        case Operand::Kind::endpoint_name: {
+            auto const& endpoint = server_.facts().endpoint;
+            if (is_known_to_be(endpoint.exists, false)) return null_value();
+            return text_value(endpoint.name ? std::string_view(endpoint.name->value) : unnamed_endpoint);
+        }
         case Operand::Kind::other: break;
     }
     return {};
@@ -280,6 +286,8 @@ Truth Evaluation::exists(CatalogueQuery const& query) {
         case QueriedView::services: return exists_service(query);
         case QueriedView::databases: return exists_database(query);
         case QueriedView::endpoints: return exists_endpoint(query);
+        case QueriedView::symmetric_keys: return exists_key(query);
+        case QueriedView::contract_usages: return exists_contract_usage(query);
     }
     return Truth::not_known;
 }
@@ -336,9 +344,35 @@ Truth Evaluation::exists_database(CatalogueQuery const& query) {
 Truth Evaluation::exists_endpoint(CatalogueQuery const& query) {
     auto const wanted = evaluated(query, *this);
     Search search(wanted, query.view, work_);
-    if (auto const& endpoint = server_.endpoint())
-        search.row([&](std::string_view column) { return cell_of_endpoint(*endpoint, column); });
+    auto const& endpoint = server_.facts().endpoint;
+    if (endpoint.name || is_known_to_be(endpoint.exists, true))
+        search.row([&](std::string_view column) { return cell_of_endpoint(endpoint, column); });
+    missed_rows_ |= search.found() == Truth::no && !endpoint.exists;
     return search.found();
+}
+
+// The master key is the only symmetric key that is tracked.
+Truth Evaluation::exists_key(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    if (wanted.size() != 1 || wanted_name(wanted) != "##MS_DatabaseMasterKey##" ||
+        !server_.has_database(database))
+        return Truth::not_known;
+    auto const& has_key = server_.facts(database).has_master_key;
+    return has_key ? known(has_key->value) : Truth::not_known;
+}
+
+Truth Evaluation::exists_contract_usage(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    auto const service = wanted_name(wanted, "services.name");
+    auto const contract = wanted_name(wanted, "service_contracts.name");
+    if (wanted.size() != 2 || !service || !contract || !server_.has_service(database, *service))
+        return Truth::not_known;
+    auto const& contracts = server_.facts(database).services[*service].contracts;
+    if (!contracts) return Truth::not_known;
+    return known(std::find(contracts->value.begin(), contracts->value.end(), *contract) !=
+                 contracts->value.end());
 }
 
 Truth Evaluation::compare(ComparisonOfValues const& comparison) {

@@ -41,6 +41,9 @@ struct Value {
     friend bool operator==(Value const&, Value const&) = default;
 };
 
+/// What a script gets when it looks up the endpoint's name and no file gives it.
+inline constexpr std::string_view unnamed_endpoint = "(the Service Broker endpoint)";
+
 /// By their names with the `@`, in lower case.
 using Variables = std::unordered_map<std::string, Value>;
 
@@ -75,6 +78,8 @@ private:
     Truth exists_service(CatalogueQuery const& query);
     Truth exists_database(CatalogueQuery const& query);
     Truth exists_endpoint(CatalogueQuery const& query);
+    Truth exists_key(CatalogueQuery const& query);
+    Truth exists_contract_usage(CatalogueQuery const& query);
     Truth compare(ComparisonOfValues const& comparison);
     bool has_database(std::string const& database);
     // The database that a query looks into.

@@ -259,7 +259,7 @@ TEST_F(EvaluationTest, DatabasesAreFoundWithTheirBroker) {
 
 TEST_F(EvaluationTest, AnEndpointIsFoundByItsName) {
     EXPECT_EQ(truth(exists(QueriedView::endpoints, {named("Broker")})), Truth::no);
-    server_.name_endpoint("Broker");
+    server_.facts().endpoint.name = Known<std::string>{"Broker"};
     EXPECT_EQ(truth(exists(QueriedView::endpoints, {named("BROKER")})), Truth::yes);
     EXPECT_EQ(truth(exists(QueriedView::endpoints, {named("Other")})), Truth::no);
     EXPECT_EQ(truth(exists(QueriedView::endpoints,

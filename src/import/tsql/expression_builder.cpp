@@ -5,6 +5,7 @@
 
 #include "import/tsql/excerpt.hpp"
 #include "model/ascii.hpp"
+#include "model/utf_8.hpp"
 
 namespace ssbroute::formats::tsql {
 
@@ -24,6 +25,7 @@ Operand ExpressionBuilder::operand(Node const& node) const {
         case Kind::number: return {number, excerpt(text), std::move(place)};
         case Kind::null: return {null, excerpt(text), std::move(place)};
         case Kind::current_database: return {current_database, excerpt(text), std::move(place)};
+        case Kind::endpoint_name: return {endpoint_name, excerpt(text), std::move(place)};
         case Kind::character: return character(node, std::move(place));
         case Kind::quoted_name:
             return {quoted_name, excerpt(text), std::move(place),
@@ -38,13 +40,17 @@ Operand ExpressionBuilder::operand(Node const& node) const {
     }
 }
 
-// CHAR of ASCII, whatever the code page; NCHAR of the same is no other.
+// Beyond ASCII, CHAR depends on the code page, and NCHAR on the collation once surrogates are involved.
 Operand ExpressionBuilder::character(Node const& node, Place place) const {
     auto const digits = source_.text(children(node).front());
     unsigned code = 0;
     auto const [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), code);
-    if (error == std::errc() && end == digits.data() + digits.size() && code > 0 && code < 0x80)
-        return {Operand::Kind::constant, std::string(1, static_cast<char>(code)), std::move(place)};
+    unsigned const limit = ascii::lower(source_.text(node).front()) == 'n' ? 0xD800U : 0x80U;
+    if (error == std::errc() && end == digits.data() + digits.size() && code < limit) {
+        std::string text;
+        append(text, code);
+        return {Operand::Kind::constant, std::move(text), std::move(place)};
+    }
     return {Operand::Kind::other, excerpt(source_.text(node)), std::move(place)};
 }
 

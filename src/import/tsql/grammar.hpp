@@ -190,16 +190,23 @@ struct verb_of_database : seq<word<Verb>, word<"DATABASE">, not_at<special_datab
 struct word_of_service : seq<word<"SERVICE">, not_at<keyword<"MASTER">, _, keyword<"KEY">>> {};
 struct execute_word : seq<sor<word<"EXECUTE">, word<"EXEC">>, not_at<keyword<"AS">>> {};
 
+struct master_key_words : seq<word<"MASTER">, word<"KEY">> {};
+struct binding_words : seq<word<"REMOTE">, word<"SERVICE">, word<"BINDING">> {};
+struct begins_setting
+    : sor<seq<sor<word<"CREATE">, word<"ALTER">, word<"DROP">>,
+              sor<keyword<"QUEUE">, keyword<"AUTHORIZATION">, master_key_words, binding_words>>,
+          keyword<"RESTORE">> {};
+
 /// The first of the first words of the statements below.
 struct recognised_words {
     static constexpr auto all = std::to_array<std::string_view>(
-        {"alter",  "begin",    "break",  "continue", "create", "declare", "deny",      "drop",
-         "exec",   "execute",  "goto",   "grant",    "if",     "insert",  "raiserror", "return",
-         "revoke", "rollback", "select", "set",      "update", "use",     "while"});
+        {"alter",  "begin",   "break",    "continue", "create", "declare", "deny",      "drop",
+         "exec",   "execute", "goto",     "grant",    "if",     "insert",  "raiserror", "restore",
+         "return", "revoke",  "rollback", "select",   "set",    "update",  "use",       "while"});
 };
 /// The first words of the statements below.
 struct recognised_beginning
-    : sor<definition_of_module,
+    : sor<definition_of_module, begins_setting,
           seq<word<"CREATE">, sor<keyword<"ROUTE">, keyword<"SERVICE">, keyword<"ENDPOINT">>>,
           seq<word<"CREATE">, word<"EVENT">, keyword<"NOTIFICATION">>, verb_of_database<"CREATE">,
           seq<word<"ALTER">, sor<keyword<"ROUTE">, keyword<"ENDPOINT">, word_of_service>>,
@@ -266,8 +273,13 @@ struct identifier_of
                word<"FROM">, word<"SYS">, period, word<"DATABASES">, word<"WHERE">, word<"NAME">, symbol<'='>,
                understood<simple_sum>, one<')'>>,
           _> {};
-struct simple_operand
-    : sor<string, number, null, variable, current_database, character, quoted_name, identifier_of> {};
+/// (SELECT name FROM sys.service_broker_endpoints)
+struct selected_endpoint
+    : seq<node<Kind::endpoint_name, open_parenthesis, word<"SELECT">, word<"NAME">, word<"FROM">, word<"SYS">,
+               period, word<"SERVICE_BROKER_ENDPOINTS">, one<')'>>,
+          _> {};
+struct simple_operand : sor<string, number, null, variable, current_database, character, quoted_name,
+                            identifier_of, selected_endpoint> {};
 
 template <typename End>
 struct sum;
@@ -327,6 +339,10 @@ struct drop_route : node<Kind::drop_route, word<"DROP">, word<"ROUTE">, opt<if_e
 // ALTER DATABASE name | CURRENT SET ENABLE_BROKER | ... [WITH ROLLBACK ...]
 // DROP DATABASE name [, ...]
 
+struct on_or_off : sor<node<Kind::switched_on, word<"ON">>, node<Kind::switched_off, word<"OFF">>> {
+    static constexpr std::string_view expected = "ON or OFF";
+};
+struct trustworthy : seq<word<"TRUSTWORTHY">, on_or_off> {};
 struct broker_setting_word
     : sor<seq<node<Kind::enable_broker, keyword<"ENABLE_BROKER">>, _>,
           seq<node<Kind::disable_broker, keyword<"DISABLE_BROKER">>, _>,
@@ -341,7 +357,7 @@ struct attached : node<Kind::attached, word<"FOR">,
 struct snapshot : node<Kind::snapshot, word<"AS">, word<"SNAPSHOT">, word<"OF">> {};
 struct create_database
     : node<Kind::create_database, verb_of_database<"CREATE">, must<database_name>,
-           star<sor<attached, snapshot, broker_setting, seq<not_at<end>, skipped_piece>>>> {};
+           star<sor<attached, snapshot, broker_setting, trustworthy, seq<not_at<end>, skipped_piece>>>> {};
 struct current : seq<node<Kind::current, keyword<"CURRENT">>, _> {};
 struct altered_database : sor<current, database_name> {
     static constexpr std::string_view expected = "the name of a database or CURRENT";
@@ -350,7 +366,8 @@ struct new_database_name
     : seq<word<"MODIFY">, word<"NAME">, must<equals, node<Kind::new_database_name, database_name>>> {};
 struct roll_back_others : seq<word<"WITH">, word<"ROLLBACK">> {};
 struct change_of_database
-    : sor<seq<word<"SET">, plus<sor<broker_setting, roll_back_others, seq<not_at<end>, skipped_piece>>>>,
+    : sor<seq<word<"SET">,
+              plus<sor<broker_setting, trustworthy, roll_back_others, seq<not_at<end>, skipped_piece>>>>,
           new_database_name,
           seq<not_at<broker_setting_word>, opt<word<"ADD">>,
               plus<sor<roll_back_others, seq<not_at<end>, skipped_piece>>>>> {
@@ -368,7 +385,7 @@ struct drop_database : node<Kind::drop_database, verb_of_database<"DROP">, opt<i
 struct service_name : lone_name<name> {
     static constexpr std::string_view expected = "the name of a service";
 };
-struct queue_name : seq<name, star<period, name>> {
+struct queue_name : qualified_name {
     static constexpr std::string_view expected = "the name of a queue";
 };
 struct contract_name : sor<seq<node<Kind::name, keyword<"DEFAULT">>, _>, name> {
@@ -379,8 +396,9 @@ struct contracts : seq<open_parenthesis, must<node<Kind::contract, contract_name
 struct create_service
     : node<Kind::create_service, word<"CREATE">, word<"SERVICE">, must<service_name>, opt<authorization>,
            must<word<"ON">, word<"QUEUE">, queue_name>, opt<contracts>, must<end_of_statement>> {};
-struct changed_contract : sor<seq<word<"ADD">, word<"CONTRACT">, node<Kind::contract, contract_name>>,
-                              seq<word<"DROP">, word<"CONTRACT">, contract_name>> {};
+struct changed_contract
+    : sor<seq<word<"ADD">, word<"CONTRACT">, node<Kind::contract, contract_name>>,
+          seq<word<"DROP">, word<"CONTRACT">, node<Kind::dropped_contract, contract_name>>> {};
 struct alter_service
     : node<Kind::alter_service, word<"ALTER">, word_of_service, must<service_name>,
            opt<word<"ON">, word<"QUEUE">, queue_name>,
@@ -388,6 +406,27 @@ struct alter_service
 };
 struct drop_service : node<Kind::drop_service, word<"DROP">, word<"SERVICE">, opt<if_exists>,
                            must<service_name, end_of_statement>> {};
+
+// Settings that can block a correctly routed message. Only the part that diagnosis needs is parsed.
+
+/// The STATUS of ACTIVATION is in parentheses, so it is skipped.
+struct queue_options : star<sor<seq<word<"STATUS">, equals, on_or_off>, seq<not_at<end>, skipped_piece>>> {};
+template <Kind Statement, Text Verb>
+struct queue_statement : node<Statement, word<Verb>, word<"QUEUE">, queue_name, queue_options> {};
+struct create_master_key
+    : node<Kind::create_master_key, sor<word<"CREATE">, word<"RESTORE">>, master_key_words> {};
+struct drop_master_key : node<Kind::drop_master_key, word<"DROP">, master_key_words> {};
+struct create_binding : node<Kind::create_binding, word<"CREATE">, binding_words, name, opt<authorization>,
+                             word<"TO">, word<"SERVICE">, string> {};
+struct drop_binding : node<Kind::drop_binding, word<"DROP">, binding_words, name> {};
+struct set_owner : node<Kind::set_owner, word<"ALTER">, word<"AUTHORIZATION">, word<"ON">, word<"DATABASE">,
+                        pegtl::two<':'>, _, name, word<"TO">, name> {};
+struct restore_database : node<Kind::restore_database, word<"RESTORE">, word<"DATABASE">, name> {};
+struct setting
+    : seq<sor<queue_statement<Kind::create_queue, "CREATE">, queue_statement<Kind::alter_queue, "ALTER">,
+              queue_statement<Kind::drop_queue, "DROP">, create_master_key, drop_master_key, create_binding,
+              drop_binding, set_owner, restore_database>,
+          rest_of_statement> {};
 
 // CREATE | ALTER ENDPOINT name [AUTHORIZATION login] [STATE = ...] [AS TCP (...)] [FOR SERVICE_BROKER (...)]
 // DROP ENDPOINT name
@@ -449,9 +488,6 @@ struct name_or_variable : sor<string, variable, name> {
 };
 struct number_or_variable : sor<number, variable> {
     static constexpr std::string_view expected = "a number or a variable";
-};
-struct on_or_off : sor<word<"ON">, word<"OFF">> {
-    static constexpr std::string_view expected = "ON or OFF";
 };
 struct target : node<Kind::to_service, must<string_or_variable>, opt<comma, must<string_or_variable>>> {};
 struct dialog_option
@@ -563,6 +599,9 @@ struct column : node<Kind::column, name, star<period, name>> {};
 struct rows;
 struct row_end : sor<keyword<"AND">, one<')'>, one<','>, one<'='>> {};
 struct row_value : seq<sor<simple_sum, database_id>, at<row_end>> {};
+struct row_by_name
+    : node<Kind::row_by_name, column, symbol<'='>, open_parenthesis, word<"SELECT">, name, word<"FROM">,
+           qualified_name, word<"WHERE">, word<"NAME">, symbol<'='>, simple_sum, close_parenthesis> {};
 struct row
     : sor<node<Kind::row_equal, column, symbol<'='>, row_value>,
           node<Kind::row_not_equal, column, not_equal, row_value>,
@@ -570,7 +609,7 @@ struct row
           node<Kind::row_is_null, column, word<"IS">, opt<node<Kind::negated, word<"NOT">>>, word<"NULL">>,
           node<Kind::row_one_of, column, word<"IN">, open_parenthesis, separated<row_value, comma>,
                close_parenthesis>,
-          node<Kind::row_like, column, word<"LIKE">, row_value>> {};
+          node<Kind::row_like, column, word<"LIKE">, row_value>, row_by_name> {};
 struct row_or_rows : sor<seq<open_parenthesis, understood<rows>, close_parenthesis>, row> {};
 struct rows : separated<row_or_rows, word<"AND">> {};
 struct hint : seq<opt<word<"WITH">>, enclosed<token>> {};
@@ -696,7 +735,7 @@ struct statement
           execute, insert, seq<at<if_word>, nested<if_statement>>,
           seq<at<keyword<"WHILE">>, nested<while_statement>>,
           seq<at<word<"BEGIN">, keyword<"TRY">>, nested<try_and_catch>>, seq<at<begins_block>, nested<block>>,
-          jumps, permission, update, module_body> {};
+          setting, jumps, permission, update, module_body> {};
 
 /// END or ELSE that belongs to nothing.
 struct stray

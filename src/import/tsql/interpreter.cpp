@@ -3,24 +3,30 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <set>
-#include <tuple>
 #include <unordered_map>
 #include <utility>
 
 #include "import/tsql/evaluation.hpp"
+#include "import/tsql/excerpt.hpp"
+#include "import/tsql/fact_recorder.hpp"
 #include "import/tsql/parse.hpp"
 #include "import/tsql/remarks.hpp"
 #include "import/tsql/supposition.hpp"
+#include "import/tsql/teardown.hpp"
 #include "import/tsql/weight.hpp"
 #include "json/json_text.hpp"
 #include "model/ascii.hpp"
 #include "model/utf_8.hpp"
+#include "sql/script.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
 constexpr auto master = "master";
 constexpr auto msdb = "msdb";
+constexpr auto notification_service =
+    "http://schemas.microsoft.com/SQL/Notifications/EventNotificationService";
+constexpr auto notification_contract = "http://schemas.microsoft.com/SQL/Notifications/PostEventNotification";
 
 // The nesting of strings that are executed, as the server limits it (message 217).
 constexpr int deepest_execution = 32;
@@ -61,6 +67,12 @@ std::string_view option_of(ExecuteString const& statement) {
     return statement.parameters.empty() ? "EXEC" : "sp_executesql";
 }
 
+// ERROR_BROKER_CONVERSATIONS ends conversations, keeps the identifier and enables the broker.
+BrokerChange change_for(BrokerSetting setting) {
+    if (setting == BrokerSetting::disable) return BrokerChange::disable;
+    return setting == BrokerSetting::renew ? BrokerChange::renew : BrokerChange::enable;
+}
+
 class Interpreter {
 public:
     Interpreter(ScriptStart const& start, Servers& servers, std::size_t bytes)
@@ -73,10 +85,15 @@ public:
 
     void run(Script script) {
         for (auto& reported : script.reported) remarks_.add(std::move(reported));
+        std::vector<Parsed> batches;
+        for (auto const& step : script.steps)
+            if (auto const* batch = std::get_if<Batch>(&step)) batches.push_back(parse(*batch));
+        teardown_ = closing_teardown(batches);
+        auto parsed = batches.begin();
         for (auto const& step : script.steps) {
             if (work_.is_spent() || is_over_) break;
             if (auto const* batch = std::get_if<Batch>(&step))
-                run_batch(*batch);
+                run_batch(*batch, *parsed++);
             else if (auto const* on_error = std::get_if<OnError>(&step))
                 on_error_ = *on_error;
             else
@@ -95,7 +112,8 @@ public:
     Flow operator()(AlterDatabase const& one);
     Flow operator()(DropDatabase const& one);
     Flow operator()(CreateService const& one);
-    Flow operator()(AddContract const& one);
+    Flow operator()(AlterService const& one);
+    Flow operator()(Setting const& one);
     Flow operator()(DropService const& one);
     Flow operator()(SetEndpoint const& one);
     Flow operator()(DropEndpoint const& one);
@@ -127,7 +145,11 @@ private:
     }
 
     void connect(Connection const& connection);
-    void run_batch(Batch const& batch);
+    void run_batch(Batch const& batch, Parsed const& parsed);
+    // Reports what the parser found. Returns whether the batch runs.
+    bool compiles(Parsed const& parsed);
+    // Ends the script if its teardown would drop the database of one of its messages.
+    void skip_teardown();
     Flow run(std::vector<Statement> const& statements);
     Flow run(Statement const& statement);
     // A string that EXEC executes, in a database.
@@ -140,6 +162,23 @@ private:
         return result;
     }
     Evaluation evaluation() { return {server(), scope_.database, scope_.variables, work_}; }
+
+    FactRecorder facts() { return {server(), scope_.database, *place_}; }
+    template <typename Topics>
+    void forget_facts(Topics const& topics) {
+        for (auto const topic : topics) work_.take(server().forget(topic));
+    }
+    // Control flow that is not followed can change anything.
+    void doubt_everything(Place const& place, std::string_view what) {
+        doubt(place, Effect::server, what);
+        forget_facts(all_topics);
+    }
+    void change_broker(std::string const& database, BrokerChange change) {
+        if (tell(server().change_broker(database, change))) facts().record_broker(database);
+    }
+    // Whether the statement applies to the Service Broker endpoint. If not, reports why.
+    bool can_create(SetEndpoint const& one);
+    bool can_alter(SetEndpoint const& one);
 
     // --- remarks ---
 
@@ -155,16 +194,22 @@ private:
         if (doubts_.insert(sentence).second)
             server().doubt(effect == Effect::routes ? scope_.database : "", std::move(sentence));
     }
-    void tell(Complaints complaints) {
+    // Returns whether the statement took effect.
+    bool tell(Complaints complaints) {
+        bool const took_effect = std::none_of(complaints.begin(), complaints.end(), [](Complaint const& one) {
+            return one.severity == Severity::error;
+        });
         for (auto& complaint : complaints) tell_one(std::move(complaint));
+        return took_effect;
     }
     void tell_one(Complaint complaint) {
-        bool const is_failure =
-            complaint.severity == Severity::error && complaint.certainty == Certainty::certain;
-        if (is_failure) fail(*place_);
-        if (is_failure && tries_ > 0)
-            return note(*place_, "CATCH handles this: " + std::move(complaint.message));
-        remarks_.add({*place_, complaint.severity, std::move(complaint.message), complaint.certainty});
+        report({*place_, complaint.severity, std::move(complaint.message), complaint.certainty});
+    }
+    void report(Reported remark) {
+        bool const is_failure = remark.weight() == Severity::error;
+        if (is_failure) fail(remark.place);
+        if (is_failure && tries_ > 0) return caught_.push_back(std::move(remark));
+        remarks_.add(std::move(remark));
     }
     // What the server refuses for certain.
     void refuse(std::string message) { tell_one({Severity::error, std::move(message)}); }
@@ -206,7 +251,11 @@ private:
     // --- conditions and values ---
 
     Truth truth(Condition const& condition) {
-        auto evaluation = this->evaluation();
+        // A check for SQLCMD mode before the first :connect must not add a server to the result.
+        std::optional<Server> scratch;
+        if (std::holds_alternative<ComparisonOfValues>(condition.what) && !servers_.has(server_name_))
+            scratch.emplace(server_name_);
+        Evaluation evaluation(scratch ? *scratch : server(), scope_.database, scope_.variables, work_);
         auto const result = evaluation.truth(condition);
         missed_ = evaluation.missed();
         missed_rows_ = evaluation.missed_rows();
@@ -221,13 +270,15 @@ private:
     // What the statements may change if they are executed. Variables that they assign are not known
     // afterwards.
     Effect suppose(std::vector<Statement> const& statements);
+    // Offers the messages of a statement that might run, and forgets the facts that it would change.
+    void might_run(Statement const& statement, std::string const& database);
 
     // --- messages ---
 
     // The text of an operand; nothing, and a remark, where it is not known.
     std::optional<Value> target_value(Operand const& operand, std::string_view what);
-    void offer(Target const& target, std::string const& origin,
-               std::optional<ServiceName> from_service = std::nullopt);
+    void offer(Target const& target, std::string const& origin, std::optional<ServiceName> from_service,
+               DialogFacts dialog);
     BrokerIdentifier identifier_of(std::string const& database);
 
     ScriptStart const& start_;
@@ -250,7 +301,9 @@ private:
     Work work_;
     Remarks remarks_;
     std::vector<ScriptMessage> messages_;
-    std::set<std::tuple<std::string, std::string, std::string, std::optional<std::string>>> offered_;
+    std::set<std::vector<std::optional<std::string>>> offered_;
+    std::vector<Reported> caught_;  // errors in the innermost TRY
+    Teardown teardown_;
 };
 
 // --- sessions ---
@@ -262,18 +315,37 @@ void Interpreter::connect(Connection const& connection) {
     is_executing_ = true;
 }
 
-void Interpreter::run_batch(Batch const& batch) {
-    auto parsed = parse(batch);
+bool Interpreter::compiles(Parsed const& parsed) {
+    for (auto const& reported : parsed.reported) {
+        if (reported.severity == Severity::error) fail(reported.place);
+        remarks_.add(reported);
+    }
+    if (!parsed.rejected_at || servers_.strictness() == Strictness::lenient) return true;
+    remarks_.add({*parsed.rejected_at, Severity::warning,
+                  "this syntax error keeps the whole batch from running; use --lenient to apply it anyway"});
+    return false;
+}
+
+void Interpreter::skip_teardown() {
+    auto const lost = std::find_if(messages_.begin(), messages_.end(), [&](ScriptMessage const& one) {
+        return teardown_.databases.contains(ascii::lower(*one.message.origin_database));
+    });
+    if (lost == messages_.end()) return;
+    is_over_ = true;
+    remarks_.add(
+        {teardown_.start->place, Severity::warning,
+         fmt::format("the script ends by dropping database {}; using the configuration before this teardown",
+                     in_quotes(*lost->message.origin_database))});
+}
+
+void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
     concerns_routing_ |= !parsed.reported.empty() || weight(parsed.statements) == Weight::acts;
     failed_at_.reset();
-    for (auto& reported : parsed.reported) {
-        if (reported.severity == Severity::error) fail(reported.place);
-        remarks_.add(std::move(reported));
-    }
+    auto const rounds = compiles(parsed) ? std::min(batch.times, most_rounds) : 0;
     if (batch.times > most_rounds && !parsed.statements.empty())
         note(parsed.statements.front().place,
              fmt::format("the batch is executed {} times, not {}", most_rounds, batch.times));
-    for (std::size_t i = 0; i < std::min(batch.times, most_rounds) && !work_.is_spent(); ++i) {
+    for (std::size_t i = 0; i < rounds && !work_.is_spent(); ++i) {
         scope_.variables.clear();
         run(parsed.statements);
         if (is_over_ || (failed_at_ && on_error_ == OnError::exit)) break;
@@ -292,7 +364,7 @@ Flow Interpreter::run(std::vector<Statement> const& statements) {
         bool const skips_something =
             is_goto(*one) && std::any_of(std::next(one), statements.end(),
                                          [](Statement const& next) { return weight(next) == Weight::acts; });
-        if (skips_something) doubt(one->place, Effect::server, "GOTO");
+        if (skips_something) doubt_everything(one->place, "GOTO");
     }
     return Flow::goes_on;
 }
@@ -302,6 +374,8 @@ Flow Interpreter::run(Statement const& statement) {
     bool const is_passed_over =
         !is_executing_ && (jump == nullptr || jump->kind != Jump::Kind::go_on_executing);
     if (is_passed_over) return Flow::goes_on;
+    if (&statement == teardown_.start) skip_teardown();
+    if (is_over_) return Flow::leaves_batch;
     auto const* outer = std::exchange(place_, &statement.place);
     auto flow = Flow::leaves_batch;
     if (work_.take(work_of_a_statement)) flow = std::visit(*this, statement.what);
@@ -309,7 +383,7 @@ Flow Interpreter::run(Statement const& statement) {
         is_cut_off_ = true;
         remarks_.add({statement.place, Severity::error,
                       "the script does too much to be followed; nothing is executed from here on"});
-        doubt(statement.place, Effect::server, "the rest of the script");
+        doubt_everything(statement.place, "the rest of the script");
     }
     place_ = outer;
     if (work_.is_spent() || is_over_) return Flow::leaves_batch;
@@ -326,12 +400,17 @@ Flow Interpreter::operator()(UseDatabase const& one) {
 // --- routes ---
 
 Flow Interpreter::operator()(CreateRoute const& one) {
-    tell(server().create_route(current_database(), one.route.text, one.options.definition, start_.now));
+    if (tell(server().create_route(current_database(), one.route.text, one.options.definition, start_.now)))
+        facts().record_route(one.route);
     return Flow::goes_on;
 }
 
 Flow Interpreter::operator()(AlterRoute const& one) {
-    tell(server().alter_route(current_database(), one.route.text, one.options.definition, start_.now));
+    // A route that no file gave can come into being here, despite the complaint.
+    bool const is_new = !server().has_route(current_database(), one.route.text);
+    if (tell(server().alter_route(current_database(), one.route.text, one.options.definition, start_.now)) ||
+        is_new)
+        facts().record_route(one.route);
     return Flow::goes_on;
 }
 
@@ -347,50 +426,38 @@ Flow Interpreter::operator()(DropRoute const& one) {
 
 Flow Interpreter::operator()(CreateDatabase const& one) {
     auto const& name = one.database.text;
-    auto complaints = server().create_database(name);
-    bool const is_made = complaints.empty();
-    tell(std::move(complaints));
-    if (!is_made) return Flow::goes_on;
+    if (!tell(server().create_database(name))) return Flow::goes_on;
+    facts().record(one);
     switch (one.origin) {
         case DatabaseOrigin::made: break;
         case DatabaseOrigin::attached:
             // Until a setting says otherwise.
-            server().change_broker(name, BrokerChange::disable);
+            change_broker(name, BrokerChange::disable);
             note(*place_,
                  fmt::format("what the attached database {} holds is not known; it is taken for a new one{}",
                              in_quotes(name), one.settings.empty() ? ", its broker disabled" : ""));
             break;
         case DatabaseOrigin::snapshot:
-            server().change_broker(name, BrokerChange::disable);
+            change_broker(name, BrokerChange::disable);
             note(*place_,
                  fmt::format("the database snapshot {} has no part in routing; its broker is disabled",
                              in_quotes(name)));
             return Flow::goes_on;
     }
-    for (auto const& setting : one.settings) {
-        auto const change =
-            setting.setting == BrokerSetting::renew ? BrokerChange::renew : BrokerChange::enable;
-        tell(server().change_broker(name, change));
-    }
+    for (auto const& setting : one.settings) change_broker(name, change_for(setting.setting));
     return Flow::goes_on;
 }
 
 Flow Interpreter::operator()(AlterDatabase const& one) {
     auto const name = one.database ? one.database->text : current_database();
     if (!find_database(name)) return Flow::goes_on;
-    for (auto const& setting : one.settings) {
-        auto const change = [&] {
-            switch (setting.setting) {
-                case BrokerSetting::disable: return BrokerChange::disable;
-                case BrokerSetting::renew: return BrokerChange::renew;
-                // ERROR_BROKER_CONVERSATIONS ends conversations, keeps the identifier and enables the broker.
-                case BrokerSetting::error_conversations:
-                case BrokerSetting::enable: break;
-            }
-            return BrokerChange::enable;
-        }();
-        tell(server().change_broker(name, change));
-    }
+    for (auto const& setting : one.settings) change_broker(name, change_for(setting.setting));
+    facts().record(one);
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(Setting const& one) {
+    facts().record(one);
     return Flow::goes_on;
 }
 
@@ -410,13 +477,13 @@ Flow Interpreter::operator()(DropDatabase const& one) {
 // --- services and endpoints ---
 
 Flow Interpreter::operator()(CreateService const& one) {
-    tell(server().create_service(current_database(), one.service.text,
-                                 one.contracts.empty() ? Contracts::none : Contracts::some));
+    auto const contracts = one.contracts.empty() ? Contracts::none : Contracts::some;
+    if (tell(server().create_service(current_database(), one.service.text, contracts))) facts().record(one);
     return Flow::goes_on;
 }
 
-Flow Interpreter::operator()(AddContract const& one) {
-    server().add_contract(current_database(), one.service.text);
+Flow Interpreter::operator()(AlterService const& one) {
+    if (server().has_service(current_database(), one.service.text)) facts().record(one);
     return Flow::goes_on;
 }
 
@@ -428,48 +495,62 @@ Flow Interpreter::operator()(DropService const& one) {
     return Flow::goes_on;
 }
 
+bool Interpreter::can_create(SetEndpoint const& one) {
+    auto const& endpoint = server().facts().endpoint;
+    if (endpoint.name && endpoint.exists) {
+        refuse(fmt::format(
+            "message 7862: Service Broker endpoint {} already exists, and a server can have only one",
+            in_quotes(endpoint.name->value)));
+        return false;
+    }
+    if (one.state != EndpointState::started)
+        note(*place_, fmt::format("endpoint {} is created without STATE = STARTED; it sends and receives no "
+                                  "messages until it is started",
+                                  in_quotes(one.endpoint.text)));
+    return true;
+}
+
+bool Interpreter::can_alter(SetEndpoint const& one) {
+    auto const& endpoint = server().facts().endpoint;
+    auto const match = is_broker_endpoint(endpoint, one.endpoint);
+    if (match == Truth::yes) return true;
+    auto const name = in_quotes(one.endpoint.text);
+    bool const is_for_broker = one.purpose == SetEndpoint::Purpose::service_broker;
+    if (match == Truth::not_known) {
+        note(
+            *place_,
+            is_for_broker
+                ? fmt::format("endpoint {} is assumed to exist", name)
+                : fmt::format("endpoint {} may not be the Service Broker endpoint; statement skipped", name));
+        if (!is_for_broker) facts().forget(one);
+        return is_for_broker;
+    }
+    auto const problem =
+        fmt::format("{} is not the Service Broker endpoint; {}", name,
+                    endpoint.name ? "that is " + in_quotes(endpoint.name->value) : "this server has none");
+    // Without FOR SERVICE_BROKER, the statement may be meant for another kind of endpoint.
+    bool const needs_start = endpoint.state && endpoint.state->value != EndpointState::started;
+    if (is_for_broker)
+        refuse("message 15151: " + problem);
+    else
+        tell_one({needs_start ? Severity::warning : Severity::note, problem});
+    return false;
+}
+
 Flow Interpreter::operator()(SetEndpoint const& one) {
-    auto const& name = one.endpoint.text;
-    auto const& endpoint = server().endpoint();
-    bool const is_known = endpoint && ascii::equal_without_case(*endpoint, name);
-    if (one.statement == SetEndpoint::Statement::create) {
-        if (endpoint) {
-            refuse(
-                fmt::format("message 7862: there is a Service Broker endpoint {} already, and there can be "
-                            "only one",
-                            in_quotes(*endpoint)));
-            return Flow::goes_on;
-        }
-        server().name_endpoint(name);
-        server().set_endpoint(one.port, one.forwarding.value_or(MessageForwarding::disabled));
-        if (one.state != SetEndpoint::State::started)
-            note(
-                *place_,
-                fmt::format("endpoint {} is created without STATE = STARTED: until it is started, no message "
-                            "is sent or received over the network",
-                            in_quotes(name)));
-        return Flow::goes_on;
-    }
-    bool const is_for_another = one.purpose == SetEndpoint::Purpose::not_said && !is_known;
-    if (is_for_another) {
-        note(*place_, fmt::format("endpoint {} may not be a SERVICE_BROKER endpoint; nothing is changed",
-                                  in_quotes(name)));
-        return Flow::goes_on;
-    }
-    if (!is_known) note(*place_, fmt::format("endpoint {} is assumed to exist", in_quotes(name)));
-    server().name_endpoint(name);
-    server().set_endpoint(one.port, one.forwarding);
+    if (one.statement == SetEndpoint::Statement::create ? can_create(one) : can_alter(one))
+        facts().record(one);
     return Flow::goes_on;
 }
 
 Flow Interpreter::operator()(DropEndpoint const& one) {
-    auto const& endpoint = server().endpoint();
-    // It may well be an endpoint for something else.
-    if (endpoint && ascii::equal_without_case(*endpoint, one.endpoint.text))
-        tell(server().drop_endpoint(one.endpoint.text));
-    else
-        note(*place_, fmt::format("no Service Broker endpoint {} is known; nothing is changed",
-                                  in_quotes(one.endpoint.text)));
+    if (is_broker_endpoint(server().facts().endpoint, one.endpoint) == Truth::yes) {
+        server().drop_endpoint(*place_);
+        return Flow::goes_on;
+    }
+    facts().forget(one);
+    note(*place_, fmt::format("{} is not known to be the Service Broker endpoint; statement skipped",
+                              in_quotes(one.endpoint.text)));
     return Flow::goes_on;
 }
 
@@ -494,7 +575,7 @@ BrokerIdentifier Interpreter::identifier_of(std::string const& database) {
 }
 
 void Interpreter::offer(Target const& target, std::string const& origin,
-                        std::optional<ServiceName> from_service) {
+                        std::optional<ServiceName> from_service, DialogFacts dialog) {
     auto const service = target_value(target.service, "the target service");
     if (!service) return;
     if (service->kind == Value::Kind::null) {
@@ -515,16 +596,24 @@ void Interpreter::offer(Target const& target, std::string const& origin,
     if (ascii::equal_without_case(origin, master)) server().show_master();
     auto const& name = server().name();
     auto const canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
-    bool const is_new = offered_.emplace(name, origin, service->text, canonical).second;
+    auto const sender = from_service ? std::optional(from_service->text()) : std::nullopt;
+    auto const* encryption = dialog.is_encrypted.value_or(false) ? "ON" : "OFF";
+    bool const is_new =
+        offered_.insert({name, origin, service->text, canonical, sender, dialog.contract, encryption}).second;
     if (!is_new) return;
     Message message{origin, SentBy::initiator, ServiceName(service->text), std::move(identifier)};
-    messages_.push_back({name, std::move(message), *place_, std::move(from_service)});
+    messages_.push_back({name, std::move(message), *place_, std::move(from_service), std::move(dialog)});
 }
 
 Flow Interpreter::operator()(BeginDialog const& one) {
     auto const from = evaluation().value(one.from_service);
+    DialogFacts dialog{.source = MessageSource::dialog, .is_encrypted = one.is_encrypted};
+    auto const contract =
+        one.contract ? evaluation().value(*one.contract) : Value{Value::Kind::text, "DEFAULT"};
+    if (contract.kind == Value::Kind::text) dialog.contract = spelled_contract(contract.text);
     offer(one.target, server().spelled(current_database()),
-          from.kind == Value::Kind::text ? std::optional(ServiceName(from.text)) : std::nullopt);
+          from.kind == Value::Kind::text ? std::optional(ServiceName(from.text)) : std::nullopt,
+          std::move(dialog));
     return Flow::goes_on;
 }
 
@@ -532,7 +621,11 @@ Flow Interpreter::operator()(BeginDialog const& one) {
 // for Event Notifications, step 3).
 Flow Interpreter::operator()(CreateEventNotification const& one) {
     bool const is_of_server = one.scope == CreateEventNotification::Scope::server;
-    offer(one.target, is_of_server ? msdb : server().spelled(current_database()));
+    offer(one.target, is_of_server ? msdb : server().spelled(current_database()),
+          ServiceName(notification_service),
+          {.source = MessageSource::event_notification,
+           .contract = notification_contract,
+           .notification = one.notification.text});
     return Flow::goes_on;
 }
 
@@ -582,7 +675,9 @@ Flow Interpreter::operator()(ExecuteString const& one) {
         note(one.text.place,
              fmt::format("dynamic, not evaluated: {} of a text that is not constant", option_of(one)));
         auto const effect = effect_of_beginning(text.text);
-        doubt(one.text.place, effect, text.text.empty() ? option_of(one) : shortened(text.text + "..."));
+        doubt(one.text.place, effect,
+              text.text.empty() ? option_of(one) : tsql::excerpt(text.text + "...", 160));
+        forget_facts(topics_of_beginning(text.text));
         return Flow::goes_on;
     }
     if (text.kind != Value::Kind::text) return Flow::goes_on;  // NULL does nothing
@@ -607,11 +702,8 @@ void Interpreter::execute(std::string_view text, ExecuteString const& statement,
     if (!work_.take(work_of_parsing_a_byte * text.size())) return;
     for (auto const& parameter : statement.parameters)
         inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
-    auto parsed = parse(Batch::of_string(text, statement.text.place));
-    for (auto& reported : parsed.reported) {
-        if (reported.severity == Severity::error) fail(reported.place);
-        remarks_.add(std::move(reported));
-    }
+    auto const parsed = parse(Batch::of_string(text, statement.text.place));
+    if (!compiles(parsed)) return;
     ++depth_;
     std::swap(scope_, inner);
     run(parsed.statements);
@@ -621,22 +713,53 @@ void Interpreter::execute(std::string_view text, ExecuteString const& statement,
 
 // --- flow ---
 
+void Interpreter::might_run(Statement const& statement, std::string const& database) {
+    auto const& what = statement.what;
+    if (auto const* dynamic = std::get_if<ExecuteString>(&what)) {
+        auto const text = evaluation().value(dynamic->text);
+        if (text.kind == Value::Kind::not_known && !dynamic->linked_server)
+            forget_facts(topics_of_beginning(text.text));
+        return;
+    }
+    bool const sends = std::holds_alternative<BeginDialog>(what) ||
+                       std::holds_alternative<CreateEventNotification>(what) ||
+                       std::holds_alternative<Module>(what);
+    if (!sends) return FactRecorder(server(), database, statement.place).forget(statement);
+    auto const was_start = std::exchange(scope_.is_start, scope_.is_start && database == scope_.database);
+    auto outer = std::exchange(scope_.database, database);
+    run(statement);
+    scope_.database = std::move(outer);
+    scope_.is_start = was_start;
+}
+
 Effect Interpreter::suppose(std::vector<Statement> const& statements) {
-    std::function<void(Module const&)> const offer_dialogs = [this](Module const& one) { (*this)(one); };
+    auto const observe = [this](Statement const& one, std::string const& database) {
+        might_run(one, database);
+    };
     auto const effect =
-        Supposition(server(), scope_.database, scope_.variables, work_, offer_dialogs).of(statements);
+        Supposition(server(), scope_.database, scope_.variables, work_, observe).of(statements);
     forget(statements, scope_.variables);
     return effect;
 }
 
 Flow Interpreter::operator()(Try const& one) {
     auto const failed_before = std::exchange(failed_at_, std::nullopt);
+    auto outer_errors = std::exchange(caught_, {});
     ++tries_;
-    auto const flow = run(one.statements);
+    auto flow = run(one.statements);
     --tries_;
-    bool const is_caught = failed_at_.has_value();
-    failed_at_ = failed_before;
-    return is_caught ? run(one.caught) : flow;
+    auto errors = std::exchange(caught_, std::move(outer_errors));
+    if (std::exchange(failed_at_, std::nullopt)) flow = run(one.caught);
+    // A CATCH block that raises an error has not handled the original one.
+    bool const is_rethrown = failed_at_.has_value();
+    for (auto& error : errors) {
+        if (is_rethrown)
+            report(std::move(error));
+        else
+            note(error.place, "CATCH handles this: " + error.message);
+    }
+    if (failed_before) failed_at_ = failed_before;
+    return flow;
 }
 
 Flow Interpreter::operator()(If const& one) {
@@ -659,7 +782,8 @@ Flow Interpreter::operator()(If const& one) {
             effect = std::max(effect, suppose(rest->statements));
         }
         if (effect != Effect::none)
-            not_evaluated(branch->condition, "what depends on it is not executed");
+            not_evaluated(branch->condition, effect == Effect::message ? "its dialogs are checked anyway"
+                                                                       : "its statements are skipped");
         else if (heaviest == Weight::leaves)
             not_evaluated(branch->condition, "assumed to go on");
         doubt(branch->condition.place, effect, "IF " + shortened(branch->condition.text));
@@ -696,7 +820,7 @@ Flow Interpreter::operator()(While const& one) {
     for (std::size_t round = 0; round < most_rounds && !work_.is_spent(); ++round) {
         auto const holds = truth(condition);
         if (holds == Truth::not_known) {
-            if (leave() != Effect::none)
+            if (leave() > Effect::message)
                 not_evaluated(condition, round == 0 ? "the loop is not executed" : "the loop is left");
             return Flow::goes_on;
         }
@@ -705,7 +829,7 @@ Flow Interpreter::operator()(While const& one) {
         if (flow == Flow::leaves_batch || flow == Flow::fails) return flow;
         if (flow == Flow::leaves_loop) return Flow::goes_on;
     }
-    if (leave() != Effect::none)
+    if (leave() > Effect::message)
         note(condition.place, fmt::format("the loop is left after {} rounds", most_rounds));
     return Flow::goes_on;
 }
@@ -725,7 +849,7 @@ Flow Interpreter::operator()(Jump const& one) {
         case Jump::Kind::go_to: note(*place_, "GOTO is not followed: the next statement is executed"); break;
         case Jump::Kind::roll_back:
             note(*place_, "ROLLBACK is not followed: what was done since BEGIN TRANSACTION stays");
-            doubt(*place_, Effect::server, "ROLLBACK");
+            doubt_everything(*place_, "ROLLBACK");
             break;
         case Jump::Kind::stop_executing:
             note(*place_, "nothing is executed from here on, until NOEXEC and PARSEONLY are OFF");
@@ -746,7 +870,10 @@ ScriptResult run_script(Source const& source, ScriptStart const& start, Servers&
         if (auto const* batch = std::get_if<Batch>(&step)) bytes += batch->text().size();
     Interpreter interpreter(start, servers, bytes);
     interpreter.run(std::move(script));
-    return interpreter.take();
+    auto result = interpreter.take();
+    // One of our own scripts may have every statement commented out.
+    result.concerns_routing |= source.text.starts_with(sql::signature);
+    return result;
 }
 
 }  // namespace ssbroute::formats

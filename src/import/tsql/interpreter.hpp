@@ -20,8 +20,9 @@ struct ScriptMessage {
     std::string server;
     Message message;
     Place place;
-    /// Nothing: an event notification, or a name that only the run of the script knows.
+    /// Empty if the name is only known at run time.
     std::optional<ServiceName> from_service_name = std::nullopt;
+    DialogFacts dialog = {};
 };
 
 /// Where a script starts, and what it sees.
@@ -63,7 +64,9 @@ struct ScriptResult {
 /// - A string that is not constant is reported as "dynamic, not evaluated". So is a target that is not.
 /// - Wherever something that was not evaluated may change where messages go, the server is told to doubt
 ///   (Server::doubt).
-/// - Dialogs that a procedure begins are messages too, although nobody calls it here.
+/// - Dialogs in a procedure, or under a condition that was not evaluated, are messages too.
+/// - A statement that might have run makes the facts that it would change unknown.
+/// - A closing teardown that drops a sending database is skipped, with a warning.
 /// - 'CURRENT DATABASE' is the identifier of the current database. Where that is not known, the database gets
 ///   one that stands for it, with a note.
 /// - A script that does far more than its length warrants is cut off, with an error.

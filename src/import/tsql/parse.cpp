@@ -135,6 +135,9 @@ Parsed parse(Batch const& batch) {
 
     std::stable_sort(findings.begin(), findings.end(),
                      [](auto const& a, auto const& b) { return a.offset < b.offset; });
+    auto const fatal =
+        std::find_if(findings.begin(), findings.end(), [](auto const& one) { return one.rejects_batch; });
+    if (fatal != findings.end()) parsed.rejected_at = batch.place_of(fatal->offset);
     parsed.reported.reserve(findings.size());
     for (auto& finding : findings)
         parsed.reported.push_back(

@@ -1,6 +1,7 @@
 // The statements of a T-SQL batch that matter for routing.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "import/catalog/reported.hpp"
@@ -14,6 +15,8 @@ struct Parsed {
     /// By place. A statement that an error is reported in, here or before, is not among the statements (but
     /// for USE, and assignments of what is then not constant).
     std::vector<Reported> reported;
+    /// The first syntax error for which SQL Server is known to reject the whole batch.
+    std::optional<Place> rejected_at = std::nullopt;
 };
 
 /// Statements that play no part in routing are left out, without a word. `times` is left to the caller.

@@ -948,9 +948,9 @@ TEST(SkippedStatement, KeepsTheDialogsOfModules) {
 }
 
 TEST(Service, GetsAContract) {
-    EXPECT_EQ(
-        only<AddContract>("ALTER SERVICE [//x/A] ON QUEUE q (DROP CONTRACT a, ADD CONTRACT b);").service.text,
-        "//x/A");
+    EXPECT_EQ(only<AlterService>("ALTER SERVICE [//x/A] ON QUEUE q (DROP CONTRACT a, ADD CONTRACT b);")
+                  .service.text,
+              "//x/A");
     EXPECT_THAT(statements_of("ALTER SERVICE a ON QUEUE q"), IsEmpty());
     EXPECT_THAT(statements_of("ALTER SERVICE MASTER KEY REGENERATE"), IsEmpty());
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "import/tsql/excerpt.hpp"
+#include "import/tsql/prose.hpp"
 #include "import/tsql/sqlcmd_line.hpp"
 
 namespace ssbroute::formats {
@@ -101,6 +102,11 @@ private:
                 file().position.column +=
                     std::min(without_end.find_first_not_of(blanks_and_line_ends), without_end.size());
                 return execute(*command);
+            }
+            if (auto const prose = tsql::leading_prose(without_end); !prose.empty()) {
+                report(Severity::note, fmt::format("skipped as prose: {}", tsql::excerpt(prose)));
+                file().position = behind(file().position, prose);
+                line.remove_prefix(prose.size());
             }
         }
         scan(line);

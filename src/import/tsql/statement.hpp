@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "import/catalog/reported.hpp"
+#include "model/facts.hpp"
 #include "model/instance.hpp"
 #include "routing/route_definition.hpp"
 
@@ -29,6 +30,7 @@ struct Operand {
         current_database,  ///< DB_NAME()
         quoted_name,       ///< QUOTENAME of the sum of `arguments`
         identifier_of,     ///< the `service_broker_guid` of the database that the sum of `arguments` names
+        endpoint_name,     ///< the name of the Service Broker endpoint
         other,             ///< not constant; `text` as it is written, shortened
     };
 
@@ -100,13 +102,15 @@ struct CreateDatabase {
     DatabaseOrigin origin = DatabaseOrigin::made;
     /// WITH ENABLE_BROKER | NEW_BROKER | ERROR_BROKER_CONVERSATIONS.
     std::vector<PlacedBrokerSetting> settings = {};
+    std::optional<bool> is_trustworthy = std::nullopt;
 };
 
-/// Only the settings of the broker; there is no statement where there is none.
+/// Only if it has a broker option or TRUSTWORTHY.
 struct AlterDatabase {
     /// Nothing: CURRENT.
     std::optional<Name> database;
     std::vector<PlacedBrokerSetting> settings;
+    std::optional<bool> is_trustworthy = std::nullopt;
 };
 
 struct DropDatabase {
@@ -116,14 +120,23 @@ struct DropDatabase {
 
 // Services and endpoints.
 
+struct QueueName {
+    /// Empty for the default schema.
+    std::string schema = {};
+    std::string name = {};
+};
+
 struct CreateService {
     Name service;
     std::vector<Name> contracts;
+    QueueName queue = {};
 };
 
-/// ALTER SERVICE with ADD CONTRACT; there is no statement for what else it does.
-struct AddContract {
+struct AlterService {
     Name service;
+    std::vector<Name> added_contracts = {};
+    std::vector<Name> dropped_contracts = {};
+    std::optional<QueueName> queue = std::nullopt;
 };
 
 struct DropService {
@@ -136,7 +149,7 @@ struct SetEndpoint {
     enum class Statement : std::uint8_t { create, alter };
     /// ALTER need not say what the endpoint is for. There is no statement for one that is for something else.
     enum class Purpose : std::uint8_t { service_broker, not_said };
-    enum class State : std::uint8_t { started, stopped, disabled };
+    using State = EndpointState;
 
     Statement statement = Statement::create;
     Name endpoint;
@@ -148,6 +161,34 @@ struct SetEndpoint {
 
 struct DropEndpoint {
     Name endpoint;
+};
+
+// Queues and security.
+
+/// A statement that changes facts about a database, but not routing.
+struct Setting {
+    struct Queue {
+        QueueName queue;
+        /// Empty for DROP QUEUE.
+        std::optional<bool> is_enabled;
+    };
+    struct MasterKey {
+        bool exists = false;
+    };
+    struct Binding {
+        std::string name;
+        /// Empty for DROP REMOTE SERVICE BINDING.
+        std::optional<std::string> service;
+    };
+    struct Owner {
+        /// Empty if it is not a constant.
+        std::string login;
+    };
+    struct Restore {};
+
+    std::variant<Queue, MasterKey, Binding, Owner, Restore> what;
+    /// Empty for the current database.
+    std::optional<Name> database = std::nullopt;
 };
 
 // Messages.
@@ -167,6 +208,7 @@ struct BeginDialog {
     Operand from_service;
     Target target;
     std::optional<Operand> contract = std::nullopt;
+    bool is_encrypted = true;
 };
 
 struct CreateEventNotification {
@@ -255,13 +297,21 @@ struct Jump {
 
 // Conditions.
 
-enum class QueriedView : std::uint8_t { routes, services, databases, endpoints };
+enum class QueriedView : std::uint8_t {
+    routes,
+    services,
+    databases,
+    endpoints,
+    symmetric_keys,
+    contract_usages
+};
 
 /// Whether a catalog view has a row: SELECT ... FROM [database.]sys.routes WHERE ... AND ...
 struct CatalogueQuery {
     struct Comparison {
         enum class Operator : std::uint8_t { equal, not_equal, is_null, is_not_null, one_of };
         /// In lower case: `name`, `remote_service_name`, `is_broker_enabled`, ...
+        /// For an id that is looked up by name, the name column of the other view: `services.name`.
         std::string column;
         Operator comparison = Operator::equal;
         /// One for `equal` and `not_equal`, any number for `one_of`.
@@ -317,7 +367,7 @@ struct Condition {
 struct Statement {
     Place place;
     std::variant<UseDatabase, CreateRoute, AlterRoute, DropRoute, CreateDatabase, AlterDatabase, DropDatabase,
-                 CreateService, AddContract, DropService, SetEndpoint, DropEndpoint, BeginDialog,
+                 CreateService, AlterService, DropService, Setting, SetEndpoint, DropEndpoint, BeginDialog,
                  CreateEventNotification, Assignment, ExecuteString, Block, Try, Module, If, While, Jump>
         what;
 };

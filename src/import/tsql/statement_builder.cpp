@@ -75,6 +75,18 @@ std::optional<Jump::Kind> jump(Kind kind) {
     }
 }
 
+// The ON or OFF of a statement.
+std::optional<bool> switch_in(Node const& node) {
+    if (children(node).find(Kind::switched_on) != nullptr) return true;
+    if (children(node).find(Kind::switched_off) != nullptr) return false;
+    return std::nullopt;
+}
+
+// The database in database.schema.object.
+std::optional<Name> database_in(std::vector<std::optional<Name>> const& parts) {
+    return parts.size() >= 3 ? parts[parts.size() - 3] : std::nullopt;
+}
+
 class StatementBuilder {
 public:
     StatementBuilder(Batch const& batch, SyntaxTree const& tree, std::vector<Finding>& findings)
@@ -122,6 +134,10 @@ private:
     }
     void fail(Node const& node, std::string message) { remark(node, Severity::error, std::move(message)); }
 
+    void reject_batch(Node const& node, std::string message) {
+        findings_.push_back({node.begin, Severity::error, std::move(message), true});
+    }
+
     template <typename What>
     void put(Node const& node, Statements& statements, What what) {
         statements.push_back({source_.place(node), std::move(what)});
@@ -143,10 +159,13 @@ private:
     Absent absent(Node const& node) {
         auto const* const if_exists = children(node).find(Kind::if_exists);
         if (if_exists == nullptr) return Absent::is_refused;
-        if (node.kind != Kind::drop_database)
+        if (node.kind == Kind::drop_route)
+            reject_batch(*if_exists,
+                         "message 156: DROP ROUTE does not support IF EXISTS; use IF EXISTS (SELECT * FROM "
+                         "sys.routes WHERE name = ...) DROP ROUTE");
+        if (node.kind == Kind::drop_service)
             remark(*if_exists, Severity::warning,
-                   fmt::format("the documented {} has no IF EXISTS; it is accepted here",
-                               node.kind == Kind::drop_route ? "DROP ROUTE" : "DROP SERVICE"));
+                   "DROP SERVICE IF EXISTS is not documented syntax; SQL Server may reject it");
         return Absent::is_passed_over;
     }
 
@@ -167,6 +186,16 @@ private:
             case Kind::create_endpoint:
             case Kind::alter_endpoint: return add_endpoint(node, statements);
             case Kind::drop_endpoint: return put(node, statements, DropEndpoint{name_in(node)});
+            case Kind::create_queue:
+            case Kind::alter_queue:
+            case Kind::drop_queue: return add_queue(node, statements);
+            case Kind::create_master_key: return put(node, statements, Setting{Setting::MasterKey{true}});
+            case Kind::drop_master_key: return put(node, statements, Setting{Setting::MasterKey{false}});
+            case Kind::create_binding:
+            case Kind::drop_binding: return add_binding(node, statements);
+            case Kind::set_owner: return add_owner(node, statements);
+            case Kind::restore_database:
+                return put(node, statements, Setting{Setting::Restore{}, name_in(node)});
             case Kind::begin_dialog: return add_begin_dialog(node, statements);
             case Kind::create_event_notification: return add_event_notification(node, statements);
             case Kind::declare:
@@ -220,7 +249,8 @@ private:
         CreateRoute statement{name_in(node), std::nullopt, route_options(node)};
         if (auto const* const owner = children(node).find(Kind::authorization))
             statement.authorization = name_in(*owner);
-        if (!statement.options.places.address) fail(node, "CREATE ROUTE: expected ADDRESS among the options");
+        if (!statement.options.places.address)
+            return reject_batch(node, "message 102: CREATE ROUTE requires the ADDRESS option");
         put(node, statements, std::move(statement));
     }
 
@@ -235,20 +265,21 @@ private:
     }
 
     void add_create_database(Node const& node, Statements& statements) {
-        CreateDatabase statement{name_in(node), DatabaseOrigin::made, broker_settings(node)};
+        CreateDatabase statement{name_in(node), DatabaseOrigin::made, broker_settings(node), switch_in(node)};
         if (children(node).find(Kind::attached) != nullptr) statement.origin = DatabaseOrigin::attached;
         if (children(node).find(Kind::snapshot) != nullptr) statement.origin = DatabaseOrigin::snapshot;
         put(node, statements, std::move(statement));
     }
 
     void add_alter_database(Node const& node, Statements& statements) {
-        AlterDatabase statement{std::nullopt, broker_settings(node)};
+        AlterDatabase statement{std::nullopt, broker_settings(node), switch_in(node)};
         if (auto const* const database = children(node).find(Kind::name))
             statement.database = name(*database);
         if (auto const* const renamed = children(node).find(Kind::new_database_name))
             remark(*renamed, Severity::warning,
                    "the new name of the database is not followed: it goes on under its old one");
-        if (!statement.settings.empty()) put(node, statements, std::move(statement));
+        if (!statement.settings.empty() || statement.is_trustworthy.has_value())
+            put(node, statements, std::move(statement));
     }
 
     void add_drop_database(Node const& node, Statements& statements) {
@@ -259,15 +290,31 @@ private:
 
     // Services and endpoints.
 
-    void add_create_service(Node const& node, Statements& statements) {
-        CreateService statement{name_in(node), {}};
+    std::vector<Name> contracts(Node const& node, Kind kind) {
+        std::vector<Name> names;
         for (auto const& child : children(node))
-            if (child.kind == Kind::contract) statement.contracts.push_back(name_in(child));
-        put(node, statements, std::move(statement));
+            if (child.kind == kind) names.push_back(name_in(child));
+        return names;
+    }
+
+    [[nodiscard]] QueueName queue(Node const& node) const {
+        auto const parts = source_.qualified_name(node);
+        auto const schema = parts.size() >= 2 ? parts[parts.size() - 2] : std::nullopt;
+        return {schema ? schema->text : "", parts.back()->text};
+    }
+
+    void add_create_service(Node const& node, Statements& statements) {
+        put(node, statements,
+            CreateService{name_in(node), contracts(node, Kind::contract),
+                          queue(*children(node).find(Kind::qualified_name))});
     }
 
     void add_alter_service(Node const& node, Statements& statements) {
-        if (children(node).find(Kind::contract) != nullptr) put(node, statements, AddContract{name_in(node)});
+        AlterService statement{name_in(node), contracts(node, Kind::contract),
+                               contracts(node, Kind::dropped_contract)};
+        if (auto const* const new_queue = children(node).find(Kind::qualified_name))
+            statement.queue = queue(*new_queue);
+        put(node, statements, std::move(statement));
     }
 
     void add_endpoint(Node const& node, Statements& statements) {
@@ -304,6 +351,42 @@ private:
         return static_cast<int>(std::min<std::int64_t>(value, largest));
     }
 
+    // Queues and security.
+
+    void add_queue(Node const& node, Statements& statements) {
+        auto is_enabled = switch_in(node);
+        if (node.kind == Kind::alter_queue && !is_enabled.has_value()) return;
+        if (node.kind == Kind::create_queue) is_enabled = is_enabled.value_or(true);
+        auto const& full_name = children(node).front();
+        put(node, statements,
+            Setting{Setting::Queue{queue(full_name), is_enabled},
+                    database_in(source_.qualified_name(full_name))});
+    }
+
+    void add_binding(Node const& node, Statements& statements) {
+        Setting::Binding binding{name_in(node).text, std::nullopt};
+        if (auto const* const service = children(node).find(Kind::string))
+            binding.service = source_.string(*service);
+        put(node, statements, Setting{std::move(binding)});
+    }
+
+    void add_owner(Node const& node, Statements& statements) {
+        put(node, statements,
+            Setting{Setting::Owner{name(children(node).behind_front().front()).text}, name_in(node)});
+    }
+
+    // EXEC sp_changedbowner 'login'
+    void add_owner_procedure(Node const& call, Statements& statements) {
+        auto const* const procedure = children(call).find(Kind::qualified_name);
+        auto const* const argument = children(call).find(Kind::argument);
+        if (procedure == nullptr || argument == nullptr) return;
+        auto const parts = source_.qualified_name(*procedure);
+        if (!ascii::equal_without_case(parts.back()->text, "sp_changedbowner")) return;
+        auto const* const login = children(*children(*argument).find(Kind::expression)).find(Kind::string);
+        put(call, statements,
+            Setting{Setting::Owner{login == nullptr ? "" : source_.string(*login)}, database_in(parts)});
+    }
+
     // Messages.
 
     Target target(Node const& node) {
@@ -321,6 +404,7 @@ private:
                               target(*parts.find(Kind::to_service))};
         if (auto const* const contract = parts.find(Kind::contract))
             statement.contract = expressions_.operand(children(*contract).front());
+        statement.is_encrypted = switch_in(node).value_or(true);
         put(node, statements, std::move(statement));
     }
 
@@ -380,6 +464,7 @@ private:
         auto statement =
             executed.kind == Kind::execute_string ? executed_string(executed) : executed_by(executed);
         if (statement) put(node, statements, std::move(*statement));
+        add_owner_procedure(executed, statements);
         for (auto const& child : children(executed)) {
             if (child.kind == Kind::touched) add_touched(child, statements);
             if (child.kind == Kind::argument) add_output(child, statements);
@@ -413,7 +498,7 @@ private:
         ExecuteString result;
         result.for_each_database = for_each_database;
         // server.database.schema.procedure, from the right; parts may be left out.
-        if (parts.size() >= 3) result.database = parts[parts.size() - 3];
+        result.database = database_in(parts);
         if (parts.size() >= 4) result.linked_server = parts[parts.size() - 4];
         bool is_first = true;
         for (auto const& child : children(node)) {

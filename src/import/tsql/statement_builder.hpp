@@ -17,6 +17,8 @@ struct Finding {
     std::uint32_t offset;
     Severity severity;
     std::string message;
+    /// A syntax error that SQL Server is known to raise, so none of the batch runs.
+    bool rejects_batch = false;
 };
 
 /// Adds what it has to remark to `findings`; a statement with an error is left out.

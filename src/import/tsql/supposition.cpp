@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "import/tsql/excerpt.hpp"
 #include "import/tsql/parse.hpp"
 #include "model/ascii.hpp"
 
@@ -23,6 +24,13 @@ std::string_view take_word(std::string_view& text) {
     auto const word = text.substr(0, text.find_first_of(" \t\r\n;[('\""));
     text.remove_prefix(word.size());
     return word;
+}
+
+// Whether the beginning of some dynamic SQL leaves open what it does.
+bool may_be_anything(std::string_view beginning) {
+    auto const first = take_word(beginning);
+    if (is_one_of(first, {"CREATE", "ALTER", "DROP"})) return take_word(beginning).empty();
+    return is_one_of(first, {"", "USE", "EXEC", "EXECUTE", "IF", "BEGIN", "DECLARE", "SET"});
 }
 
 void forget(Statement const& statement, Variables& variables) {
@@ -51,14 +59,25 @@ Effect effect_of_beginning(std::string_view beginning) {
     auto const text = ascii::lower(beginning);
     for (auto const* word : {"route", "broker", "service", "endpoint"})
         if (text.find(word) != std::string::npos) return Effect::server;
-    auto rest = beginning;
-    auto const first = take_word(rest);
-    // What is created comes next, and is not known.
-    if (is_one_of(first, {"CREATE", "ALTER", "DROP"}))
-        return take_word(rest).empty() ? Effect::server : Effect::none;
-    bool const leads_to_more =
-        is_one_of(first, {"", "USE", "EXEC", "EXECUTE", "IF", "BEGIN", "DECLARE", "SET"});
-    return leads_to_more ? Effect::server : Effect::none;
+    return may_be_anything(beginning) ? Effect::server : Effect::none;
+}
+
+std::vector<Topic> topics_of_beginning(std::string_view beginning) {
+    if (may_be_anything(beginning)) return {all_topics.begin(), all_topics.end()};
+    constexpr std::array<std::pair<std::string_view, Topic>, 8> keywords = {
+        {{"database", Topic::broker},
+         {"database", Topic::trustworthy},
+         {"master key", Topic::master_key},
+         {"authorization on", Topic::owner},
+         {"binding", Topic::bindings},
+         {"alter queue", Topic::queues},
+         {"alter service", Topic::contracts},
+         {"endpoint", Topic::endpoint}}};
+    auto const text = ascii::lower(tsql::excerpt(beginning, beginning.size()));
+    std::vector<Topic> topics;
+    for (auto const& [keyword, topic] : keywords)
+        if (text.find(keyword) != std::string::npos) topics.push_back(topic);
+    return topics;
 }
 
 Effect Supposition::of(std::vector<Statement> const& statements) {
@@ -90,24 +109,25 @@ Effect Supposition::of(Statement const& statement) {
             }
             return greatest;
         }
-        Effect operator()(Module const& one) const {
-            self.found_module_(one);
-            return Effect::none;
-        }
+        Effect operator()(Module const&) const { return Effect::none; }
         Effect operator()(ExecuteString const& one) const { return self.of(one); }
         Effect operator()(Jump const&) const { return Effect::none; }
-        Effect operator()(AddContract const&) const { return Effect::none; }
+        Effect operator()(Setting const&) const { return Effect::none; }
+        Effect operator()(AlterService const&) const { return Effect::none; }
         Effect operator()(BeginDialog const&) const { return Effect::message; }
         Effect operator()(CreateEventNotification const&) const { return Effect::message; }
         Effect operator()(CreateRoute const&) const { return Effect::routes; }
         Effect operator()(AlterRoute const&) const { return Effect::routes; }
         Effect operator()(DropRoute const&) const { return Effect::routes; }
         // What follows is done elsewhere.
-        Effect operator()(UseDatabase const&) const {
+        Effect operator()(UseDatabase const& one) const {
+            self.database_ = one.database.text;
             return self.depth_ > 0 ? Effect::none : Effect::server;
         }
         Effect operator()(CreateDatabase const&) const { return Effect::server; }
-        Effect operator()(AlterDatabase const&) const { return Effect::server; }
+        Effect operator()(AlterDatabase const& one) const {
+            return one.settings.empty() ? Effect::none : Effect::server;
+        }
         Effect operator()(DropDatabase const&) const { return Effect::server; }
         Effect operator()(CreateService const&) const { return Effect::server; }
         Effect operator()(DropService const&) const { return Effect::server; }
@@ -116,6 +136,7 @@ Effect Supposition::of(Statement const& statement) {
     };
     constexpr std::size_t work_of_looking = 64;
     if (!work_.take(work_of_looking)) return Effect::none;  // told elsewhere
+    observe_(statement, database_);
     return std::visit(Visitor{*this}, statement.what);
 }
 
@@ -133,9 +154,12 @@ Effect Supposition::of(ExecuteString const& statement) {
         inner[ascii::lower(parameter.variable.text)] = evaluation().value(parameter.value);
     auto const parsed = parse(Batch::of_string(text.text, statement.text.place));
     std::swap(variables_, inner);
+    auto outer_database = database_;
+    if (statement.database) database_ = statement.database->text;
     ++depth_;
     auto const effect = of(parsed.statements);
     --depth_;
+    database_ = std::move(outer_database);
     std::swap(variables_, inner);
     return effect;
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "import/catalog/server.hpp"
@@ -21,15 +22,16 @@ enum class Effect : std::uint8_t { none, message, routes, server };
 /// known.
 class Supposition {
 public:
-    /// Variables are assigned on the way. `found_module` is told of procedures: these may be called in any
-    /// case. All of them must outlive it.
-    Supposition(Server& server, std::string const& database, Variables& variables, Work& work,
-                std::function<void(Module const&)> const& found_module)
+    /// Receives each statement that might run, and the database that it would run in.
+    using Observer = std::function<void(Statement const&, std::string const& database)>;
+
+    /// Assigns variables as it goes. The references must outlive it.
+    Supposition(Server& server, std::string database, Variables& variables, Work& work, Observer observe)
         : server_(server),
-          database_(database),
+          database_(std::move(database)),
           variables_(variables),
           work_(work),
-          found_module_(found_module) {}
+          observe_(std::move(observe)) {}
 
     /// The greatest effect of one of them.
     Effect of(std::vector<Statement> const& statements);
@@ -40,15 +42,18 @@ private:
     [[nodiscard]] Evaluation evaluation() { return {server_, database_, variables_, work_}; }
 
     Server& server_;
-    std::string const& database_;
+    std::string database_;
     Variables& variables_;
     Work& work_;
-    std::function<void(Module const&)> const& found_module_;
+    Observer observe_;
     int depth_ = 0;  // of strings that are executed
 };
 
 /// What a string does, of which this beginning is all that is known.
 Effect effect_of_beginning(std::string_view beginning);
+
+/// The facts that dynamic SQL may change if only this beginning is known.
+std::vector<Topic> topics_of_beginning(std::string_view beginning);
 
 /// Afterwards nothing is known of variables that one of the statements, or of those in them, assigns.
 void forget(std::vector<Statement> const& statements, Variables& variables);

@@ -15,7 +15,9 @@ struct Supposed {
 
     Effect of(std::string const& script) {
         Work work(1'000'000);
-        std::function<void(Module const&)> const count = [this](Module const&) { ++modules; };
+        auto const count = [this](Statement const& one, std::string const&) {
+            if (std::holds_alternative<Module>(one.what)) ++modules;
+        };
         return Supposition(server, "Sales", variables, work, count)
             .of(parse(Batch::of_file("s.sql", script)).statements);
     }

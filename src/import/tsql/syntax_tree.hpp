@@ -29,6 +29,7 @@ enum class Kind : std::uint8_t {
     character,    // CHAR or NCHAR of a number
     quoted_name,  // QUOTENAME of operands
     identifier_of,
+    endpoint_name,
     other_operand,
     // Routes.
     use_database,
@@ -68,6 +69,19 @@ enum class Kind : std::uint8_t {
     listener_port,
     forwarding_enabled,
     forwarding_disabled,
+    // Queues and security.
+    dropped_contract,
+    create_queue,
+    alter_queue,
+    drop_queue,
+    create_master_key,
+    drop_master_key,
+    create_binding,
+    drop_binding,
+    set_owner,
+    restore_database,
+    switched_on,  // STATUS, TRUSTWORTHY or ENCRYPTION, whichever the statement has
+    switched_off,
     // Messages.
     begin_dialog,
     create_event_notification,
@@ -139,6 +153,7 @@ enum class Kind : std::uint8_t {
     row_not_equal,
     row_is_null,
     row_one_of,
+    row_by_name,  // id = (SELECT id FROM view WHERE name = ...)
     row_like,
     row_other,
     database_id,

@@ -5,7 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <fmt/format.h>
+#include <iterator>
 #include <optional>
+#include <utf8.h>
 #include <utility>
 
 #include "model/utf_8.hpp"
@@ -33,32 +35,30 @@ std::optional<ByteOrder> order_without_mark(std::string_view bytes) {
     return order;
 }
 
-Expected<std::string> from_utf16(std::string_view bytes, ByteOrder order) {
-    auto const unit = [&](std::size_t index) -> std::uint32_t {
-        auto const first = byte(bytes, index);
-        auto const second = byte(bytes, index + 1);
-        return order == ByteOrder::little_endian ? first | (std::uint32_t{second} << 8U)
-                                                 : second | (std::uint32_t{first} << 8U);
-    };
-    auto const is_high = [](std::uint32_t code) { return code >= 0xD800 && code < 0xDC00; };
-    auto const is_low = [](std::uint32_t code) { return code >= 0xDC00 && code < 0xE000; };
-
-    std::string text;
-    text.reserve(bytes.size() / 2);
-    for (std::size_t i = 0; i < bytes.size(); i += 2) {
-        if (i + 1 == bytes.size())
-            return tl::unexpected(Error{"", "expected UTF-16, found an odd number of bytes"});
-        auto const code = unit(i);
-        if (!is_high(code) && !is_low(code)) {
-            append(text, code);
-            continue;
-        }
-        if (is_low(code) || i + 3 >= bytes.size() || !is_low(unit(i + 2)))
-            return tl::unexpected(
-                Error{"", fmt::format("expected UTF-16, found half a surrogate pair at byte {}", i)});
-        append(text, 0x10000 + ((code - 0xD800) << 10U) + (unit(i + 2) - 0xDC00));
-        i += 2;
+// utfcpp reports invalid input by throwing, which the WebAssembly build cannot catch here.
+std::optional<std::size_t> find_unpaired_surrogate(std::u16string const& units) {
+    auto const is_low = [&](std::size_t i) { return i < units.size() && (units[i] & 0xFC00U) == 0xDC00U; };
+    for (std::size_t i = 0; i < units.size(); ++i) {
+        bool const is_high = (units[i] & 0xFC00U) == 0xD800U;
+        if (is_low(i) || (is_high && !is_low(i + 1))) return i;
+        if (is_high) ++i;
     }
+    return std::nullopt;
+}
+
+Expected<std::string> from_utf16(std::string_view bytes, ByteOrder order) {
+    if (bytes.size() % 2 != 0)
+        return tl::unexpected(Error{"", "invalid UTF-16: the file has an odd number of bytes"});
+    std::size_t const high = order == ByteOrder::little_endian ? 1 : 0;
+    std::u16string units(bytes.size() / 2, u'\0');
+    for (std::size_t i = 0; i < units.size(); ++i)
+        units[i] = static_cast<char16_t>(byte(bytes, 2 * i + high) * 256 + byte(bytes, 2 * i + 1 - high));
+    if (auto const unpaired = find_unpaired_surrogate(units))
+        return tl::unexpected(
+            Error{"", fmt::format("invalid UTF-16: unpaired surrogate at byte {}", 2 * *unpaired)});
+    std::string text;
+    text.reserve(units.size());
+    utf8::unchecked::utf16to8(units.begin(), units.end(), std::back_inserter(text));
     return text;
 }
 
@@ -109,6 +109,25 @@ void take_out_byte_order_marks(std::string& text) {
     text.resize(to);
 }
 
+// The length of the terminal control sequence that begins the text (ECMA-48), or 0.
+std::size_t control_sequence_length(std::string_view text) {
+    if (text.starts_with("\x1B(B")) return 3;  // part of `tput sgr0`
+    if (!text.starts_with("\x1B[")) return 0;
+    auto const last = text.find_first_not_of("0123456789;:?", 2);
+    return last != std::string_view::npos && text[last] >= '@' && text[last] <= '~' ? last + 1 : 0;
+}
+
+void remove_color_codes(std::string& text) {
+    auto to = text.find('\x1B');
+    if (to == std::string::npos) return;
+    for (auto from = to; from < text.size();) {
+        auto const length = control_sequence_length(std::string_view(text).substr(from));
+        from += length;
+        if (length == 0) text[to++] = text[from++];
+    }
+    text.resize(to);
+}
+
 Expected<DecodedText> decoded(std::string_view bytes) {
     auto const begins_with = [&](std::string_view mark) { return bytes.substr(0, mark.size()) == mark; };
     auto const plain = [](std::string text) { return DecodedText{std::move(text)}; };
@@ -133,6 +152,7 @@ Expected<DecodedText> decode(std::string_view bytes) {
     // `copy a.csv+b.csv c.csv` ends files as CP/M did.
     if (result->text.ends_with('\x1A')) result->text.pop_back();
     take_out_byte_order_marks(result->text);
+    remove_color_codes(result->text);
     end_lines_with_line_feeds(result->text);
     return result;
 }

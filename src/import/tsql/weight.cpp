@@ -35,7 +35,8 @@ Weight weight(Statement const& statement) {
         Weight operator()(AlterDatabase const&) const { return Weight::acts; }
         Weight operator()(DropDatabase const&) const { return Weight::acts; }
         Weight operator()(CreateService const&) const { return Weight::acts; }
-        Weight operator()(AddContract const&) const { return Weight::acts; }
+        Weight operator()(Setting const&) const { return Weight::acts; }
+        Weight operator()(AlterService const&) const { return Weight::acts; }
         Weight operator()(DropService const&) const { return Weight::acts; }
         Weight operator()(SetEndpoint const&) const { return Weight::acts; }
         Weight operator()(DropEndpoint const&) const { return Weight::acts; }
