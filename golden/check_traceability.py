@@ -29,8 +29,8 @@ def entries(header, kind, folder="routing"):
 
 rules = entries("rule.hpp", "Rule")
 readings = entries("reading.hpp", "Reading")
-rules_over_time = entries("rule_over_time.hpp", "RuleOverTime", "delivery")
-readings_over_time = entries("reading_over_time.hpp", "ReadingOverTime", "delivery")
+rules_over_time = entries("rule_over_time.hpp", "RuleOverTime", "delivery/rules")
+readings_over_time = entries("reading_over_time.hpp", "ReadingOverTime", "delivery/rules")
 paragraphs = anchors("routing.md")
 questions = anchors("readings.md")
 

@@ -1,4 +1,4 @@
-// "Sending on".
+// "Sending and forwarding".
 #include <algorithm>
 
 #include "support/asking.hpp"

@@ -47,7 +47,7 @@ pageTest('it starts with example 2, and says why AutoCreatedLocal is not used', 
     await cell(sales, 0, 'name').hover();
     const told = page.getByRole('region', { name: sales }).locator('.fate-told');
     assert.match(await told.textContent(), /AutoCreatedLocal fell out at MATCH-2: a route for exactly this service was found first/u);
-    assert.match(await told.textContent(), /MATCH-2\s+The routes match that have the conversation's service name and no identifier/u);
+    assert.match(await told.textContent(), /MATCH-2\s+A route matches if it has the conversation's service name and no broker identifier/u);
     const fallen = page.locator('svg .fallen[data-route=AutoCreatedLocal]');
     assert.equal(await fallen.count(), 1);
     assert.ok(await fallen.evaluate((route) => route.classList.contains('linked')));
@@ -241,7 +241,7 @@ test('saved to a file, the page opens by itself and decides', { skip }, async ()
     await page.getByRole('button', { name: 'Stock from Shop' }).click();
     await permitted.getByText('Sent to TCP://stock.example:4022').waitFor();
     await page.locator('svg text.rule', { hasText: 'MATCH-2' }).click();
-    await page.getByRole('dialog').getByText('The routes match that have').waitFor();
+    await page.getByRole('dialog').getByText('A route matches if it has').waitFor();
     assert.deepEqual(complaints, []);
 });
 
@@ -361,7 +361,7 @@ pageTest('one steps through the way with buttons and keys, and hears each step',
 pageTest("a rule's id leads to its text", {}, async ({ page }) => {
     await page.locator('svg text.rule', { hasText: 'CHOOSE-3' }).click();
     const dialog = page.getByRole('dialog', { name: 'CHOOSE-3: Third: network addresses' });
-    await dialog.getByText('One of the routes with a network address is chosen.').waitFor();
+    await dialog.getByText('A route with a network address is chosen.').waitFor();
     await page.keyboard.press('Escape');
     await page.getByText('The way in words').click();
     await page.getByRole('button', { name: 'MATCH-2' }).first().click();

@@ -1,4 +1,4 @@
--- DEFINE-1. No option of a route may be an empty string. Source: message 9659.
+-- DEFINE-1. A route option must not be an empty string. Source: message 9659.
 USE Sales;
 
 -- refused: DEFINE-1 (9659)

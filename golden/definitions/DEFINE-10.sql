@@ -1,4 +1,4 @@
--- DEFINE-10. A route to the dynamic routing service must give no identifier. Source: CREATE ROUTE, argument SERVICE_NAME.
+-- DEFINE-10. A route to the dynamic routing service must not specify an identifier. Source: CREATE ROUTE, argument SERVICE_NAME.
 -- The number of its message is not known.
 USE Sales;
 

@@ -1,4 +1,4 @@
--- DEFINE-11. The names of routes are unique in their database. Source: sys.routes, column name.
+-- DEFINE-11. Route names must be unique within a database. Source: sys.routes, column name.
 USE Sales;
 
 -- taken

@@ -1,4 +1,4 @@
--- DEFINE-2. No option of a route may be longer than its greatest length. Source: message 9660; sys.routes for the columns,
+-- DEFINE-2. A route option must not exceed its maximum length. Source: message 9660; sys.routes for the columns,
 -- nvarchar(256), that of the identifier nvarchar(128). They count UTF-16 code units.
 USE Sales;
 

@@ -1,4 +1,4 @@
--- DEFINE-3. A route with a mirror address must give both a service name and an identifier.
+-- DEFINE-3. A route with a mirror address must specify both a service name and an identifier.
 -- Source: CREATE ROUTE, argument MIRROR_ADDRESS; message 9661.
 USE Sales;
 

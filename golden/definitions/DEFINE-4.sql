@@ -1,4 +1,4 @@
--- DEFINE-4. A route with an identifier must give a service name. Source: message 9662.
+-- DEFINE-4. A route with an identifier must specify a service name. Source: message 9662.
 USE Sales;
 
 -- refused: DEFINE-4 (9662)

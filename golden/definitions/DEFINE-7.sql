@@ -1,4 +1,4 @@
--- DEFINE-7. A route with the address TRANSPORT gives no service name, and so no identifier.
+-- DEFINE-7. A TRANSPORT route must not specify a service name, and therefore cannot have an identifier.
 -- Source: CREATE ROUTE, argument ADDRESS; message 9745.
 USE Sales;
 

@@ -103,7 +103,7 @@ proctype Target(byte who) {
     od
 }
 
-/* "After the first acknowledgement from the target, the initiator's later messages carry the identifier that was in it. It
+/* "After the first acknowledgement from the target, the initiator's messages carry the broker identifier from that acknowledgement. It
  * takes the place of one that BEGIN DIALOG gave." Of another target's: "In both the identifier stays, and the message that
  * was acknowledged still waits for its acknowledgement", and refused: "the conversation of that target ends". */
 inline hears(who, which) {

@@ -16,17 +16,17 @@ greatest(broker_instance,128). greatest((service_name;address;mirror_address),25
 gives(D,O) :- option(D,O,_).
 has(D,O,F) :- option(D,O,T), O = (address;mirror_address), form(T,F).
 
-% DEFINE-1: No option of a route may be an empty string.
+% DEFINE-1: A route option must not be an empty string.
 refused(D,"DEFINE-1") :- option(D,_,"").
 
-% DEFINE-2: No option of a route may be longer than its greatest length.
+% DEFINE-2: A route option must not exceed its maximum length.
 refused(D,"DEFINE-2") :- option(D,O,T), length(T,N), greatest(O,M), N > M.
 
-% DEFINE-3: A route with a mirror address must give both a service name and an identifier.
+% DEFINE-3: A route with a mirror address must specify both a service name and an identifier.
 refused(D,"DEFINE-3") :- gives(D,mirror_address), not gives(D,service_name).
 refused(D,"DEFINE-3") :- gives(D,mirror_address), not gives(D,broker_instance).
 
-% DEFINE-4: A route with an identifier must give a service name.
+% DEFINE-4: A route with an identifier must specify a service name.
 refused(D,"DEFINE-4") :- gives(D,broker_instance), not gives(D,service_name).
 
 % DEFINE-5: The two addresses of a mirrored route must be real network addresses, neither LOCAL nor TRANSPORT.
@@ -35,7 +35,7 @@ refused(D,"DEFINE-5") :- gives(D,mirror_address), has(D,_,(local;transport)).
 % DEFINE-6: An address must have the documented form: LOCAL, TRANSPORT or a valid network address.
 refused(D,"DEFINE-6") :- has(D,_,none).
 
-% DEFINE-7: A route with the address TRANSPORT gives no service name, and so no identifier.
+% DEFINE-7: A TRANSPORT route must not specify a service name, and therefore cannot have an identifier.
 refused(D,"DEFINE-7") :- has(D,address,transport), gives(D,service_name).
 
 % DEFINE-8: A lifetime must be a positive number of seconds within the server's range.
@@ -45,10 +45,10 @@ refused(D,"DEFINE-8") :- beyond(D).
 % DEFINE-9: The address and the mirror address of a route must differ.
 refused(D,"DEFINE-9") :- option(D,address,T), option(D,mirror_address,U), same(T,U).
 
-% DEFINE-10: A route to the dynamic routing service must give no identifier.
+% DEFINE-10: A route to the dynamic routing service must not specify an identifier.
 refused(D,"DEFINE-10") :- option(D,service_name,"SQL/ServiceBroker/BrokerConfiguration"), gives(D,broker_instance).
 
-% DEFINE-11: The names of routes are unique in their database.
+% DEFINE-11: Route names must be unique within a database.
 refused(D,"DEFINE-11") :- name(D,B,N), name(E,B,N), E < D, not refused(E,_).
 
 #show refused/2.

@@ -9,7 +9,7 @@ namespace ssbroute {
 
 /// The name of a service (`remote_service_name` of sys.routes, `name` of sys.services), UTF-8.
 ///
-/// NAME-1. Two service names are equal when they are equal byte by byte: case counts, and collations do not.
+/// NAME-1. Service names are compared byte by byte: they are case-sensitive, regardless of collation.
 class ServiceName {
 public:
     explicit ServiceName(std::string text) : text_(std::move(text)) {}

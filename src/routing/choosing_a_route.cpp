@@ -31,7 +31,7 @@ ArrangedRoutes pick_representatives(Decision const& decision, RouteSet const& ro
     return ArrangedRoutes(std::move(representatives));
 }
 
-// CHOOSE-0. Routes that are equal in identifier, service name and network address count as one route when
+// CHOOSE-0. Routes with the same broker identifier, service name and network address count as one route when
 // choosing.
 //
 // The lists of a RouteSet count them so. Nothing: all of the routes stay in the running.
@@ -58,13 +58,12 @@ Route const* choose_one(Decision const& decision, Step const& step_without_candi
     return &route;
 }
 
-// CHOOSE-1. One of the routes that have a mirror address is chosen, whatever its network address.
+// CHOOSE-1. A route with a mirror address is chosen, regardless of its network address.
 Route const* choose_1(Decision const& decision, RouteSet const& routes) {
     return choose_one(decision, {Rule::choose_1, RoutesFound{}}, routes.mirrored());
 }
 
-// CHOOSE-2. If the instance has a service of the conversation's name, one of the routes with the address
-// LOCAL is chosen.
+// CHOOSE-2. If the instance has the target service, a route with the address LOCAL is chosen.
 Route const* choose_2(Decision const& decision, RouteSet const& routes) {
     bool const has_service = !decision.instance().databases_with_service(decision.service()).empty();
     if (!routes.local().empty() && !has_service) {
@@ -74,12 +73,12 @@ Route const* choose_2(Decision const& decision, RouteSet const& routes) {
     return choose_one(decision, {Rule::choose_2, RoutesFound{}}, routes.local());
 }
 
-// CHOOSE-3. One of the routes with a network address is chosen.
+// CHOOSE-3. A route with a network address is chosen.
 Route const* choose_3(Decision const& decision, RouteSet const& routes) {
     return choose_one(decision, {Rule::choose_3, RoutesFound{}}, routes.network());
 }
 
-// CHOOSE-4. One of the routes with the address TRANSPORT is chosen.
+// CHOOSE-4. A route with the address TRANSPORT is chosen.
 Route const* choose_4(Decision const& decision, RouteSet const& routes) {
     return choose_one(decision, {Rule::choose_4, RoutesFound{}}, routes.transport());
 }

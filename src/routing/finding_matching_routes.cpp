@@ -15,8 +15,8 @@ RouteSet found(Decision const& decision, Step const& step, RouteSet const& route
     return routes;
 }
 
-// MATCH-1. If the conversation gives an identifier, the routes match that equal it in both service name and
-// identifier.
+// MATCH-1. If the conversation specifies a broker identifier, a route matches if it has the same service name
+// and identifier.
 RouteSet match_1(Decision const& decision, RoutesOfOneName const& named) {
     if (!decision.identifier()) {
         decision.observer.handed_on({Rule::match_1, Reason{gives_no_identifier}});
@@ -26,14 +26,15 @@ RouteSet match_1(Decision const& decision, RoutesOfOneName const& named) {
     return found(decision, {Rule::match_1, RoutesFound{routes.all()}}, routes);
 }
 
-// MATCH-2. The routes match that have the conversation's service name and no identifier.
+// MATCH-2. A route matches if it has the conversation's service name and no broker identifier.
 RouteSet match_2(Decision const& decision, RoutesOfOneName const& named) {
     auto const routes = named.without_identifier();
     return found(decision, {Rule::match_2, RoutesFound{routes.all()}}, routes);
 }
 
-// MATCH-3. If the conversation gives no identifier, the routes match that have its service name and some
-// identifier; if they have several identifiers, one of these is picked arbitrarily and only its routes match.
+// MATCH-3. If the conversation specifies no broker identifier, a route matches if it has the conversation's
+// service name and an identifier. If these routes have different identifiers, one identifier is picked
+// arbitrarily and only its routes match.
 RouteSet match_3(Decision const& decision, RoutesOfOneName const& named) {
     if (decision.identifier()) {
         decision.observer.handed_on({Rule::match_3, Reason{gives_an_identifier}});
@@ -51,9 +52,8 @@ bool is_request_pending(Decision const& decision) {
     return decision.arbiter.answer<PendingRequestFor>() == PendingRequestFor::any_service;
 }
 
-// MATCH-4. If the table in scope has a route to the dynamic routing service, whatever its identifier, and no
-// request for the target service is pending, the conversation is delayed and routing information is
-// requested.
+// MATCH-4. If the table in scope has a route to the dynamic routing service, with or without an identifier,
+// and no request is pending for the target service, the conversation is delayed and a route is requested.
 std::optional<Outcome> match_4(Decision const& decision, RoutesInScope& table) {
     auto const to_dynamic_routing = table.named(dynamic_routing_service);
     if (to_dynamic_routing.empty()) {
@@ -86,15 +86,14 @@ RouteSet with_identifier_only_routes(Decision const& decision, RoutesInScope& ta
     return table.unnamed_joined_with(*picked.all().front().broker_instance);
 }
 
-// MATCH-5. The routes match that have neither service name nor identifier.
+// MATCH-5. A route matches if it has neither a service name nor a broker identifier.
 RouteSet match_5(Decision const& decision, RoutesInScope& table) {
     auto const routes = with_identifier_only_routes(decision, table, table.unnamed());
     return found(decision, {Rule::match_5, RoutesFound{routes.all()}}, routes);
 }
 
-// MATCH-6. If the conversation gives an identifier and some database of the instance has a service of the
-// conversation's name, the message is routed as if the table had a route with that service name and the
-// address LOCAL.
+// MATCH-6. If the conversation specifies a broker identifier and the instance has the target service, the
+// message is routed as if the table had a LOCAL route for that service.
 RouteSet match_6(Decision const& decision) {
     if (!decision.identifier()) {
         decision.observer.handed_on({Rule::match_6, Reason{gives_no_identifier}});
@@ -113,7 +112,7 @@ RouteSet match_6(Decision const& decision) {
     return as_if->sets().front();
 }
 
-// MATCH-7. When no step has matched, the conversation is delayed; this is not an error.
+// MATCH-7. If no step matches, the conversation is delayed. This is not an error.
 Outcome match_7(Decision const& decision) {
     decision.observer.passed({Rule::match_7, RoutesFound{}});
     if (decision.is_outgoing()) return Delay{};
@@ -124,9 +123,9 @@ Outcome match_7(Decision const& decision) {
 }  // namespace
 
 Matching find_matching_routes(Decision const& decision, RoutesInScope& table) {
-    // NULL-1. NULL in remote_service_name matches any service and NULL in broker_instance matches any
-    // identifier; at which step such a route is tried is what the MATCH rules say.
-    // MIRROR-1. Mirror addresses play no part in finding matching routes and come first in choosing.
+    // NULL-1. NULL in remote_service_name matches any service, and NULL in broker_instance matches any
+    // identifier. The MATCH rules determine when such a route is tried.
+    // MIRROR-1. Mirror addresses do not affect matching, and take precedence when a route is chosen.
     auto const named = table.named(decision.service().text());
 
     if (auto const routes = match_1(decision, named); !routes.empty()) return routes;

@@ -5,8 +5,8 @@
 namespace ssbroute::routing {
 namespace {
 
-// LOCATE-1. If the conversation or the chosen route gives an identifier, the message is delivered to the
-// database that has it, provided that this database has the service.
+// LOCATE-1. If the conversation or the chosen route specifies a broker identifier, the message is delivered
+// to the database with that identifier, provided that it has the service.
 //
 // If not, LOCATE-4 follows: LOCATE-2 and LOCATE-3 are for the case without identifier only.
 Database const* locate_1(Decision const& decision, BrokerIdentifier const& identifier) {
@@ -27,8 +27,8 @@ Database const* locate_1(Decision const& decision, BrokerIdentifier const& ident
     return identified;
 }
 
-// LOCATE-2. If no identifier is given and the message is outgoing, it is delivered to the sending database if
-// that has the service.
+// LOCATE-2. If no identifier is specified and the sending database has the service, an outgoing message is
+// delivered to that database.
 Database const* locate_2(Decision const& decision) {
     if (!decision.is_outgoing()) {
         decision.observer.handed_on({Rule::locate_2, Reason{"the message comes from outside"}});
@@ -43,8 +43,8 @@ Database const* locate_2(Decision const& decision) {
     return &origin;
 }
 
-// LOCATE-3. If no identifier is given and LOCATE-2 has not found the service, the message is delivered to any
-// database that has it, in an unspecified order that may differ from conversation to conversation.
+// LOCATE-3. If no identifier is specified and LOCATE-2 does not find the service, the message is delivered to
+// any database that has it. The search order is unspecified and can differ between conversations.
 Database const* locate_3(Decision const& decision) {
     auto const having_it = decision.instance().databases_with_service(decision.service());
     if (having_it.empty()) {
@@ -62,8 +62,8 @@ Database const* locate(Decision const& decision, std::optional<BrokerIdentifier>
     return locate_3(decision);
 }
 
-// LOCATE-4. If the service is not found, the process may go back and choose among the matched routes without
-// the LOCAL ones, or stop as CHOOSE-5 does.
+// LOCATE-4. If the service is not found, the process can either go back and choose among the matched routes
+// that are not LOCAL, or stop with the outcome of CHOOSE-5.
 //
 // After REPLY-1 there is nothing to go back to.
 Outcome locate_4(Decision const& decision, RouteSet const& matching) {

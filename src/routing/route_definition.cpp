@@ -44,7 +44,7 @@ public:
           address_(address_in(definition.address)),
           mirror_address_(address_in(definition.mirror_address)) {}
 
-    // DEFINE-1. No option of a route may be an empty string.
+    // DEFINE-1. A route option must not be an empty string.
     void define_1() {
         std::vector<std::string_view> empty;
         for (auto const& option : text_options(definition_))
@@ -54,7 +54,7 @@ public:
                    fmt::format("{} {} empty", fmt::join(empty, " and "), verb(empty.size())));
     }
 
-    // DEFINE-2. No option of a route may be longer than its greatest length.
+    // DEFINE-2. A route option must not exceed its maximum length.
     void define_2() {
         std::vector<std::string> overlong;
         for (auto const& option : text_options(definition_)) {
@@ -67,7 +67,7 @@ public:
             refuse(DefinitionRule::define_2, 9660, fmt::format("{}", fmt::join(overlong, "; ")));
     }
 
-    // DEFINE-3. A route with a mirror address must give both a service name and an identifier.
+    // DEFINE-3. A route with a mirror address must specify both a service name and an identifier.
     void define_3() {
         if (!definition_.mirror_address || (definition_.service_name && definition_.broker_instance)) return;
         std::vector<std::string_view> missing;
@@ -78,7 +78,7 @@ public:
                            fmt::join(missing, " and ")));
     }
 
-    // DEFINE-4. A route with an identifier must give a service name.
+    // DEFINE-4. A route with an identifier must specify a service name.
     void define_4() {
         if (!definition_.broker_instance || definition_.service_name) return;
         refuse(DefinitionRule::define_4, 9662,
@@ -113,7 +113,7 @@ public:
                                fmt::join(malformed, " and "), verb(malformed.size())));
     }
 
-    // DEFINE-7. A route with the address TRANSPORT gives no service name, and so no identifier.
+    // DEFINE-7. A TRANSPORT route must not specify a service name, and therefore cannot have an identifier.
     //
     // An identifier without a service name is refused by DEFINE-4.
     void define_7() {
@@ -143,7 +143,7 @@ public:
                            in_quotes(mirror_address_->text())));
     }
 
-    // DEFINE-10. A route to the dynamic routing service must give no identifier.
+    // DEFINE-10. A route to the dynamic routing service must not specify an identifier.
     void define_10() {
         if (definition_.service_name != dynamic_routing_service || !definition_.broker_instance) return;
         refuse(DefinitionRule::define_10, std::nullopt,
@@ -151,7 +151,7 @@ public:
                            in_quotes(*definition_.broker_instance)));
     }
 
-    // DEFINE-11. The names of routes are unique in their database.
+    // DEFINE-11. Route names must be unique within a database.
     //
     // One definition cannot tell: RoutingTable::create checks it, and whoever makes routes one by one.
 

@@ -13,10 +13,9 @@ namespace ssbroute {
 namespace routing {
 namespace {
 
-// SCOPE-1. An outgoing message is routed with the sys.routes of its sending database.
-// SCOPE-2. An incoming message is routed with msdb.sys.routes.
-// SCOPE-3. Apart from the table that is searched, matching is the same for outgoing and for incoming
-// messages.
+// SCOPE-1. An outgoing message is routed using sys.routes in its sending database.
+// SCOPE-2. An incoming message is routed using msdb.sys.routes.
+// SCOPE-3. Matching is the same for outgoing and incoming messages, except for the table that is searched.
 Database const& database_with_table_in_scope(Decision const& decision) {
     if (decision.is_outgoing()) {
         Database const& origin = *decision.scenario.origin();
@@ -44,8 +43,7 @@ bool ends_at(std::span<Route const* const> routes, UtcTime instant) {
     return found != routes.end() && *(*found)->lifetime == instant;
 }
 
-// EXPIRY-1. A route whose lifetime has passed is treated as if it were not in the table; a route without a
-// lifetime never expires.
+// EXPIRY-1. A route whose lifetime has passed is ignored. A route without a lifetime never expires.
 //
 // What the readings leave open is asked only where some route depends on it.
 Expiry ignore_expired_routes(Decision const& decision, RoutingTable const& table) {
@@ -80,22 +78,22 @@ Outcome route(Decision const& decision) {
     Instance const& instance = decision.instance();
     Message const& message = decision.message();
 
-    // ENABLED-2. An outgoing message whose sending database has its broker disabled is delayed, without any
+    // ENABLED-2. If the broker is disabled in the sending database, an outgoing message is delayed without
     // matching.
     if (decision.is_outgoing() && decision.scenario.origin()->broker == Broker::disabled) {
         decision.observer.passed({Rule::enabled_2, DatabaseFound{*decision.scenario.origin()}});
         return Delay{};
     }
 
-    // ENABLED-3. An incoming message is dropped while the broker of msdb is disabled; neither the reply rule
-    // nor matching is reached.
+    // ENABLED-3. If the broker is disabled in msdb, an incoming message is dropped before the reply rule or
+    // matching applies.
     if (!decision.is_outgoing() && instance.msdb().broker == Broker::disabled) {
         decision.observer.passed({Rule::enabled_3, DatabaseFound{instance.msdb()}});
         return Drop{};
     }
 
-    // REPLY-1. An incoming message that a target sent, and whose identifier some database of this instance
-    // has, is delivered in this instance by the LOCATE rules, without matching.
+    // REPLY-1. If an incoming message is from a target and carries the identifier of a database in this
+    // instance, it skips matching and is delivered by the LOCATE rules.
     if (!decision.is_outgoing() && message.sent_by == SentBy::target && decision.identifier()) {
         if (auto const* identified = instance.database_with_identifier(*decision.identifier())) {
             decision.observer.passed({Rule::reply_1, DatabaseFound{*identified}});
@@ -104,7 +102,8 @@ Outcome route(Decision const& decision) {
         }
     }
 
-    // REPLY-2. Any other incoming message, whoever sent it, goes through the standard matching process.
+    // REPLY-2. Every other incoming message goes through the standard matching process, regardless of its
+    // sender.
     Database const& database = database_with_table_in_scope(decision);
     auto const expiry = ignore_expired_routes(decision, database.routes);
     auto const key = std::tuple(&database, expiry.at_the_instant, expiry.existing_conversation);

@@ -16,8 +16,8 @@ struct Hop {
     [[nodiscard]] NextHop seen() const { return {address, mirror_address ? &*mirror_address : nullptr}; }
 };
 
-// TRANSPORT-1. A chosen route with the address TRANSPORT takes as its network address the valid address
-// TCP://host:port with which the target service name begins.
+// TRANSPORT-1. A chosen TRANSPORT route uses the valid network address TCP://host:port at the start of the
+// target service name.
 //
 // A mirror address on such a route plays no part in the outcome.
 std::optional<Hop> transport_1(Decision const& decision) {
@@ -28,8 +28,8 @@ std::optional<Hop> transport_1(Decision const& decision) {
     return hop;
 }
 
-// TRANSPORT-2. If the target service name begins with no valid address, the message is undeliverable: it ends
-// as CHOOSE-5 does, and no other route is tried.
+// TRANSPORT-2. If the target service name does not start with a valid address, the message is undeliverable.
+// The outcome is that of CHOOSE-5, and no other route is tried.
 Outcome transport_2(Decision const& decision) {
     decision.observer.passed({Rule::transport_2, Reason{"the service name begins with no network address"}});
     return nothing_can_be_chosen(decision);
@@ -41,8 +41,8 @@ Outcome send_1(Decision const& decision, Hop hop) {
     return Send{std::move(hop.address), std::move(hop.mirror_address)};
 }
 
-// FORWARD-1. An incoming message whose chosen route's address is not LOCAL is dropped when message forwarding
-// is not active.
+// FORWARD-1. If message forwarding is disabled, an incoming message whose chosen address is not LOCAL is
+// dropped.
 //
 // This comes before TRANSPORT-1 looks at the name.
 Outcome forward_1(Decision const& decision) {
@@ -51,8 +51,8 @@ Outcome forward_1(Decision const& decision) {
     return Drop{};
 }
 
-// FORWARD-2. An incoming message whose chosen address is not LOCAL is forwarded to that address when message
-// forwarding is active.
+// FORWARD-2. If message forwarding is enabled, an incoming message whose chosen address is not LOCAL is
+// forwarded to that address.
 Outcome forward_2(Decision const& decision, Hop hop) {
     decision.observer.passed({Rule::forward_2, hop.seen()});
     return Forward{std::move(hop.address), std::move(hop.mirror_address)};
@@ -70,8 +70,8 @@ bool comes_back(Decision const& decision, Route const& chosen, Hop const& hop) {
     return decision.arbiter.answer<SelfAddress>() == SelfAddress::address_or_mirror;
 }
 
-// LOOP-1. If the network address to which an outgoing message would be sent resolves to this instance, the
-// message is routed again from the start as an incoming one.
+// LOOP-1. If an outgoing message would be sent to an address that resolves to this instance, it is routed
+// again from the start as an incoming message.
 //
 // From then on it is incoming in every rule.
 Outcome loop_1(Decision const& decision, Hop const& hop) {

@@ -518,7 +518,7 @@ class Decision:
     def transport_2(self):
         return self.choose_5()
 
-    # -- Sending on --
+    # -- Sending and forwarding --
 
     def follow(self):
         if self.is_local(self.chosen):
@@ -610,7 +610,7 @@ class Decision:
 
     # MIRROR-1: the MATCH steps never look at mirror_address, and CHOOSE-1 is the first of its steps.
 
-    # -- The order at the start of a decision --
+    # -- Order of evaluation --
 
     def decide(self):
         if self.enabled_2():

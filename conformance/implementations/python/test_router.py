@@ -58,7 +58,7 @@ def lines(outcomes):
     return "".join(f"\n      {json.dumps(outcome)}" for outcome in outcomes) or " none"
 
 
-# spec/routing.md, "When a rule is passed": for each method of router.Decision, which rules its result has passed.
+# spec/routing.md, "When a rule is applied": for each method of router.Decision, which rules its result has passed.
 def if_anything(*rules):
     return lambda decision, result, *given: rules if result else ()
 

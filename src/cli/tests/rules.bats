@@ -21,8 +21,8 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 
 @test "a rule is listed with its text, a reading with its question" {
     run ssbroute rules
-    contains "MATCH-2 " "The routes match that have the conversation's service name and no identifier." \
-        "expiry-instant " "Has a route expired at the very instant of its lifetime?"
+    contains "MATCH-2 " "A route matches if it has the conversation's service name and no broker identifier." \
+        "expiry-instant " "Is a route expired at the exact instant its lifetime ends?"
 }
 
 @test "a rule is shown with text, explanation, source, code and cases" {
@@ -30,8 +30,8 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     show
     [ "$status" -eq 0 ]
     [ "${lines[0]}" = "MATCH-2" ]
-    contains "The routes match that have the conversation's service name and no identifier." \
-        "This step does not depend on whether the conversation gives an identifier." \
+    contains "A route matches if it has the conversation's service name and no broker identifier." \
+        "This step applies whether or not the conversation specifies an identifier." \
         'Source: Service Broker Routing, "Finding matching routes", step 2.' \
         "src/routing/finding_matching_routes.cpp:" \
         "examples/2-network-route-to-a-specific-service/outgoing-order-parts"
@@ -45,7 +45,7 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 @test "a rule over time is shown with its code and its timelines" {
     run --separate-stderr ssbroute rules DELAY-1
     [ "$status" -eq 0 ]
-    contains "A delayed conversation is matched again after a time-out." "Source: " "src/delivery/rules/delay.cpp:" \
+    contains "A delayed conversation is matched again after a timeout." "Source: " "src/delivery/rules/delay.cpp:" \
         "Golden timelines (" "timelines/delayed-conversation/rescued-by-a-new-route"
     [[ $output != *"Golden cases"* ]]
 }
@@ -62,14 +62,14 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 
 @test "a reading over time is shown with its timelines" {
     run ssbroute rules both-claim
-    contains "Which of the two is the principal" "Golden timelines (" "timelines/both-claim/first-message-and-two-principals"
+    contains "Which partner is the principal" "Golden timelines (" "timelines/both-claim/first-message-and-two-principals"
 }
 
 @test "a reading is shown with its question, its answers and its cases" {
     run --separate-stderr ssbroute rules expiry-instant
     [ "$status" -eq 0 ]
     [ "${lines[0]}" = "expiry-instant" ]
-    contains "Has a route expired at the very instant of its lifetime?" '`expired` (preferred), `live`' \
+    contains "Is a route expired at the exact instant its lifetime ends?" '`expired` (preferred), `live`' \
         "readings/expiry-instant/"
 }
 

@@ -2,8 +2,8 @@
 
 namespace ssbroute::delivery {
 
-// ACK-1. After the first acknowledgement from the target, the initiator's later messages carry the identifier
-// that was in it.
+// ACK-1. After the first acknowledgement from the target, the initiator's messages carry the broker
+// identifier from that acknowledgement.
 Acknowledged ConversationIdentifier::acknowledge(std::optional<BrokerIdentifier> const& by,
                                                  SecondAcknowledgement second) {
     if (!by || pinned_ == by) return Acknowledged::counts;

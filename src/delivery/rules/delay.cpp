@@ -2,7 +2,7 @@
 
 namespace ssbroute::delivery {
 
-// DELAY-1. A delayed conversation is matched again after a time-out.
+// DELAY-1. A delayed conversation is matched again after a timeout.
 UtcTime ConversationDelay::delay(UtcTime now, Parameters const& parameters) {
     until_ = now.after_seconds(parameters.match_again_after);
     return *until_;

@@ -14,8 +14,8 @@ bool RouteRequests::is_pending(ServiceName const& service) const {
     return std::binary_search(pending_.begin(), pending_.end(), service);
 }
 
-// DYNAMIC-1. For each target service there is at most one request to the dynamic routing service at a time;
-// it ends when its dialog ends, and then matching is tried again.
+// DYNAMIC-1. At most one request to the dynamic routing service is pending for each target service. The
+// request ends when its dialog ends, and matching is then retried.
 Asking RouteRequests::ask(ServiceName const& service, Occasion occasion, FruitlessRequest reading) {
     auto const place = std::lower_bound(pending_.begin(), pending_.end(), service);
     if (place != pending_.end() && *place == service) return Asking::waits;

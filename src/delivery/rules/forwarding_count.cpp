@@ -2,8 +2,8 @@
 
 namespace ssbroute::delivery {
 
-// LOOP-2. Each forward adds one to the message's forward count, which protects against endless loops; a
-// message over its lifetime is discarded.
+// LOOP-2. Each forward increments the message's forward count, which protects against endless loops. A
+// message that exceeds its lifetime is discarded.
 PassingOn ForwardingCount::forward(UtcTime now, std::optional<UtcTime> const& lives_until,
                                    Parameters const& parameters, ForwardLimit reading) {
     if (lives_until && *lives_until <= now) return PassingOn::discarded_for_its_age;

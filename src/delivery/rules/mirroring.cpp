@@ -16,22 +16,22 @@ std::vector<MirrorAction> Mirroring::permitted(ProfileOverTime const& profile) c
         actions.push_back({MirrorActionKind::send, side, rule});
     };
     switch (phase_) {
-        // MIRROR-2. While no message has been delivered by a mirrored route yet, both of its addresses are
-        // asked which of them is the principal.
+        // MIRROR-2. Until a mirrored route has delivered a message, both of its addresses are queried to find
+        // the principal.
         case Phase::asking:
             for (auto const side : sides)
                 if (heard(side) == Heard::nothing) ask(side, RuleOverTime::mirror_2);
             for (auto const side : sides)
                 if (heard(side) == Heard::claims) send(side, RuleOverTime::mirror_2);
             break;
-        // MIRROR-3. While the principal is known, everything that uses the route is sent to it, and the
-        // mirror is not contacted.
+        // MIRROR-3. While the principal is known, all messages on the route are sent to it, and the mirror is
+        // not contacted.
         case Phase::known: send(principal_, RuleOverTime::mirror_3); break;
-        // MIRROR-4. If the principal cannot be reached, or says that it no longer is the principal, messages
-        // are sent to the other address if the instance there says that it is.
+        // MIRROR-4. If the principal is unreachable or reports that it is no longer the principal, messages
+        // are sent to the other partner, provided that it claims the role.
         case Phase::lost: ask(other(principal_), RuleOverTime::mirror_4); break;
-        // MIRROR-6. After that both addresses are retried until the principal can be reached or the
-        // other claims to be the principal.
+        // MIRROR-6. Both addresses are then retried until the principal is reachable or the other partner
+        // claims the role.
         case Phase::retrying:
             ask(next_, RuleOverTime::mirror_6);
             if (gave_up_ && profile.answer<RoleGivenUp>() == RoleGivenUp::last_principal)
@@ -110,8 +110,8 @@ std::optional<RuleOverTime> Mirroring::happens_while_lost(MirrorEvent event) {
         return RuleOverTime::mirror_4;
     }
     if (event.side == principal_) return std::nullopt;
-    // MIRROR-5. If the principal cannot be reached and the other does not claim to be the principal, nothing
-    // is sent to the other.
+    // MIRROR-5. If the principal is unreachable and the other partner does not claim the role, nothing is
+    // sent to that partner.
     retry(principal_);
     return RuleOverTime::mirror_5;
 }

@@ -4,8 +4,8 @@
 
 namespace ssbroute::delivery {
 
-// ORDER-1. The application gets each message of a conversation exactly once, and those of each side in the
-// order in which they were sent.
+// ORDER-1. The application receives each message of a conversation exactly once, and the messages from each
+// side in the order they were sent.
 Received ReceivedMessages::receive(std::uint64_t number) {
     if (has(number)) return Received::again;
     if (has_ended_ || number > next_) {

@@ -67,7 +67,7 @@ Instance instance_to_ask(Moment const& now, InstanceNumber number) {
     return *made;
 }
 
-// DELAY-1. A delayed conversation is matched again after a time-out.
+// DELAY-1. A delayed conversation is matched again after a timeout.
 void delay(Moment& now, Flight flight, RouteRequest request, std::optional<TransmissionStatus> status) {
     if (flight.part != Part::message) {
         // Acknowledgements and errors are not stored: what was to be acknowledged is sent again.

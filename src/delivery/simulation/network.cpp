@@ -30,8 +30,8 @@ void acknowledge(Moment& now, Acknowledge const& event) {
     }
 }
 
-// DYNAMIC-1. For each target service there is at most one request to the dynamic routing service at a time;
-// it ends when its dialog ends, and then matching is tried again.
+// DYNAMIC-1. At most one request to the dynamic routing service is pending for each target service. The
+// request ends when its dialog ends, and matching is then retried.
 void end_request(Moment& now, RequestEnded const& event) {
     auto& state = now.state;
     if (!state.requests[event.instance].end(event.service)) return;

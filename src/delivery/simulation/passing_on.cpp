@@ -8,8 +8,8 @@
 namespace ssbroute::delivery {
 namespace {
 
-// FORWARD-2. An incoming message whose chosen address is not LOCAL is forwarded to that address when message
-// forwarding is active.
+// FORWARD-2. If message forwarding is enabled, an incoming message whose chosen address is not LOCAL is
+// forwarded to that address.
 //
 // It goes on with its count.
 bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded) {

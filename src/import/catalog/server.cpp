@@ -320,7 +320,7 @@ Complaints Server::create_route(std::string_view database, std::string_view rout
     auto* entry = databases_.find(database);
     if (entry == nullptr) return no_database(database);
     auto judgment = judge(route, definition, now);
-    // DEFINE-11. The names of routes are unique in their database.
+    // DEFINE-11. Route names must be unique within a database.
     if (entry->routes.find(route) != nullptr) judgment.forbid(second_route(route, entry->name));
     if (judgment.has_effect)
         entry->routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
