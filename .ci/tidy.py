@@ -1,66 +1,93 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on the C++ files named on standard input: tidy.py BUILD, a build folder with compile_commands.json.
+"""Runs clang-tidy on C++ sources and headers: tidy.py BUILD FILE..., where BUILD has compile_commands.json.
 
-In BUILD all files of a target are compiled as one (Meson's unity), and so they are looked at: reading the headers costs most of the time.
-A target that was clean is not looked at again while everything that clang-tidy sees of it, comments too, stays the same.
+Library headers take most of the time, so the files of one target are checked as one translation unit. Findings are limited to the
+files named. A clean unit is cached by its preprocessed text, and the cache is shared between clones.
 """
 import concurrent.futures
 import hashlib
 import json
 import os
-import pathlib
 import re
 import shlex
 import subprocess
 import sys
+import tempfile
+from dataclasses import dataclass, replace
+from pathlib import Path
 
-CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "ssbroute" / "clang-tidy"
-CONFIGURATION = pathlib.Path(".clang-tidy").read_bytes() + subprocess.check_output(["clang-tidy", "--version"])
-# What this build has no command for stands in for something that is installed here.
-UNBUILT = {"directory": ".", "command": "clang++ -std=c++20 -Isrc -I."}
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ssbroute" / "clang-tidy"
+CONFIGURATION = Path(".clang-tidy").resolve()
+SETTINGS = CONFIGURATION.read_bytes() + Path(__file__).read_bytes() + subprocess.check_output(["clang-tidy", "--version"])
+# Clang's analyzer skips included .cpp files unless the main file's name contains "UnifiedSource".
+UNIT_NAME = "UnifiedSource.cpp"
+# Shallow mode analyzes every function but follows only calls of small ones. Deep mode spends its budget inside library code.
+ANALYZER = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow,max-nodes=30000"]
 
 
-def stamp(entry: dict[str, str]) -> pathlib.Path:
-    """The file that is there once this one, as it is now, was clean."""
+@dataclass
+class Unit:
+    files: list[Path]
+    flags: list[str]
+
+
+def target_of(entry: dict[str, str]) -> Unit:
+    file = Path(entry["directory"], entry["file"])
+    sources = re.findall(r"^#include<(.*)>$", file.read_text(), re.M) if "-unity" in file.name else [file]
     flags = [word for word in shlex.split(entry["command"]) if word.startswith(("-I", "-D", "-std", "-isystem"))]
-    # Without the names of the folders that it stands in.
-    seen = subprocess.check_output(["clang++", *flags, "-E", "-C", "-P", entry["file"]], cwd=entry["directory"])
-    return CACHE / hashlib.sha256(CONFIGURATION + seen).hexdigest()
+    return Unit([Path(source).resolve() for source in sources], flags)
 
 
-def is_clean(build: pathlib.Path, entry: dict[str, str]) -> bool:
-    known = stamp(entry)
-    if known.exists():
-        return True
-    file = pathlib.Path(entry["directory"]) / entry["file"]
-    done = subprocess.run(["clang-tidy", "--quiet", "--checks=-bugprone-suspicious-include", "-p", build, file],
-                          text=True, capture_output=True, check=False)
-    if done.returncode == 0:
-        known.touch()
-    else:
-        print(done.stdout or done.stderr, flush=True)
-    return done.returncode == 0
+def nearest(targets: list[Unit], file: Path) -> Unit:
+    return max(targets, key=lambda target: max(len(os.path.commonpath([file, source])) for source in target.files))
 
 
-def compiled_by(entry: dict[str, str]) -> set[str]:
-    """The sources that an entry of compile_commands.json stands for."""
-    file = pathlib.Path(entry["directory"]) / entry["file"]
-    included = re.findall(r"^#include<(.*)>$", file.read_text(), re.M) if "-unity" in file.name else [file]
-    return {os.path.realpath(one) for one in included}
+def units_for(build: Path, files: list[Path]) -> list[Unit]:
+    entries = json.loads((build / "compile_commands.json").read_text())
+    targets = [target_of(entry) for entry in entries if entry["file"].endswith(".cpp")]
+    remaining = set(files)
+    units = []
+    for target in targets:
+        if chosen := [file for file in target.files if file in remaining]:
+            units.append(replace(target, files=chosen))
+            remaining.difference_update(chosen)
+    # Sources for other platforms, and headers that none of the files include, are checked one by one.
+    included = tuple(f"/{name}" for file in files for name in re.findall(r'^#include "(.*)"', file.read_text(), re.M))
+    units += [replace(nearest(targets, file), files=[file]) for file in sorted(remaining) if not str(file).endswith(included)]
+    return sorted(units, key=lambda unit: -len(unit.files))
+
+
+def findings(build: Path, unit: Unit, files: list[Path]) -> str:
+    with tempfile.TemporaryDirectory() as folder:
+        source, dependencies = Path(folder, UNIT_NAME), Path(folder, "dependencies")
+        source.write_text("".join(f'#include "{file}"\n' for file in unit.files))
+        preprocess: list[str | Path] = ["clang++", *unit.flags, "-E", "-C", "-P", "-MMD", "-MF", dependencies, source]
+        text = subprocess.check_output(preprocess, cwd=build)
+        seen = {(build / name).resolve() for name in shlex.split(dependencies.read_text().replace("\\\n", ""))}
+        line_filter = json.dumps([{"name": os.path.relpath(file)} for file in sorted(seen.intersection(files))])
+        stamp = CACHE / hashlib.sha256(SETTINGS + line_filter.encode() + text.replace(os.getcwdb(), b"")).hexdigest()
+        if stamp.exists():
+            return ""
+        done = subprocess.run(
+            ["clang-tidy", "--quiet", f"--config-file={CONFIGURATION}", f"--line-filter={line_filter}", "--header-filter=.*", source,
+             "--", *unit.flags, *ANALYZER], cwd=build, text=True, capture_output=True, check=False)
+    if done.returncode != 0:
+        return done.stdout or f"clang-tidy exited with status {done.returncode} on {unit.files[0]}\n{done.stderr}"
+    stamp.touch()
+    return ""
 
 
 def main() -> int:
-    build = pathlib.Path(sys.argv[1])
-    wanted = {os.path.realpath(line.strip()) for line in sys.stdin}
-    commands = [entry for entry in json.loads((build / "compile_commands.json").read_text()) if entry["file"].endswith("pp")]
-    chosen = [entry for entry in commands if wanted & compiled_by(entry)]
-    unbuilt = wanted - set().union(*map(compiled_by, chosen))
-    chosen += [{**UNBUILT, "file": file} for file in sorted(unbuilt)]
+    build, *files = (Path(argument).resolve() for argument in sys.argv[1:])
+    units = units_for(build, files)
     CACHE.mkdir(parents=True, exist_ok=True)
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        clean = list(pool.map(lambda entry: is_clean(build, entry), chosen))
-    print(f"clang-tidy: {sum(clean)} targets clean, {len(clean) - sum(clean)} not", file=sys.stderr)
-    return 0 if all(clean) else 1
+    failed = 0
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        for report in filter(None, pool.map(lambda unit: findings(build, unit, files), units)):
+            print(report, flush=True)
+            failed += 1
+    print(f"clang-tidy: {len(files)} files in {len(units)} units, {failed} with findings", file=sys.stderr)
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":
