@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <optional>
 #include <vector>
 
 #include "conformance/fuzz/laws.hpp"
@@ -10,13 +11,25 @@
 
 namespace ssbroute::conformance {
 
-struct BrokenLaw {
-    Law law;
-    /// As few routes and databases as still break it.
-    generation::ScenarioParts scenario;
+struct LawResult {
+Law law;
+/// Scenarios in which the law held, and those that were skipped because of an `unsupported` answer.
+std::size_t held = 0;
+std::size_t skipped = 0;
+/// As few routes and databases as still break the law.
+std::optional<generation::ScenarioParts> counterexample = std::nullopt;
 };
 
-/// Tries every law on so many scenarios. An Error if a question has no whole set for an answer.
-Expected<std::vector<BrokenLaw>> check_laws(Implementation& implementation, std::size_t scenarios);
+/// Tries every law on so many scenarios. An Error if an answer is neither a whole set nor `unsupported`.
+Expected<std::vector<LawResult>> check_laws(Implementation& implementation, std::size_t scenarios);
+
+/// A scenario that has the same single outcome under all readings.
+struct Control {
+generation::ScenarioParts scenario;
+Outcome outcome;
+};
+
+/// A constant answer obeys every law, so control cases come first. Returns those with a wrong answer.
+Expected<std::vector<Control>> failed_controls(Implementation& implementation);
 
 }  // namespace ssbroute::conformance

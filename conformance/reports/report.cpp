@@ -150,9 +150,10 @@ bool fails(Report const& report, CaseReport const& one) {
     return is_wrong && one.known == Known::no;
 }
 
-std::span<ReadingEntry const> readings_of(Report const& report) {
-    if (report.suite != Suite::decisions) return {};
-    return readings;
+std::span<AnyReading const> readings_of(Report const& report) {
+    if (report.suite == Suite::errors) return {};
+if (report.suite == Suite::timelines) return all_readings;
+return decision_readings;
 }
 
 bool passes(Report const& report, Summary const& summary) {

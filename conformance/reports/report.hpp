@@ -174,8 +174,8 @@ Summary summarize(Report const& report);
 /// Whether the case fails the run.
 bool fails(Report const& report, CaseReport const& one);
 
-/// The readings that the report tells of: timelines tell nothing of those of decisions.
-std::span<ReadingEntry const> readings_of(Report const& report);
+/// The readings that the report's cases can show.
+std::span<AnyReading const> readings_of(Report const& report);
 
 /// Whether the run is a success: complete, honest, with cases, without new failures and lines to change, and
 /// with one reading of each question.

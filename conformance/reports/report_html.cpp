@@ -120,7 +120,7 @@ std::string profile(Report const& report, Summary const& summary) {
     if (told.empty()) return "";
     std::string rows = header({"reading", "answer", "shown by"});
     for (auto const& reading : told) {
-        auto const& finding = summary.profile.of(reading.reading);
+        auto const& finding = summary.profile.of(reading);
         std::string answer = "<span class=\"none\">not seen</span>";
         std::string by;
         if (auto const* follows = std::get_if<Follows>(&finding)) {

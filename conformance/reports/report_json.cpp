@@ -54,8 +54,8 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     return value;
 }
 
-OrderedJson write_finding(Reading reading, Finding const& finding) {
-    auto const answer = [&](AnswerNumber number) { return entry(reading).answers[number]; };
+OrderedJson write_finding(AnyReading const& reading, Finding const& finding) {
+    auto const answer = [&](AnswerNumber number) { return reading.answers[number]; };
     return std::visit(
         Match{[](NotSeen const&) -> OrderedJson {
                   return {{"finding", "not seen"}};
@@ -110,7 +110,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
     value["profile"] = OrderedJson::object();
     for (auto const& reading : readings_of(report))
         value["profile"][std::string(reading.id)] =
-            write_finding(reading.reading, summary.profile.of(reading.reading));
+            write_finding(reading, summary.profile.of(reading));
     value["checks"] = OrderedJson::array();
     for (auto const& check : report.checks)
         value["checks"].push_back(

@@ -57,8 +57,8 @@ void add_checks(pugi::xml_node suite, Report const& report, Summary const& summa
         if (check.held == Held::no) add_failure(one, "failure", "check", check.text);
     }
     for (auto const& reading : readings_of(report)) {
-        auto const& finding = summary.profile.of(reading.reading);
-        auto const response = text(reading.reading, finding);
+        auto const& finding = summary.profile.of(reading);
+        auto const response = text(reading, finding);
         auto one = add_case(suite, "profile", std::string(reading.id));
         if (std::holds_alternative<Inconsistent>(finding))
             add_failure(one, "failure", "inconsistent", response);

@@ -190,15 +190,15 @@ TEST(JsonReport, OfTimelinesIsReadBackAsItWas) {
     EXPECT_EQ(formats::parse_json(json_report(*read, summarize(*read))), written);
 }
 
-TEST(Report, OfTimelinesCountsRulesOverTimeAndTellsOfNoReading) {
+TEST(Report, OfTimelinesCountsRulesOverTimeAndListsAllReadings) {
     auto const report = report_of_timelines(Verdict::conforms);
     auto const summary = summarize(report);
     ASSERT_EQ(summary.by_rule.size(), 2U);
     EXPECT_EQ(summary.by_rule[0].rule, "FORWARD-2");
     EXPECT_EQ(summary.by_rule[1].rule, "DELAY-1");
-    EXPECT_TRUE(readings_of(report).empty());
-    EXPECT_THAT(tap_report(report, summary), HasSubstr("1..2\n"));
-    EXPECT_THAT(junit_report(report, summary), Not(HasSubstr("classname=\"profile\"")));
+    EXPECT_EQ(readings_of(report).size(), 25U);
+    EXPECT_THAT(tap_report(report, summary), HasSubstr("1..27\n"));
+    EXPECT_THAT(junit_report(report, summary), HasSubstr("both-claim: not seen"));
 }
 
 TEST(Report, FrequenciesOfHistoriesCompareAddressesAsAddresses) {
@@ -216,7 +216,7 @@ TEST(HtmlReport, ShowsATimelineAndItsHistories) {
     EXPECT_THAT(html, HasSubstr("<td>&lt;i&gt;</td>"));
     EXPECT_THAT(html, HasSubstr("Nothing happens."));
     EXPECT_THAT(html, HasSubstr("Actual, 2 times"));
-    EXPECT_THAT(html, Not(HasSubstr("Readings that it follows")));
+    EXPECT_THAT(html, HasSubstr("Readings that it follows"));
 }
 
 TEST(Merge, RefusesDecisionsWithTimelines) {

@@ -6,9 +6,9 @@ namespace ssbroute::conformance {
 namespace {
 
 Expected<ErrorCase> read_error_case(formats::Json const& value) {
-    formats::ObjectReader reader(value, {"id", "title", "scenario"});
+    formats::ObjectReader reader(value, {"id", "title", "scenario", "control"});
     ErrorCase one{reader.required_text("id"), reader.required_text("title"),
-                  reader.required_text("scenario")};
+                  reader.required_text("scenario"), reader.flag("control", false)};
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return one;
 }

@@ -64,21 +64,23 @@ private:
     mutable std::optional<Expectation> expectation_;
 };
 
-/// Conversations over time. `golden` must live as long as this.
+/// Conversations over time.
 class TimelineCase final : public SuiteCase {
 public:
-    explicit TimelineCase(formats::GoldenTimeline const& golden) : golden_(golden) {}
+    TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared);
 
     [[nodiscard]] std::string question() const override;
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
-    [[nodiscard]] CaseReport report() const override;
+    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
+[[nodiscard]] CaseReport report() const override;
 
 private:
-    formats::GoldenTimeline const& golden_;
+formats::GoldenTimeline golden_;  // under the declared readings
+PartialProfile declared_;
 };
 
-/// An input that has to be refused. `input` must live as long as this.
+/// An input that has to be refused, or a control that must not be. `input` must live as long as this.
 class RefusalCase final : public SuiteCase {
 public:
     explicit RefusalCase(ErrorCase const& input) : input_(input) {}
@@ -89,6 +91,8 @@ public:
     [[nodiscard]] CaseReport report() const override;
 
 private:
+[[nodiscard]] std::string expected() const;
+
     ErrorCase const& input_;
 };
 

@@ -56,3 +56,5 @@ two_outcomes() {
 JSON
 }
 always() { printf "python3 %s '%s'" "$here/test_implementations/always.py" "$1"; }
+# alternating N FIRST SECOND: every N-th request goes to SECOND.
+alternating() { printf 'python3 %q %q %q %q' "$here/test_implementations/alternating.py" "$@"; }

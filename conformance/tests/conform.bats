@@ -52,6 +52,7 @@ load conform
 @test "error" {
     judged 1 "$(always '{"error": "/instance: too hard"}')"
     shows ' 20 cases, 20 error$'
+    shows_not 'Likely cause'
 }
 
 @test "incomplete: outcomes are missing in a whole set" {
@@ -111,6 +112,17 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
     shows_not 'Likely cause'
 }
 
+@test "ignoring pending route requests is blamed on MATCH-4" {
+    run -1 conform --impl "$router --deviate pending-requests-ignored"
+    [[ ${lines[1]} == 'MATCH-4 '*'no route request were ever pending'* ]]
+    shows_not '^NAME-1 '
+}
+
+@test "rejecting every input fails the control cases" {
+    run -1 conform --errors --impl "$(always '{"error": "no"}')"
+    shows '^error errors/control/only-msdb$'
+}
+
 @test "several implementations side by side" {
     run conform --impl "$router" --impl "$drops" --cases "$examples" --filter 'examples/1-*' --report html=r.html
     echo "$output"
@@ -128,7 +140,7 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
     [ "$status" -eq 0 ]
     run conform --errors --impl "'$SSBROUTE' serve" --report json=r.json
     [ "$status" -eq 0 ]
-    shows ': 2[0-9] cases, 2[0-9] conforms$'
+    shows ': 30 cases, 30 conforms$'
     run conform --errors --impl "$drops"
     [ "$status" -eq 1 ]
     shows '^violates errors/no-msdb$'

@@ -40,6 +40,7 @@ PYTHON
     echo "$output"
     [ "$status" -eq 1 ]
     shows 'absent-service-incoming: inconsistent: (drop|delay) in one/absent, (drop|delay) in other/absent'
+    [ "${lines[-1]}" = 'failed; inconsistent readings: absent-service-incoming' ]
 }
 
 @test "inconsistency between repetitions of one case" {
@@ -162,7 +163,7 @@ PYTHON
     [ "$status" -eq 0 ]
     sed -i '1i # why it drops' known.txt
     run conform --impl "$router" --cases "$examples" --update-known known.txt
-    [ "$(cat known.txt)" = '# why it drops' ]
+    [ "$(cat known.txt)" = $'# why it drops\ncomplete decisions' ]
 }
 
 @test "a listed case outside the filter says nothing" {
@@ -178,4 +179,29 @@ PYTHON
     run --separate-stderr conform --impl "$drops" --cases "$examples" --known known.txt
     [ "$status" -eq 2 ]
     [[ $stderr == *'known.txt:2: expected VERDICT CASE'* ]]
+}
+
+@test "a list written after a clean run catches a regression to unsupported" {
+    absent
+    conform --impl "$drops" --cases corpus --update-known known.txt
+    run -1 conform --impl "$(always '{"unsupported": "all"}')" --cases corpus --known known.txt
+    shows 'add `unsupported one/absent`'
+    : >known.txt
+    run -0 conform --impl "$(always '{"unsupported": "all"}')" --cases corpus --known known.txt
+}
+
+@test "one list serves all suites" {
+    two_outcomes
+    echo 'violates errors/no-msdb' >known.txt
+    conform --impl "$drops" --cases corpus --update-known known.txt
+    conform --impl "$router" --timelines --update-known known.txt
+    run -0 conform --impl "$drops" --cases corpus --known known.txt
+    run -0 conform --impl "$router" --timelines --known known.txt
+    run -0 conform --impl "$drops" --errors --filter errors/no-msdb --known known.txt
+}
+
+@test "an update does not overwrite a file that is not a list" {
+    echo 'import json' >adapter.py
+    run -2 conform --impl "$drops" --cases "$examples" --update-known adapter.py
+    [ "$(cat adapter.py)" = 'import json' ]
 }

@@ -5,7 +5,7 @@ load conform
 
 @test "the sample implementation obeys the laws, whichever readings it follows" {
     run conform --timeout 60 --laws --impl "$router --answer permitted --reading identical-routes=one-representative \
-        --reading identifier-only-route=last-resort --reading identified-database-without-service=deliver"
+        --reading identifier-only-route=last-resort --reading only-route=taken --reading identified-database-without-service=deliver"
     [ "$status" -eq 0 ]
     shows '^5 laws passed, 0 failed$'
 }
@@ -40,10 +40,10 @@ load conform
 
 @test "an option that has no effect on the laws is refused" {
     local option
-    for option in --timelines --list --strict --report=junit=laws.xml; do
+    for option in --timelines --list --exhaustive --report=junit=laws.xml; do
         run conform --laws --impl "$SSBROUTE serve" "$option"
         [ "$status" -eq 2 ]
-        shows "${option%%=*}: expected without --laws"
+        shows "${option%%=*}: cannot be used with --laws"
     done
 }
 
@@ -51,4 +51,24 @@ load conform
     run conform --timeout 60 --laws --impl "$drops"
     [ "$status" -eq 2 ]
     shows 'expected an answer with all permitted outcomes, got \{"outcome"'
+}
+
+@test "a constant answer fails the control cases" {
+    run -1 conform --laws --impl "$(always '{"permitted": [{"outcome": "delay"}]}')"
+    shows '^control case: expected deliver to Parts'
+    shows '^failed 4 of the control cases'
+}
+
+@test "an unsupported scenario skips one check, which fails only with --strict" {
+    local partial
+    partial=$(alternating 30 "'$SSBROUTE' serve --no-contested" "$(always '{"unsupported": "this"}')")
+    run -0 conform --laws --impl "$partial"
+    shows ' laws passed, 0 failed; [0-9]+ of 125 checks skipped as unsupported$'
+    run -1 conform --laws --strict --impl "$partial"
+}
+
+@test "a law that could not be tested has not passed" {
+    run -1 conform --laws --impl "$(always '{"unsupported": "all"}')"
+    shows '^PAIR: not tested'
+    shows '^0 laws passed'
 }

@@ -60,6 +60,9 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     sed 's/{"id": request\["id"\]}/{"id": str(request["id"])}/' "$here/test_implementations/always.py" >text.py
     judged 1 "python3 text.py '{\"outcome\": {\"outcome\": \"drop\"}}'"
     shows 'under the id "[0-9]+" instead of [0-9]+, which has to come back as it was'
+    [ "$(grep -c 'under the id' <<<"$output")" -eq 1 ]
+    shows '^19 more replies violate the protocol'
+    shows_not 'Likely cause'
 }
 
 # ---- It fails at some questions ------------------------------------------------------------------------------

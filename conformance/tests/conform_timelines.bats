@@ -22,7 +22,7 @@ one_timeline() {
 @test "timelines: the program conforms, with whole sets and with samples" {
     over_time 0 "'$SSBROUTE' serve"
     shows_not '(contested|unsupported|incomplete|violates) '
-    shows_not 'it answers:'
+    shows_not 'not the preferred'
     over_time 0 "'$SSBROUTE' serve --sample 3" --jobs 2
     shows ': [0-9]+ cases, [0-9]+ conforms$'
 }
@@ -71,7 +71,7 @@ import json
 merged, whole = (json.load(open(name)) for name in ("merged.json", "whole.json"))
 for one in whole["cases"] + merged["cases"]:
     one.pop("seconds")
-assert merged["cases"] == whole["cases"] and merged["about"] == "timeline" and merged["profile"] == {}
+assert merged["cases"] == whole["cases"] and merged["about"] == "timeline" and merged["profile"] == whole["profile"]
 assert len(json.load(open("1.json"))["cases"]) < len(whole["cases"])
 PYTHON
     judged 0 "'$SSBROUTE' serve" --shard 2/2 --report json=2.json
@@ -103,12 +103,6 @@ PYTHON
     one_timeline 0 first --repeat 3
     shows '^    always +\['
     shows '^    never +\['
-}
-
-@test "timelines: a profile is of decisions, and refused" {
-    echo '{"readings": {"forwarding-inactive": "delay"}}' >profile.json
-    over_time 2 "'$SSBROUTE' serve" --profile profile.json
-    [[ $stderr == 'ssbroute: --profile: expected without --timelines'* ]]
 }
 
 broker="python3 $BATS_TEST_DIRNAME/test_implementations/broker.py"

@@ -99,3 +99,9 @@ PYTHON
         [ "$status" -eq 2 ]
     done
 }
+
+@test "unsupported scenarios fail a strict search" {
+    run -0 "$SSBROUTE" fuzz --seed 1 --cases 5 --strict --impl "$router"
+    run -1 "$SSBROUTE" fuzz --seed 1 --cases 5 --strict --impl "$(always '{"unsupported": "all"}')"
+    [ "${lines[-1]}" = 'failed; 5 of 5 cases were not answered' ]
+}

@@ -33,7 +33,7 @@ std::optional<Answers> shown_of_absent_incoming(std::optional<Evidence> const& e
 
 TEST(Evidence, IsTheAnswerUnderWhichAnOutcomeIsRight) {
     Expectation const expectation(absent_service());
-    EXPECT_NE(expectation.met() & absent_incoming, 0);
+    EXPECT_NE(expectation.met() & absent_incoming, 0U);
     EXPECT_EQ(shown_of_absent_incoming(expectation.evidence(says(Drop{}))), 0);
     EXPECT_EQ(shown_of_absent_incoming(expectation.evidence(says(Delay{}))), absent_incoming);
 }
@@ -46,7 +46,7 @@ TEST(Evidence, IsNoneWhereNoReadingIsMet) {
     Scenario const scenario =
         outgoing("A", "S").in({database("A").offering({"S"}).routing_by({route("R").to("S")})});
     Expectation const expectation(scenario);
-    EXPECT_EQ(expectation.met(), 0);
+    EXPECT_EQ(expectation.met(), 0U);
     EXPECT_EQ(expectation.evidence(says(Deliver{"A"})), std::nullopt);
 }
 
@@ -59,7 +59,7 @@ TEST(Evidence, IsNoneWhereChanceGivesTheSameOutcomeUnderBothAnswers) {
                                       {route("R").to("S").at("TCP://a:1").mirrored_at("TCP://own:1"),
                                        route("Q").to("S").at("TCP://b:1").mirrored_at("TCP://c:1")})});
     Expectation const expectation(scenario);
-    EXPECT_NE(expectation.met() & self_address, 0);
+    EXPECT_NE(expectation.met() & self_address, 0U);
     EXPECT_EQ(expectation.evidence(says(Send{Address("TCP://b:1"), Address("TCP://c:1")})), std::nullopt);
     auto const shown = expectation.evidence(says(Send{Address("TCP://a:1"), Address("TCP://own:1")}));
     ASSERT_TRUE(shown);
@@ -79,17 +79,16 @@ TEST(Evidence, OfNoAnswerIsNone) {
 
 TEST(Expectation, NamesTheNearestReadings) {
     Expectation const expectation(absent_service());
-    auto const degree = Expectation::Degree::right;
-    auto const needed = expectation.nearest(says(Delay{}), degree, {}, 0);
+    auto const needed = expectation.fit(says(Delay{})).nearest(Fit::right, {}, 0);
     ASSERT_TRUE(needed);
     EXPECT_EQ(text(*needed), "absent-service-incoming=delay");
     // What is preferred need not be named.
-    EXPECT_EQ(expectation.nearest(says(Delay{}), degree, {}, absent_incoming), (PartialProfile{0, 0}));
+    EXPECT_EQ(expectation.fit(says(Delay{})).nearest(Fit::right, {}, absent_incoming), (PartialProfile{0, 0}));
     // Nor can what is declared otherwise help.
-    EXPECT_EQ(expectation.nearest(says(Delay{}), degree, {absent_incoming, 0}, 0), std::nullopt);
-    EXPECT_EQ(expectation.nearest(says(Deliver{"X"}), degree, {}, 0), std::nullopt);
+    EXPECT_EQ(expectation.fit(says(Delay{})).nearest(Fit::right, {absent_incoming, 0}, 0), std::nullopt);
+    EXPECT_EQ(expectation.fit(says(Deliver{"X"})).nearest(Fit::right, {}, 0), std::nullopt);
     // A declared reading that the case does not meet does not matter.
-    EXPECT_EQ(expectation.nearest(says(Drop{}), degree, {absent_outgoing, absent_outgoing}, absent_outgoing),
+    EXPECT_EQ(expectation.fit(says(Drop{})).nearest(Fit::right, {absent_outgoing, absent_outgoing}, absent_outgoing),
               (PartialProfile{0, 0}));
 }
 

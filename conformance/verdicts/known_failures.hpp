@@ -3,7 +3,8 @@
 
 #include <set>
 #include <string>
-#include <string_view>
+#include <optional>
+#include <map>
 #include <vector>
 
 #include "conformance/reports/report.hpp"
@@ -18,17 +19,23 @@ struct KnownFailure {
     Verdict verdict;
     /// An id; of `unsupported` a glob for ids.
     std::string cases;
+/// The suite of the last `complete` line above it. Only that suite can tell that the case no longer exists.
+std::optional<Suite> section = std::nullopt;
 };
 
 struct KnownFailures {
     std::string file;
     std::vector<KnownFailure> failures;
+/// The suites that have a line `complete SUITE`, with its number: all their unsupported cases are listed.
+std::map<Suite, std::size_t> complete = {};
+std::vector<std::string> lines = {};
 };
 
-/// Every id of the corpus, whether it is run or not.
+/// Every id of the corpus and of the other suites, whether it is run or not.
 using CaseIds = std::set<std::string, std::less<>>;
 
 /// An Error's place is the file and the line.
+Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text);
 Expected<KnownFailures> read_known_failures(std::string const& path);
 
 /// Marks the report's known failures, and adds to it each line of the file that is to change: a listed case
@@ -38,6 +45,6 @@ Expected<KnownFailures> read_known_failures(std::string const& path);
 void apply(KnownFailures const& known, CaseIds const& existing, Report& report);
 
 /// The text of the file with the lines that the report asks for: comments and lines that still hold stay.
-std::string updated(std::string_view text, CaseIds const& existing, Report const& report);
+std::string updated(KnownFailures const& known, CaseIds const& existing, Report const& report);
 
 }  // namespace ssbroute::conformance

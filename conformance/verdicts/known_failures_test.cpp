@@ -75,11 +75,15 @@ TEST(KnownFailures, AreUpdated) {
                                       {"a/x", Verdict::unsupported}});
     report.is_strict = true;
     CaseIds const existing = {"a/same", "a/mended", "a/new", "a/x", "a/not-run"};
-    auto const text =
-        updated("# why\nviolates a/same # a reason\nviolates a/mended\nviolates a/gone\n\nerror a/not-run\n",
-                existing, report);
-    EXPECT_EQ(text, "# why\nviolates a/same # a reason\n\nerror a/not-run\ncrash a/new\nunsupported a/x\n");
-    EXPECT_EQ(updated(text, existing, report), text);
+auto const update = [&](std::string const& text) { return updated(parse_known_failures("k", text).value(), existing, report); };
+auto const text = update("# why\nviolates a/same # a reason\nviolates a/mended\nviolates a/gone\n\nerror a/not-run\n");
+EXPECT_EQ(text, "# why\nviolates a/same # a reason\n\nerror a/not-run\ncomplete decisions\ncrash a/new\nunsupported a/x\n");
+EXPECT_EQ(update(text), text);
+}
+
+TEST(KnownFailures, AnUpdateLeavesTheSectionsOfOtherSuitesAlone) {
+auto const known = parse_known_failures("k", "complete decisions\nerror a/gone\ncomplete timelines\nerror mine/t\n");
+EXPECT_EQ(updated(known.value(), {"a/new"}, report_of_verdicts({{"a/new", Verdict::crash}})), "complete decisions\ncrash a/new\ncomplete timelines\nerror mine/t\n");
 }
 
 }  // namespace

@@ -1,11 +1,11 @@
 #include "conformance/verdicts/profile.hpp"
 
 #include <algorithm>
-#include <bitset>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <utility>
 
 #include "files/files.hpp"
@@ -18,119 +18,95 @@ namespace {
 using formats::Json;
 using formats::OrderedJson;
 
-constexpr std::size_t profile_count = std::size_t{1} << readings.size();
+using Clues = std::vector<EvidenceOfCase>;
 
-// A set of profiles, each at the number that its answers make.
-using Profiles = std::bitset<profile_count>;
-
-// The profiles that agree with one piece of evidence, and who gave it first.
-struct Clue {
-    Profiles profiles;
-    std::string case_id;
-};
-
-Profiles agreeing_with(Evidence const& evidence) {
-    Profiles result;
-    for (auto const answers : evidence.allowed) result.set(answers);
-    // Either answer to what is not met.
-    for (auto const& reading : readings)
-        if ((evidence.met & bit(reading.reading)) == 0) result |= result << bit(reading.reading);
-    return result;
+// Each different piece of evidence, with the first case that gave it.
+Clues distinct(Clues const& evidence) {
+Clues clues;
+std::set<Evidence> seen;
+for (auto const& one : evidence) if (seen.insert(one.evidence).second) clues.push_back(one);
+return clues;
 }
 
-std::vector<Clue> clues_of(std::vector<EvidenceOfCase> const& evidence) {
-    std::vector<Clue> clues;
-    std::map<Evidence, std::size_t> seen;
-    for (auto const& one : evidence)
-        if (seen.emplace(one.evidence, clues.size()).second)
-            clues.push_back({agreeing_with(one.evidence), one.case_id});
-    return clues;
+// Whether some profile agrees with all clues and with `given`. There are too many profiles to list, so this backtracks, always on the clue that leaves the fewest combinations.
+bool can_agree(std::span<EvidenceOfCase const> clues, PartialProfile given = {}) {
+std::vector<PartialProfile> fewest;
+for (auto const& clue : clues) {
+auto const met = clue.evidence.met;
+std::vector<PartialProfile> left;
+for (auto const answers : clue.evidence.allowed)
+if (given.conflicts_with({met, answers}) == 0) left.push_back({given.fixed | met, given.answers | answers});
+if (left.empty()) return false;
+bool const is_open = (met & ~given.fixed) != 0;
+if (is_open && (fewest.empty() || left.size() < fewest.size())) fewest = std::move(left);
+}
+return fewest.empty() || std::any_of(fewest.begin(), fewest.end(), [&](PartialProfile const& more) { return can_agree(clues, more); });
 }
 
-Profiles profiles_with(Reading reading, AnswerNumber answer) {
-    return agreeing_with({bit(reading), {answer == 1 ? bit(reading) : Answers{0}}});
+// The answer to `reading` that the clues require, if they leave only one.
+std::optional<AnswerNumber> required_answer(std::span<EvidenceOfCase const> clues, Answers reading) {
+bool const may_be_other = can_agree(clues, {reading, reading});
+if (may_be_other == can_agree(clues, {reading, 0})) return std::nullopt;
+return static_cast<AnswerNumber>(may_be_other ? 1 : 0);
 }
 
-// The same profiles, and each with the other answer to `reading`.
-Profiles without_regard_to(Reading reading, Profiles const& profiles) {
-    std::size_t const step = bit(reading);
-    auto const with_other = profiles_with(reading, 1);
-    return profiles | ((profiles & with_other) >> step) | ((profiles & ~with_other) << step);
+Clues without_regard_to(Answers reading, Clues clues) {
+for (auto& clue : clues) {
+std::set<Answers> allowed;
+for (auto const answers : clue.evidence.allowed) allowed.insert(answers & ~reading);
+clue.evidence = {clue.evidence.met & ~reading, {allowed.begin(), allowed.end()}};
+}
+return clues;
 }
 
-Profiles all_agreeing(std::vector<Clue> const& clues) {
-    Profiles result;
-    result.set();
-    for (auto const& clue : clues) result &= clue.profiles;
-    return result;
+// The first clue that cannot agree with those before it and with `given`.
+Clues::const_iterator first_conflict(Clues const& clues, PartialProfile given = {}) {
+return std::partition_point(clues.begin(), clues.end(), [&](EvidenceOfCase const& last) { return can_agree({clues.data(), &last + 1}, given); });
 }
 
 // Clues that contradict each other, and of which none can be spared.
-std::vector<Clue> contradiction(std::vector<Clue> clues) {
-    // The first clues that contradict each other: with fewer there is less to try.
-    Profiles left;
-    left.set();
-    for (std::size_t i = 0; i < clues.size(); ++i) {
-        left &= clues[i].profiles;
-        if (left.any()) continue;
-        clues.resize(i + 1);
-        break;
-    }
-    for (auto i = clues.size(); i-- > 0;) {
-        auto fewer = clues;
-        fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
-        if (all_agreeing(fewer).none()) clues = std::move(fewer);
-    }
-    return clues;
+Clues contradiction(Clues clues) {
+// Those that are known to be needed collect at the front.
+for (std::size_t needed = 0; needed < clues.size(); ++needed) {
+clues.erase(first_conflict(clues) + 1, clues.end());
+if (needed < clues.size()) std::rotate(clues.begin(), clues.end() - 1, clues.end());
+}
+return clues;
 }
 
-// The first reading without regard to which the clues agree; of those, the first that any clue speaks of.
-Reading blamed(std::vector<Clue> const& clues) {
-    std::optional<Reading> spoken_of;
-    for (auto const& reading : readings) {
-        auto free = clues;
-        bool matters = false;
-        for (auto& clue : free) {
-            auto freed = without_regard_to(reading.reading, clue.profiles);
-            matters = matters || freed != clue.profiles;
-            clue.profiles = freed;
-        }
-        if (!matters) continue;
-        if (all_agreeing(free).any()) return reading.reading;
-        if (!spoken_of) spoken_of = reading.reading;
-    }
-    return spoken_of.value_or(Reading{});
+bool depends_on(Evidence const& evidence, Answers reading) {
+auto const& allowed = evidence.allowed;
+return (evidence.met & reading) != 0 && std::any_of(allowed.begin(), allowed.end(), [&](Answers answers) { return !std::binary_search(allowed.begin(), allowed.end(), answers ^ reading); });
+}
+
+// The first reading without regard to which the clues agree; otherwise the first that any clue depends on.
+Answers blamed(Clues const& clues) {
+Answers first = 0;
+for (auto const& reading : all_readings) {
+if (std::none_of(clues.begin(), clues.end(), [&](EvidenceOfCase const& clue) { return depends_on(clue.evidence, reading.mask); })) continue;
+if (can_agree(without_regard_to(reading.mask, clues))) return reading.mask;
+if (first == 0) first = reading.mask;
+}
+return first;
 }
 
 // What each of the clues shows of `reading`, given what the others leave of the other readings.
-Inconsistent shown(std::vector<Clue> const& clues, Reading reading) {
-    Profiles others;
-    others.set();
-    for (auto const& clue : clues) others &= without_regard_to(reading, clue.profiles);
-    Inconsistent result;
-    for (auto const& clue : clues) {
-        auto const here = others.any() ? clue.profiles & others : clue.profiles;
-        bool const may_be_other = (here & profiles_with(reading, 1)).any();
-        bool const may_be_preferred = (here & profiles_with(reading, 0)).any();
-        if (may_be_other != may_be_preferred)
-            result.cases.push_back({static_cast<AnswerNumber>(may_be_other ? 1 : 0), clue.case_id});
-    }
-    return result;
+Inconsistent shown(Clues const& clues, Answers reading) {
+auto context = without_regard_to(reading, clues);
+if (!can_agree(context)) context.clear();
+Inconsistent result;
+for (auto const& clue : clues) {
+context.push_back(clue);
+if (auto const required = required_answer(context, reading)) result.cases.push_back({*required, clue.case_id});
+context.pop_back();
+}
+return result;
 }
 
-// The first case without which less would be known.
-std::string shown_by(std::vector<Clue> const& clues, Reading reading, AnswerNumber answer) {
-    auto const other = profiles_with(reading, static_cast<AnswerNumber>(1 - answer));
-    Profiles left;
-    left.set();
-    for (auto const& clue : clues) {
-        if ((clue.profiles & other).none()) return clue.case_id;  // it shows it alone
-    }
-    for (auto const& clue : clues) {
-        left &= clue.profiles;
-        if ((left & other).none()) return clue.case_id;
-    }
-    return "";
+// The first case that rules out `other` alone, or else together with the cases before it.
+std::string ruled_out_by(Clues const& clues, PartialProfile other) {
+for (auto const& clue : clues) if (!can_agree({&clue, 1}, other)) return clue.case_id;
+return first_conflict(clues, other)->case_id;
 }
 
 }  // namespace
@@ -142,42 +118,34 @@ bool ReadingProfile::is_consistent() const {
 
 ReadingProfile derive_profile(std::vector<EvidenceOfCase> const& evidence) {
     ReadingProfile result;
-    auto clues = clues_of(evidence);
-    while (all_agreeing(clues).none()) {
-        auto const core = contradiction(clues);
-        auto const reading = blamed(core);
-        result.findings[static_cast<std::size_t>(reading)] = shown(core, reading);
-        for (auto& clue : clues) clue.profiles = without_regard_to(reading, clue.profiles);
-    }
-    auto const left = all_agreeing(clues);
-    for (auto const& reading : readings) {
-        auto& finding = result.findings[static_cast<std::size_t>(reading.reading)];
-        if (std::holds_alternative<Inconsistent>(finding)) continue;
-        for (AnswerNumber answer = 0; answer < 2; ++answer) {
-            auto const other = static_cast<AnswerNumber>(1 - answer);
-            if ((left & profiles_with(reading.reading, other)).any()) continue;
-            finding = Follows{answer, shown_by(clues, reading.reading, answer)};
-        }
-    }
-    return result;
+auto clues = distinct(evidence);
+while (!can_agree(clues)) {
+auto const core = contradiction(clues);
+auto const reading = blamed(core);
+result.findings[ReadingProfile::place_of(reading)] = shown(core, reading);
+clues = without_regard_to(reading, std::move(clues));
+}
+for (auto const& reading : all_readings)
+if (auto const required = required_answer(clues, reading.mask))
+result.findings[ReadingProfile::place_of(reading.mask)] = Follows{*required, ruled_out_by(clues, {reading.mask, *required == 0 ? reading.mask : 0})};
+return result;
 }
 
-std::string text(Reading reading, Finding const& finding) {
-    auto const& entry_of = entry(reading);
+std::string text(AnyReading const& reading, Finding const& finding) {
     auto const response = std::visit(
         Match{[](NotSeen const&) { return std::string("not seen"); },
               [&](Follows const& one) {
-                  return fmt::format("{}{} ({})", entry_of.answers[one.answer],
+                  return fmt::format("{}{} ({})", reading.answers[one.answer],
                                      one.answer == 0 ? "" : ", not the preferred answer", one.shown_by);
               },
               [&](Inconsistent const& one) {
                   std::vector<std::string> parts;
                   for (auto const& shown : one.cases)
-                      parts.push_back(fmt::format("{} in {}", entry_of.answers[shown.answer], shown.case_id));
+                      parts.push_back(fmt::format("{} in {}", reading.answers[shown.answer], shown.case_id));
                   return fmt::format("inconsistent: {}", fmt::join(parts, ", "));
               }},
         finding);
-    return fmt::format("{}: {}", entry_of.id, response);
+    return fmt::format("{}: {}", reading.id, response);
 }
 
 Expected<PartialProfile> read_profile(Json const& value) {
@@ -189,17 +157,13 @@ Expected<PartialProfile> read_profile(Json const& value) {
     PartialProfile profile;
     for (auto const& [name, answer] : member->get_ref<Json::object_t const&>()) {
         auto const place = "/readings" + formats::pointer_token(name);
-        auto const reading = reading_with_id(name);
-        if (!reading) return tl::unexpected(Error{place, "expected the id of a reading"});
-        auto const number = answer.is_string()
-                                ? answer_with_id(*reading, answer.get_ref<std::string const&>())
-                                : std::nullopt;
-        if (!number)
-            return tl::unexpected(
-                Error{place, formats::expected_but_found(
-                                 fmt::format("{}", fmt::join(entry(*reading).answers, " or ")), answer)});
-        profile.fixed = static_cast<Answers>(profile.fixed | bit(*reading));
-        if (*number == 1) profile.answers = static_cast<Answers>(profile.answers | bit(*reading));
+auto const reading = std::find_if(all_readings.begin(), all_readings.end(), [&wanted = name](AnyReading const& one) { return one.id == wanted; });
+if (reading == all_readings.end()) return tl::unexpected(Error{place, "expected the id of a reading"});
+auto const given = answer.is_string() ? answer.get<std::string>() : "";
+if (given != reading->answers[0] && given != reading->answers[1])
+return tl::unexpected(Error{place, formats::expected_but_found(fmt::format("{}", fmt::join(reading->answers, " or ")), answer)});
+profile.fixed |= reading->mask;
+if (given == reading->answers[1]) profile.answers |= reading->mask;
     }
     return profile;
 }
@@ -216,10 +180,8 @@ Expected<PartialProfile> read_profile_file(std::string const& path) {
 
 OrderedJson write_profile(PartialProfile const& profile) {
     OrderedJson value = OrderedJson::object();
-    for (auto const& reading : readings)
-        if ((profile.fixed & bit(reading.reading)) != 0)
-            value[std::string(reading.id)] =
-                reading.answers[(profile.answers & bit(reading.reading)) != 0 ? 1 : 0];
+for (auto const& reading : all_readings)
+if ((profile.fixed & reading.mask) != 0) value[std::string(reading.id)] = reading.answer_in(profile.answers);
     return value;
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <variant>
+#include <bit>
 #include <vector>
 
 #include "conformance/verdicts/evidence.hpp"
@@ -40,11 +41,11 @@ struct Inconsistent {
 using Finding = std::variant<NotSeen, Follows, Inconsistent>;
 
 struct ReadingProfile {
-    std::array<Finding, readings.size()> findings;
+    std::array<Finding, all_readings.size()> findings;
 
-    [[nodiscard]] Finding const& of(Reading reading) const {
-        return findings[static_cast<std::size_t>(reading)];
-    }
+static std::size_t place_of(Answers mask) { return static_cast<std::size_t>(std::countr_zero(mask)); }
+[[nodiscard]] Finding const& of(AnyReading const& reading) const { return findings[place_of(reading.mask)]; }
+[[nodiscard]] Finding const& of(Reading reading) const { return findings[place_of(bit(reading))]; }
     [[nodiscard]] bool is_consistent() const;
 };
 
@@ -56,7 +57,7 @@ struct ReadingProfile {
 ReadingProfile derive_profile(std::vector<EvidenceOfCase> const& evidence);
 
 /// One line: `forwarding-inactive: delay (rules/x)`.
-std::string text(Reading reading, Finding const& finding);
+std::string text(AnyReading const& reading, Finding const& finding);
 
 /// A declared profile (spec/schema/profile.schema.json).
 Expected<PartialProfile> read_profile(formats::Json const& value);

@@ -16,7 +16,7 @@ Evidence shows(Reading reading, AnswerNumber answer) {
 }
 
 std::string found(std::vector<EvidenceOfCase> const& evidence, Reading reading) {
-    return text(reading, derive_profile(evidence).of(reading));
+    return text(all_readings[ReadingProfile::place_of(bit(reading))], derive_profile(evidence).of(reading));
 }
 
 TEST(Profile, WithoutEvidenceNothingIsSeen) {
@@ -56,9 +56,11 @@ TEST(Profile, AContradictionOfThreeCasesIsFound) {
         {"either", at_least_one}, {"other", shows(c, 0)}, {"a", shows(a, 0)}, {"b", shows(b, 0)}};
     auto const profile = derive_profile(evidence);
     EXPECT_FALSE(profile.is_consistent());
-    EXPECT_EQ(text(a, profile.of(a)), "absent-service-incoming: inconsistent: delay in either, drop in a");
+    EXPECT_EQ(text(all_readings[ReadingProfile::place_of(bit(a))], profile.of(a)),
+              "absent-service-incoming: inconsistent: delay in either, drop in a");
     // What does not take part in it is still known.
-    EXPECT_EQ(text(c, profile.of(c)), "forwarding-inactive: drop (other)");
+    EXPECT_EQ(text(all_readings[ReadingProfile::place_of(bit(c))], profile.of(c)),
+              "forwarding-inactive: drop (other)");
 }
 
 TEST(Profile, SeveralReadingsCanBeInconsistent) {

@@ -72,8 +72,10 @@ OrFault<SelfChecks> run_with(SuiteCase const& canary, Implementation& implementa
     result.checks.push_back({"handshake", Held::yes, "the implementation says who it is"});
 
     auto const question = canary.question();
-    result.checks.push_back(check_canary(canary, implementation.ask(question)));
-    if (stop.requested()) return result;
+    auto const first = implementation.ask(question);
+result.checks.push_back(check_canary(canary, first));
+// The other checks would only repeat a protocol mistake that the cases report.
+if (stop.requested() || (!first && first.error().kind == Lost::garbage)) return result;
     auto const answer = implementation.ask(question, Implementation::IdForm::string);
     result.checks.push_back(
         check("string-id", fault_of(answer), "an id that is a string comes back as it was"));
@@ -91,7 +93,7 @@ OrFault<SelfChecks> run_self_checks(std::string const& command, Implementation::
     Implementation implementation(command, limits, stop, subject);
     if (subject == Subject::timeline) {
         auto const golden = canary_of_timelines();
-        return run_with(TimelineCase(golden), implementation, stop);
+        return run_with(TimelineCase(golden, {}), implementation, stop);
     }
     auto const golden = canary_case();
     return run_with(DecisionCase(golden, {}, Traces::left_out), implementation, stop);

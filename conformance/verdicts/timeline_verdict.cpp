@@ -5,18 +5,22 @@
 #include <fmt/ranges.h>
 #include <set>
 #include <string>
+#include <span>
+#include <utility>
+#include <variant>
 #include <vector>
 
 #include "conformance/reports/outcome_text.hpp"
 #include "delivery/history/judge.hpp"
 #include "json/history_json.hpp"
-#include "model/match.hpp"
+#include "delivery/history/histories.hpp"
 
 namespace ssbroute::conformance {
 namespace {
 
 using delivery::Check;
 using delivery::History;
+using delivery::ProfileOverTime;
 using formats::GoldenTimeline;
 using Listed = std::vector<History>;
 
@@ -31,21 +35,13 @@ std::string expected(GoldenTimeline const& golden) {
     return fmt::format("expected {} ({})", what, fmt::join(ids, ", "));
 }
 
-// `both-claim=neither`.
-std::string answers_of(delivery::ProfileOverTime const& profile) {
-    std::vector<std::string> parts;
-    for (auto const& [reading, answer] : other_answers(profile))
-        parts.push_back(fmt::format("{}={}", reading, answer));
-    return fmt::format("{}", fmt::join(parts, ", "));
-}
-
 std::string words_of(delivery::Observation const& observation) {
     return formats::to_line(formats::write_observation(observation, formats::Account::observable));
 }
 
 // The first observation that is not permitted, and what would have been.
-std::string difference(GoldenTimeline const& golden, History const& history) {
-    auto const found = check(golden.timeline, {}, history);
+std::string difference(delivery::Timeline const& timeline, ProfileOverTime const& profile, History const& history) {
+    auto const found = check(timeline, profile, history);
     if (found.verdict == Check::Verdict::permitted) return "the oracle permits it, the case does not";
     if (found.verdict == Check::Verdict::too_many_states) return "it is not among them";
     auto instead = found.instead.empty() ? std::string("the end") : words_of(found.instead.front());
@@ -70,96 +66,84 @@ std::set<std::string> ends(History const& history) {
     return result;
 }
 
-// What a case lists with one set of readings. Where the rules permit all of that, a history conforms that
-// differs from it in nothing but what no document orders or times. Otherwise only the list counts.
-class Permitted {
-public:
-    Permitted(GoldenTimeline const& golden, Listed const& listed, delivery::ProfileOverTime const& profile)
-        : golden_(golden),
-          listed_(listed),
-          profile_(profile),
-          follow_the_rules_(std::all_of(listed.begin(), listed.end(),
-                                        [&](History const& one) { return is_permitted_by_rules(one); })) {}
-
-    [[nodiscard]] bool has(History const& one) const {
-        return std::find(listed_.begin(), listed_.end(), one) != listed_.end() ||
-               (follow_the_rules_ && is_permitted_by_rules(one));
-    }
-    [[nodiscard]] bool has_all(Listed const& response) const {
-        return std::all_of(response.begin(), response.end(), [&](History const& one) { return has(one); });
-    }
-    // Whether each listed history, or one that ends alike, is told.
-    [[nodiscard]] bool is_whole_in(Listed const& response) const {
-        return std::all_of(listed_.begin(), listed_.end(), [&](History const& wanted) {
-            return std::any_of(response.begin(), response.end(), [&](History const& one) {
-                return one == wanted || (follow_the_rules_ && ends(one) == ends(wanted));
-            });
-        });
-    }
-
-private:
-    [[nodiscard]] bool is_permitted_by_rules(History const& one) const {
-        return check(golden_.timeline, profile_, one).verdict == Check::Verdict::permitted;
-    }
-
-    GoldenTimeline const& golden_;
-    Listed const& listed_;
-    delivery::ProfileOverTime const& profile_;
-    bool follow_the_rules_ = false;
-};
-
-Judgement judge_one(GoldenTimeline const& golden, History const& history, std::string const& explanation) {
-    delivery::ProfileOverTime const preferred;
-    if (Permitted(golden, golden.permitted, preferred).has(history)) return {Verdict::conforms, explanation};
-    for (auto const& other : golden.otherwise)
-        if (Permitted(golden, other.permitted, other.profile).has(history))
-            return {Verdict::contested,
-                    fmt::format("{}; permitted only under {}", explanation, answers_of(other.profile))};
-    return {Verdict::violates, fmt::format("{}; {}", explanation, difference(golden, history))};
+std::span<History const> histories_in(Response const& response) {
+if (auto const* one = std::get_if<OneHistory>(&response)) return {&one->history, 1};
+if (auto const* all = std::get_if<AllHistories>(&response)) return all->histories;
+return {};
 }
 
-Judgement judge_all(GoldenTimeline const& golden, Listed const& response, std::string const& explanation) {
-    delivery::ProfileOverTime const preferred;
-    Permitted const permitted(golden, golden.permitted, preferred);
-    bool const is_permitted = permitted.has_all(response);
-    if (is_permitted && permitted.is_whole_in(response)) return {Verdict::conforms, explanation};
-    std::string part;
-    for (auto const& other : golden.otherwise) {
-        Permitted const otherwise(golden, other.permitted, other.profile);
-        if (!otherwise.has_all(response)) continue;
-        if (otherwise.is_whole_in(response))
-            return {Verdict::contested,
-                    fmt::format("{}; permitted only under {}", explanation, answers_of(other.profile))};
-        if (part.empty()) part = answers_of(other.profile);
-    }
-    if (is_permitted) return {Verdict::incomplete, explanation + "; histories are missing"};
-    if (!part.empty())
-        return {Verdict::incomplete,
-                fmt::format("{}; a part of what is permitted under {}", explanation, part)};
-    auto const wrong = std::find_if_not(response.begin(), response.end(),
-                                        [&](History const& one) { return permitted.has(one); });
-    return {Verdict::violates, fmt::format("{}; /histories/{}: {}", explanation, wrong - response.begin(),
-                                           difference(golden, *wrong))};
+// The permitted histories under one profile.
+struct Permitted {
+delivery::Timeline const& timeline;
+Listed const& listed;
+ProfileOverTime const& profile;
+// If a case lists a history that the rules do not permit, only its list counts.
+bool follows_the_rules = true;
+
+static Permitted by_case(GoldenTimeline const& golden, Listed const& histories, ProfileOverTime const& followed) {
+Permitted result{golden.timeline, histories, followed};
+result.follows_the_rules = std::all_of(histories.begin(), histories.end(), [&](History const& one) { return result.rules_permit(one); });
+return result;
+}
+
+[[nodiscard]] bool rules_permit(History const& one) const { return check(timeline, profile, one).verdict == Check::Verdict::permitted; }
+[[nodiscard]] bool has(History const& one) const {
+return std::find(listed.begin(), listed.end(), one) != listed.end() || (follows_the_rules && rules_permit(one));
+}
+[[nodiscard]] Fit fit(Response const& response) const {
+auto const given = histories_in(response);
+if (given.empty() || !std::all_of(given.begin(), given.end(), [&](History const& one) { return has(one); })) return Fit::wrong;
+auto const is_given = [&](History const& wanted) {
+return std::any_of(given.begin(), given.end(), [&](History const& one) { return one == wanted || (follows_the_rules && ends(one) == ends(wanted)); });
+};
+bool const is_enough = std::holds_alternative<OneHistory>(response) || std::all_of(listed.begin(), listed.end(), is_given);
+return is_enough ? Fit::right : Fit::part;
+}
+};
+
+std::string first_violation(Permitted const& permitted, Response const& response) {
+auto const given = histories_in(response);
+auto const wrong = std::find_if_not(given.begin(), given.end(), [&](History const& one) { return permitted.has(one); });
+auto const place = std::holds_alternative<AllHistories>(response) ? fmt::format("/histories/{}: ", wrong - given.begin()) : "";
+return place + difference(permitted.timeline, permitted.profile, *wrong);
+}
+
+Judgement judge_histories(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared, std::string const& explanation) {
+auto const profile = profile_over_time(declared.answers);
+auto const permitted = Permitted::by_case(golden, golden.permitted, profile);
+auto const fit = permitted.fit(response);
+if (fit == Fit::right) return {Verdict::conforms, explanation};
+for (auto const& other : golden.otherwise)
+if (Permitted::by_case(golden, other.permitted, other.profile).fit(response) == Fit::right)
+return contested_under({answers_in(other.profile), answers_in(other.profile)}, explanation);
+auto const by_readings = judge_by_readings(reading_fit(golden.timeline, response), declared, explanation);
+if (fit == Fit::part && !(by_readings && by_readings->verdict == Verdict::contested)) return {Verdict::incomplete, explanation + "; histories are missing"};
+if (by_readings) return *by_readings;
+return {Verdict::violates, fmt::format("{}; {}", explanation, first_violation(permitted, response))};
 }
 
 }  // namespace
 
-Judgement judge(GoldenTimeline const& golden, Response const& response) {
-    auto const explanation = fmt::format("{}, got {}", expected(golden), text(response));
-    return std::visit(
-        Match{[&](OneHistory const& one) { return judge_one(golden, one.history, explanation); },
-              [&](AllHistories const& all) { return judge_all(golden, all.histories, explanation); },
-              [&](Unsupported const&) -> Judgement {
-                  return {Verdict::unsupported, explanation};
-              },
-              [&](Refused const&) -> Judgement {
-                  return {Verdict::error, explanation};
-              },
-              // An outcome is no answer to a timeline, and is not read as one.
-              [&](auto const&) -> Judgement {
-                  return {Verdict::garbage, explanation};
-              }},
-        response);
+GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
+if (declared.answers != 0) golden.permitted = delivery::explore(golden.timeline, profile_over_time(declared.answers)).histories;
+// The case's other lists assume the preferred answer to each reading that they do not name.
+std::erase_if(golden.otherwise, [&](formats::OtherwisePermitted const& other) { return !declared.agrees_with(answers_in(other.profile)) || answers_in(other.profile) == declared.answers; });
+return golden;
+}
+
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response) {
+return ReadingFit::explore([&](ProfileOverTime const& profile) {
+auto const all = std::holds_alternative<AllHistories>(response) ? delivery::explore(timeline, profile).histories : Listed();
+return Permitted{timeline, all, profile}.fit(response);
+});
+}
+
+Judgement judge(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared) {
+auto const explanation = fmt::format("{}, got {}", expected(golden), text(response));
+if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
+if (std::holds_alternative<Refused>(response)) return {Verdict::error, explanation};
+if (histories_in(response).empty()) return {Verdict::garbage, explanation};
+return judge_histories(golden, response, declared, explanation);
 }
 
 Judgement judge(GoldenTimeline const& golden, Fault const& fault) {

@@ -8,9 +8,15 @@
 
 namespace ssbroute::conformance {
 
-/// A history conforms if the case lists it, or if it differs from what is listed in nothing but what no
-/// document orders or times; and so with readings that the case answers otherwise.
-Judgement judge(formats::GoldenTimeline const& golden, Response const& response);
+/// The case with the histories that are permitted under the declared readings.
+formats::GoldenTimeline under(PartialProfile const& declared, formats::GoldenTimeline golden);
+
+/// The readings under which the rules permit the response.
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response);
+
+/// A history conforms if the case lists it, apart from order and timing that no document prescribes.
+/// `golden` is the case `under` the declared readings.
+Judgement judge(formats::GoldenTimeline const& golden, Response const& response, PartialProfile const& declared = {});
 Judgement judge(formats::GoldenTimeline const& golden, Fault const& fault);
 
 }  // namespace ssbroute::conformance

@@ -58,9 +58,11 @@ TEST(TimelineVerdict, AHistoryOfAnotherReadingIsContested) {
 
 TEST(TimelineVerdict, APartOfASetIsIncomplete) {
     EXPECT_EQ(judge(golden(), AllHistories{{drops}}).verdict, Verdict::incomplete);
-    auto const judgement = judge(golden(), AllHistories{{errs}});
-    EXPECT_EQ(judgement.verdict, Verdict::incomplete);
-    EXPECT_THAT(judgement.explanation, EndsWith("a part of what is permitted under both-claim=neither"));
+}
+
+TEST(TimelineVerdict, AProfileExcludesTheListOfAnotherReading) {
+PartialProfile const declared{bit(delivery::ReadingOverTime::both_claim), 0};
+EXPECT_EQ(judge(under(declared, golden()), OneHistory{errs}, declared).verdict, Verdict::violates);
 }
 
 TEST(TimelineVerdict, AViolationIsToldWithItsPlaceAndWhatIsPermittedThere) {

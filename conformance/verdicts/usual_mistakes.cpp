@@ -83,6 +83,7 @@ void see_small_letters(ScenarioParts& parts) {
         for (auto& route : database.routes)
             if (route.remote_service_name) route.remote_service_name = small(*route.remote_service_name);
     }
+for (auto& service : parts.pending_route_requests) service = small(service);
     parts.message.to_service_name = small(parts.message.to_service_name);
 }
 
@@ -131,6 +132,7 @@ constexpr UsualMistake mistakes[] = {
     {Rule::reply_1, "every message from outside were a reply",
      [](ScenarioParts& parts) { parts.message.sent_by = SentBy::target; }},
     {Rule::match_4, "no route were ever requested", nullptr, tell_no_request},
+{Rule::match_4, "no route request were ever pending", [](ScenarioParts& parts) { parts.pending_route_requests.clear(); }},
     {Rule::match_5, "routes for any service came first", see_routes_for_any_service_first},
     {Rule::choose_0, "the first route that matches were taken", see_the_first_route_alone},
     {Rule::choose_2, "a LOCAL route were taken even if the instance does not have the service",

@@ -10,7 +10,6 @@ namespace ssbroute::conformance {
 namespace {
 
 using formats::GoldenCase;
-using Degree = Expectation::Degree;
 
 bool contains(std::span<Outcome const> outcomes, Outcome const& wanted) {
     return std::any_of(outcomes.begin(), outcomes.end(),
@@ -31,7 +30,7 @@ Answers answers_in(Deviations deviations) {
     Answers result = 0;
     for (auto const& reading : readings)
         if (deviations.contains(reading.reading))
-            result = static_cast<Answers>(result | bit(reading.reading));
+            result |= bit(reading.reading);
     return result;
 }
 
@@ -49,22 +48,8 @@ std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& r
 Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
                       PartialProfile const& declared, Response const& response,
                       std::string const& explanation) {
-    if (auto const needed = listed(golden, response))
-        return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(*needed))};
-    // What the oracle permits without another reading, and the case does not, is no question of readings.
-    auto const needed = expectation.nearest(response, Degree::right, declared, declared.answers);
-    if (needed && needed->fixed == 0)
-        return {Verdict::violates, explanation + "; the oracle permits it, the case does not"};
-    if (needed)
-        return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(*needed))};
-    if (std::holds_alternative<WholeSet>(response))
-        if (auto const under = expectation.nearest(response, Degree::part, declared, declared.answers))
-            return {Verdict::incomplete, fmt::format("{}; a part of what is permitted under {}", explanation,
-                                                     under->fixed == 0 ? "the same readings" : text(*under))};
-    if (auto const excluded = expectation.nearest(response, Degree::right, {}, declared.answers))
-        return {Verdict::violates, fmt::format("{}; permitted only under {}, and the profile declares {}",
-                                               explanation, text(*excluded), text(declared))};
-    return {Verdict::violates, explanation + "; permitted under no reading"};
+if (auto const needed = listed(golden, response)) return contested_under(*needed, explanation);
+return judge_by_readings(expectation.fit(response), declared, explanation).value_or(Judgement{Verdict::violates, explanation + "; permitted under no reading"});
 }
 
 Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation,
@@ -116,6 +101,22 @@ std::optional<Verdict> verdict_with_id(std::string_view wanted) {
     auto const found = std::find(verdicts.begin(), verdicts.end(), wanted);
     if (found == verdicts.end()) return std::nullopt;
     return static_cast<Verdict>(found - verdicts.begin());
+}
+
+Judgement contested_under(PartialProfile const& needed, std::string const& explanation) {
+return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(needed))};
+}
+
+std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared, std::string const& explanation) {
+if (auto const needed = fit.nearest(Fit::right, declared, declared.answers)) {
+if (needed->fixed != 0) return contested_under(*needed, explanation);
+return Judgement{Verdict::violates, explanation + "; the oracle permits it, the case does not"};
+}
+if (auto const needed = fit.nearest(Fit::part, declared, declared.answers))
+return Judgement{Verdict::incomplete, fmt::format("{}; a part of what is permitted under {}", explanation, needed->fixed == 0 ? "the same readings" : text(*needed))};
+if (auto const excluded = fit.nearest(Fit::right, {}, declared.answers))
+return Judgement{Verdict::violates, fmt::format("{}; permitted only under {}, and the profile declares {}", explanation, text(*excluded), text(declared))};
+return std::nullopt;
 }
 
 GoldenCase under(PartialProfile const& declared, GoldenCase golden) {

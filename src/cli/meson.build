@@ -72,7 +72,6 @@ cli_library = static_library(
         'commands/conform.cpp',
         'commands/conform_exhaustive.cpp',
         'commands/conform_laws.cpp',
-        'text/progress_bar.cpp',
         'corpus.cpp',
         'commands/decide.cpp',
         'text/decision_text.cpp',

@@ -74,6 +74,8 @@ fault("match-2-left-out", "MATCH-2", "Routes with the service name and without i
       match_2=nothing)
 fault("match-4-left-out", "MATCH-4", "No route is ever requested.",
       match_4=nothing)
+fault("pending-requests-ignored", "MATCH-4", "A route is requested even while a request is pending.",
+      is_request_pending=no)
 fault("choose-0-takes-one", "CHOOSE-0", "One of the matched routes is taken before the steps of choosing.",
       choose_0=lambda self, rule, matched: rule(matched)[:1])
 fault("choose-1-left-out", "CHOOSE-1", "Mirrored routes are not preferred.",

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <fmt/format.h>
-#include <fstream>
 #include <memory>
 #include <optional>
-#include <sstream>
+#include <system_error>
 #include <utility>
 
 #include "cli/bundled.hpp"
@@ -15,12 +15,12 @@
 #include "cli/interrupts.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/text/output.hpp"
-#include "cli/text/progress_bar.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
 #include "conformance/reports/comparison.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "files/files.hpp"
+#include "files/output_file.hpp"
 #include "json/corpus.hpp"
 #include "json/golden_timeline_json.hpp"
 
@@ -64,9 +64,9 @@ std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
-                                                   conformance::PartialProfile const& /*declared*/,
+                                                   conformance::PartialProfile const& declared,
                                                    ReportOptions const& /*reports*/) {
-    return std::make_unique<conformance::TimelineCase>(golden);
+    return std::make_unique<conformance::TimelineCase>(golden, declared);
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
@@ -75,11 +75,19 @@ std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
     return std::make_unique<conformance::RefusalCase>(input);
 }
 
-std::string text_of_file(std::string const& path) {
-    std::ifstream file(path, std::ios::binary);
-    std::ostringstream text;
-    text << file.rdbuf();
-    return text.str();
+Expected<std::vector<ErrorCase>> built_in_error_cases() {
+    return formats::parse_json(embedded::error_cases()).and_then(conformance::read_error_cases);
+}
+
+// Of all suites, because they can share one list of known failures.
+conformance::CaseIds built_in_ids() {
+    auto const sources = golden_corpus();
+    conformance::CaseIds all;
+    for (auto const& ids :
+         {ids_of(formats::decisions_of(sources).value()), ids_of(formats::timelines_of(sources).value()),
+          ids_of(built_in_error_cases().value())})
+        all.insert(ids.begin(), ids.end());
+    return all;
 }
 
 }  // namespace
@@ -140,12 +148,11 @@ ExitStatus Conform::run() const {
     if (exhaustive_) return run_exhaustive();
     if (laws_) {
         auto const options = this->options();
-        return options ? check_laws(implementations_, options->limits, stop_on_interrupt())
+        return options ? check_laws(implementations_, options->limits, strict_, stop_on_interrupt())
                        : complain(options.error());
     }
     if (errors_) {
-        auto const corpus =
-            formats::parse_json(embedded::error_cases()).and_then(conformance::read_error_cases);
+        auto const corpus = built_in_error_cases();
         return corpus ? run(*corpus) : complain(corpus.error());
     }
     auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(golden_corpus())
@@ -163,8 +170,9 @@ ExitStatus Conform::run() const {
 std::optional<Error> Conform::contradiction() const {
     for (auto const* option : command_->parse_order()) {
         auto const name = option->get_name();
-        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout")
-            return Error{name, "expected without --laws, which takes only --impl and --timeout"};
+        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout" && name != "--strict")
+            return Error{name,
+                         "cannot be used with --laws, which accepts only --impl, --timeout and --strict"};
     }
     for (auto const* name :
          {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
@@ -172,9 +180,7 @@ std::optional<Error> Conform::contradiction() const {
     if (timelines_ && errors_) return Error{"--errors", "expected without --timelines"};
     if (errors_ && !paths_.empty())
         return Error{"--errors", "expected without --cases: its inputs are built in"};
-    if (suite() != conformance::Suite::decisions && !profile_.empty())
-        return Error{"--profile", fmt::format("expected without {}: a profile is of readings of decisions",
-                                              timelines_ ? "--timelines" : "--errors")};
+    if (errors_ && !profile_.empty()) return Error{"--profile", "cannot be used with --errors"};
     if (!list_ && implementations_.empty())
         return Error{"--impl", "expected the command that starts the implementation"};
     if (implementations_.size() < 2) return std::nullopt;
@@ -206,12 +212,10 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     }
     auto options = this->options();
     if (!options) return complain(options.error());
-    if (!known_.empty()) {
-        // Read before the run, so that a fault in it is told at once.
-        auto const known = conformance::read_known_failures(known_);
-        if (!known) return complain(known.error());
-        for (auto const& failure : known->failures) options->known.insert(failure.cases);
-    }
+    // A mistake in the list is reported before the run.
+    auto const known = known_failures();
+    if (!known) return complain(known.error());
+    for (auto const& failure : known->failures) options->known.insert(failure.cases);
 
     std::vector<Report> reports;
     for (auto const& implementation : implementations_) {
@@ -237,24 +241,32 @@ conformance::OrFault<Report> Conform::run(std::string const& implementation, std
     cases.reserve(places.size());
     for (auto const place : places)
         cases.push_back({place, corpus[place].id, suite_case(corpus[place], options.declared, reports_)});
-    auto report = conformance::run(cases, options, stop_on_interrupt(), show_progress);
-    clear_progress();
-    return report;
+    return conformance::run(cases, options, stop_on_interrupt(), progress_line());
 }
 
-ExitStatus Conform::conclude_known(Report report, conformance::CaseIds const& existing) const {
-    if (!known_to_update_.empty()) {
+Expected<conformance::KnownFailures> Conform::known_failures() const {
+    if (!known_.empty()) return conformance::read_known_failures(known_);
+    if (known_to_update_.empty()) return conformance::KnownFailures{};
+    auto const writable = formats::check_output(known_to_update_, formats::Overwrite::allow_input);
+    if (!writable) return tl::unexpected(writable.error());
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(known_to_update_, ignored)) return conformance::KnownFailures{};
+    return conformance::read_known_failures(known_to_update_);
+}
+
+ExitStatus Conform::conclude_known(Report report, conformance::CaseIds existing) const {
+    if (known_.empty() && known_to_update_.empty()) return conclude(report, reports_);
+    auto known = known_failures();
+    if (known && !known->failures.empty()) existing.merge(built_in_ids());
+    if (known && !known_to_update_.empty()) {
         report.is_strict = true;
-        auto const text = conformance::updated(text_of_file(known_to_update_), existing, report);
-        if (auto const written = write_file(known_to_update_, text); !written)
-            return complain(written.error());
+        auto const text = conformance::updated(*known, existing, report);
+        known = formats::write_output(known_to_update_, text, formats::Overwrite::allow_input).and_then([&] {
+            return conformance::parse_known_failures(known_to_update_, text);
+        });
     }
-    auto const& list = known_.empty() ? known_to_update_ : known_;
-    if (!list.empty()) {
-        auto const known = conformance::read_known_failures(list);
-        if (!known) return complain(known.error());
-        conformance::apply(*known, existing, report);
-    }
+    if (!known) return complain(known.error());
+    conformance::apply(*known, existing, report);
     return conclude(report, reports_);
 }
 

@@ -31,8 +31,9 @@ private:
                                                                 std::vector<Case> const& corpus,
                                                                 std::vector<std::size_t> const& places,
                                                                 conformance::RunOptions options) const;
-    [[nodiscard]] ExitStatus conclude_known(conformance::Report report,
-                                            conformance::CaseIds const& existing) const;
+    /// The list of --known or --update-known; empty if there is none yet.
+    [[nodiscard]] Expected<conformance::KnownFailures> known_failures() const;
+    [[nodiscard]] ExitStatus conclude_known(conformance::Report report, conformance::CaseIds existing) const;
     [[nodiscard]] ExitStatus compare(std::vector<conformance::Report> const& reports) const;
     [[nodiscard]] Expected<conformance::RunOptions> options() const;
     [[nodiscard]] conformance::Suite suite() const;

@@ -7,7 +7,6 @@
 #include "cli/commands/conform.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/text/output.hpp"
-#include "cli/text/progress_bar.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/exhaustive/exhaustive_run.hpp"
 #include "json/scenario_json.hpp"
@@ -39,7 +38,7 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool
         output.line(fmt::format("{}    {}", case_text(example), formats::to_line(example.question)));
         if (example.verdict == conformance::Verdict::garbage) break;  // the others would repeat it
     }
-    output.write(readings_text(readings, result.profile));
+    output.write(readings_text(conformance::decision_readings, result.profile));
     output.write(counts_text(result.implementation, result.by_verdict, progress.all));
     output.line(result_line(passed, result.profile, unsupported, progress.done));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
@@ -63,8 +62,7 @@ ExitStatus Conform::run_exhaustive() const {
     if (!options) return complain(options.error());
     options->command = implementations_.front();
     if (!options->most_failures) options->most_failures = most_exhaustive_failures;
-    auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), show_progress);
-    clear_progress();
+    auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), progress_line());
     return result ? conclude_exhaustive(*result, strict_) : complain_of(options->command, result.error());
 }
 

@@ -3,7 +3,6 @@
 #include <cstdio>
 #include <filesystem>
 #include <fmt/format.h>
-#include <fstream>
 #include <random>
 #include <system_error>
 #include <utility>
@@ -16,6 +15,7 @@
 #include "cli/text/shell_word.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
 #include "conformance/reports/printable.hpp"
+#include "files/output_file.hpp"
 #include "json/answer_json.hpp"
 #include "system/system.hpp"
 
@@ -52,11 +52,8 @@ Expected<std::string> write_group(std::string const& directory, Disagreement con
     auto const path = folder / fmt::format("{}.json", found.seed);
     std::error_code fault;
     std::filesystem::create_directories(folder, fault);
-    std::ofstream file(path, std::ios::binary);
-    file << group_of(found).dump(2, ' ', false, OrderedJson::error_handler_t::replace) << '\n';
-    file.close();
-    if (file) return path.string();
-    return tl::unexpected(Error{path.string(), "could not be written"});
+    auto const text = group_of(found).dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
+    return formats::write_output(path.string(), text).map([&] { return path.string(); });
 }
 
 std::size_t count_routes(Scenario const& scenario) {
@@ -73,13 +70,6 @@ std::string found_text(Disagreement const& found, std::string const& path, std::
         text += fmt::format("    standard error ends: {}\n", printable(found.error_tail));
     return text +
            fmt::format("    again with: ssbroute fuzz --impl {} --seed {} --cases 1\n", command, found.seed);
-}
-
-std::string profile_text(conformance::ReadingProfile const& profile) {
-    std::string text = "\nWhere the documents leave a question open, it answers:\n";
-    for (auto const& reading : readings)
-        text += fmt::format("  {}\n", conformance::text(reading.reading, profile.of(reading.reading)));
-    return text;
 }
 
 std::string totals_text(conformance::FuzzResult const& result) {
@@ -109,6 +99,7 @@ Fuzz::Fuzz(CLI::App& program)
         ->type_name("SEED");
     command_->add_option("--time", time_, "Stop after this many seconds")->check(seconds_up_to(a_year));
     command_->add_flag("--first", first_, "Stop at the first disagreement");
+    command_->add_flag("--strict", strict_, "Fail if any scenario is unsupported");
     command_->add_option("--timeout", timeout_, "Seconds to wait for an answer")->check(seconds_up_to(a_day));
     command_->add_option("--profile", profile_, "Readings that the implementation is expected to follow")
         ->type_name("FILE");
@@ -152,13 +143,15 @@ ExitStatus Fuzz::run() const {
     if (is_terminal) std::fputs("\r\x1b[K", stderr);
     if (!result) return complain_of(implementation_, result.error());
 
-    output.write(profile_text(result->profile));
+    output.write(readings_text(conformance::decision_readings, result->profile));
     output.line(totals_text(*result));
+    bool const passed =
+        result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
+    if (!passed) output.line(result_line(passed, result->profile, result->unsupported, result->asked));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
     if (result->asked == 0)
         return complain({"", "expected at least one scenario to be answered, found none"});
-    bool const passed = result->wrong == 0 && result->profile.is_consistent();
     return passed ? ExitStatus::done : ExitStatus::failure;
 }
 

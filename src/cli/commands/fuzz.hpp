@@ -23,6 +23,7 @@ private:
     std::optional<std::uint64_t> seed_;
     std::optional<double> time_;
     bool first_ = false;
+    bool strict_ = false;
     double timeout_ = 10;
     std::string profile_;
     std::string directory_ = ".";

@@ -10,11 +10,13 @@
 #include "json/protocol_json.hpp"
 #include "oracle/answer.hpp"
 #include "oracle/sample.hpp"
+#include "cli/options/history_options.hpp"
 #include "version.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
+using delivery::ProfileOverTime;
 using formats::OrderedJson;
 
 enum class Place { first_line, later };
@@ -34,18 +36,17 @@ OrderedJson reply(formats::Question const& question, QuestionOptions const& opti
 
 // Histories are told by what can be observed of them.
 OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions const& options,
-                  Profile const& profile) {
+                  ProfileOverTime const& profile) {
     using formats::Account;
     auto line = formats::answer_to(question.id);
-    delivery::ProfileOverTime const over_time{profile};
     if (options.seed) {
         delivery::History history;
-        delivery::sample(question.timeline, *options.seed, over_time,
+        delivery::sample(question.timeline, *options.seed, profile,
                          [&](delivery::Observation const& one) { history.push_back(one); });
         line["history"] = formats::write_history(history, Account::observable);
         return line;
     }
-    auto const found = delivery::explore(question.timeline, over_time);
+    auto const found = delivery::explore(question.timeline, profile);
     if (found.end != delivery::Histories::End::complete) {
         line["unsupported"] = "more states or histories than are explored";
         return line;
@@ -57,9 +58,9 @@ OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions con
 }
 
 OrderedJson reply(formats::Request const& request, Place place, QuestionOptions const& options,
-                  Profile const& profile) {
+                  ProfileOverTime const& profile) {
     if (auto const* question = std::get_if<formats::Question>(&request))
-        return reply(*question, options, profile);
+        return reply(*question, options, profile.decision);
     if (auto const* question = std::get_if<formats::TimelineQuestion>(&request))
         return reply(*question, options, profile);
     if (auto const* fault = std::get_if<formats::Unanswerable>(&request)) return formats::write_error(*fault);
@@ -77,7 +78,7 @@ Serve::Serve(CLI::App& program)
 }
 
 ExitStatus Serve::run() const {
-    auto const profile = options_.profile();
+    auto const profile = HistoryOptions{options_.fixed_readings}.profile();
     if (!profile) return complain(profile.error());
 
     Output output;

@@ -1,12 +1,9 @@
 #include "cli/options/report_options.hpp"
 
 #include <algorithm>
-#include <cerrno>
 #include <cstdio>
 #include <fmt/format.h>
-#include <fstream>
 #include <iterator>
-#include <system_error>
 
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
@@ -15,6 +12,7 @@
 #include "conformance/reports/report_json.hpp"
 #include "conformance/reports/report_junit.hpp"
 #include "conformance/reports/report_tap.hpp"
+#include "files/output_file.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -53,23 +51,13 @@ constexpr std::string_view standard_output = "-";
 
 // False if standard output takes no more, which is told.
 Expected<bool> write_text(std::string const& file, std::string const& text) {
-    if (file != standard_output) return write_file(file, text);
+    if (file != standard_output) return formats::write_output(file, text).map([] { return true; });
     Output output;
     output.write(text);
     return output.finish() == ExitStatus::done;
 }
 
 }  // namespace
-
-Expected<bool> write_file(std::string const& path, std::string const& text) {
-    errno = 0;
-    std::ofstream file(path, std::ios::binary);
-    file << text;
-    file.close();
-    if (file) return true;
-    auto const reason = std::generic_category().message(errno);
-    return tl::unexpected(Error{path, "could not be written: " + reason});
-}
 
 void ReportOptions::add_to(CLI::App& command) {
     command
@@ -88,7 +76,9 @@ Expected<bool> ReportOptions::check() const {
             return tl::unexpected(
                 Error{"--report " + text, "expected KIND=FILE with junit, json, html or tap"});
         if (one.file == standard_output && ++on_standard_output > 1)
-            return tl::unexpected(Error{"--report " + text, "expected one report on standard output"});
+            return tl::unexpected(Error{"--report " + text, "only one report can go to standard output"});
+        if (auto const writable = formats::check_output(one.file); !writable)
+            return tl::unexpected(writable.error());
     }
     return true;
 }

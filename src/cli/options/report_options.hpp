@@ -32,8 +32,6 @@ struct ReportOptions {
                                        conformance::Summary const& summary) const;
 };
 
-Expected<bool> write_file(std::string const& path, std::string const& text);
-
 /// Writes the reports and, for people, what failed, the profile and the counts. `failure` if the run does not
 /// pass.
 ExitStatus conclude(conformance::Report const& report, ReportOptions const& options);

@@ -109,9 +109,11 @@ SQL
     [ "$status" -eq 1 ]
     [[ $stderr == *'route ToStock of Shop leads to TCP://listener:4022, which is none of the given servers'* ]]
     run --separate-stderr ssbroute simulate --alias listener=store network.json
-    [ "$status" -eq 0 ] && [ "$output" = "nothing is sent" ]
+    [ "$status" -eq 0 ]
+    [ "$output" = "nothing is sent" ]
     run --separate-stderr ssbroute trace-route network.json
-    [ "$status" -eq 2 ] && [[ $stderr == *'--conversation: expected --from and --to'* ]]
+    [ "$status" -eq 2 ]
+    [[ $stderr == *'--conversation: expected --from and --to'* ]]
 }
 
 @test "the dialogs of a script are begun, and what waits in a queue is sent" {

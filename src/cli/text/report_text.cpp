@@ -4,12 +4,14 @@
 #include <cstdio>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <memory>
 #include <numeric>
 #include <sstream>
 #include <string_view>
 #include <vector>
 
 #include "cli/text/output.hpp"
+#include "cli/text/progress.hpp"
 #include "conformance/reports/printable.hpp"
 #include "conformance/verdicts/likely_cause.hpp"
 #include "json/json_text.hpp"
@@ -61,6 +63,16 @@ std::string unsupported_text(Summary const& summary) {
     return text;
 }
 
+// One protocol mistake usually spoils many replies. Returns how many were removed.
+std::size_t keep_first_garbage(std::vector<CaseReport const*>& cases) {
+    auto const is_garbage = [](CaseReport const* one) { return one->verdict == Verdict::garbage; };
+    auto const first = std::find_if(cases.begin(), cases.end(), is_garbage);
+    if (first == cases.end()) return 0;
+    std::rotate(cases.begin(), first, first + 1);
+    return std::erase_if(
+        cases, [&, kept = cases.front()](CaseReport const* one) { return one != kept && is_garbage(one); });
+}
+
 // The cases that do not conform, those first that fail the run.
 std::string cases_text(Report const& report) {
     constexpr std::size_t most_shown = 20;
@@ -70,11 +82,15 @@ std::string cases_text(Report const& report) {
             cases.push_back(&one);
     std::stable_partition(cases.begin(), cases.end(),
                           [&](CaseReport const* one) { return fails(report, *one); });
+    auto const repeated = keep_first_garbage(cases);
     std::string text;
     for (std::size_t i = 0; i < std::min(cases.size(), most_shown); ++i) text += case_text(*cases[i]);
     if (cases.size() > most_shown)
         text += fmt::format("{} more cases do not conform; `--report html=report.html` shows all\n",
                             cases.size() - most_shown);
+    if (repeated > 0)
+        text += fmt::format("{} more replies violate the protocol; `--report html=report.html` shows all\n",
+                            repeated);
     return text;
 }
 
@@ -116,17 +132,18 @@ std::string case_text(CaseReport const& one) {
     return text;
 }
 
-std::string readings_text(std::span<ReadingEntry const> listed, conformance::ReadingProfile const& profile) {
+std::string readings_text(std::span<conformance::AnyReading const> listed,
+                          conformance::ReadingProfile const& profile) {
     std::string text;
     std::vector<std::string_view> not_seen;
     for (auto const& reading : listed) {
-        auto const& finding = profile.of(reading.reading);
+        auto const& finding = profile.of(reading);
         bool const is_inconsistent = std::holds_alternative<conformance::Inconsistent>(finding);
         if (std::holds_alternative<conformance::NotSeen>(finding))
             not_seen.push_back(reading.id);
         else
             text += "  " +
-                    styled(printable(conformance::text(reading.reading, finding)),
+                    styled(printable(conformance::text(reading, finding)),
                            is_inconsistent ? Style::bad : Style::plain) +
                     "\n";
     }
@@ -150,8 +167,8 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
                         std::size_t cases) {
     auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
     std::vector<std::string_view> inconsistent;
-    for (auto const& reading : readings)
-        if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading.reading)))
+    for (auto const& reading : conformance::all_readings)
+        if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading)))
             inconsistent.push_back(reading.id);
     if (!inconsistent.empty())
         text += fmt::format("; inconsistent readings: {}", fmt::join(inconsistent, ", "));
@@ -175,6 +192,12 @@ std::string report_text(Report const& report, Summary const& summary) {
            result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
                        report.cases.size()) +
            "\n";
+}
+
+std::function<void(conformance::Progress const&)> progress_line() {
+    return [line = std::make_shared<Progress>("running cases")](conformance::Progress const& progress) {
+        line->update(progress.done, progress.all);
+    };
 }
 
 ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault) {

@@ -70,7 +70,7 @@ void CandidateSteps::end_lifetimes(Candidate& candidate, UtcTime now,
         auto over = std::move(place->second);
         place = waiting.erase(place);
         candidate.state.now = now;
-        PathArbiter arbiter(measure_.profile.decision);
+        PathArbiter arbiter(measure_.profile);
         Moment moment(measure_.timeline, measure_.profile, candidate.state, arbiter, Steps::single);
         stop_waiting(moment, std::move(over));
         candidate.add_untold(moment.take());
@@ -87,7 +87,7 @@ void CandidateSteps::happen_at(Candidate& candidate, std::size_t event) {
     auto& state = candidate.state;
     state.events = event + 1;
     state.now = measure_.timeline.events()[event].at;
-    PathArbiter arbiter(measure_.profile.decision);
+    PathArbiter arbiter(measure_.profile);
     Moment now(measure_.timeline, measure_.profile, state, arbiter, Steps::single);
     happen(now, measure_.timeline.events()[event].kind);
     candidate.add_untold(now.take());
@@ -98,14 +98,14 @@ void CandidateSteps::send_one(Candidate& candidate, std::size_t event, std::stri
          change = next_change(candidate.state))
         happen_at(candidate, *change);
     candidate.state.now = measure_.timeline.events()[event].at;
-    PathArbiter arbiter(measure_.profile.decision);
+    PathArbiter arbiter(measure_.profile);
     Moment now(measure_.timeline, measure_.profile, candidate.state, arbiter, Steps::single);
     send(now, measure_.index.messages.send(event), id);
     candidate.add_untold(now.take());
 }
 
 void CandidateSteps::acknowledge(Candidate& candidate, Event const& event) {
-    PathArbiter arbiter(measure_.profile.decision);
+    PathArbiter arbiter(measure_.profile);
     Moment now(measure_.timeline, measure_.profile, candidate.state, arbiter, Steps::single);
     happen(now, event.kind);
 }

@@ -26,7 +26,7 @@ std::vector<NextState> ways_from(Network const& network, ProfileOverTime const& 
                                  NetworkState const& state) {
     std::vector<NextState> ways;
     std::vector<std::string> keys;
-    PathArbiter arbiter(profile.decision);
+    PathArbiter arbiter(profile);
     do {
         NextState way{{}, state};
         way.goes_on =

@@ -199,7 +199,7 @@ private:
             if (token.waiting) continue;
             Candidate next = candidate;
             next.state.now = one.at;
-            PathArbiter arbiter(measure_.profile.decision);
+            PathArbiter arbiter(measure_.profile);
             Moment now(measure_.timeline, measure_.profile, next.state, arbiter, Steps::single);
             auto flight = next.state.flights[token.flight];
             if (!is_outgoing_message(flight) || flight.occasion != Occasion::sent) continue;
@@ -305,7 +305,7 @@ private:
     // As the network would go on by itself.
     std::vector<History> whole_ways(Candidate const& candidate, Token const& token, UtcTime at) {
         std::vector<History> result;
-        PathArbiter arbiter(measure_.profile.decision);
+        PathArbiter arbiter(measure_.profile);
         do {
             auto state = candidate.state;
             state.now = at;

@@ -99,7 +99,7 @@ private:
         auto& state = candidate.state;
         while (true) {
             steps_.count_state();
-            PathArbiter arbiter(measure().profile.decision);
+            PathArbiter arbiter(measure().profile);
             Moment now(measure().timeline, measure().profile, state, arbiter);
             bool is_first = false;
             if (!state.flights.empty()) {

@@ -95,7 +95,7 @@ void take(Moment& now, Token const& token, Observation const* heard) {
 std::vector<Way> ways(Timeline const& timeline, ProfileOverTime const& profile, NetworkState const& state,
                       Token const& token, UtcTime at, Observation const* heard) {
     std::vector<Way> result;
-    PathArbiter arbiter(profile.decision);
+    PathArbiter arbiter(profile);
     do {
         Way way{state};
         way.after.now = at;

@@ -147,6 +147,7 @@ bool waits_with_its_conversation(Moment& now, Flight& flight) {
     if (!is_outgoing_message(flight) || flight.occasion != Occasion::sent) return false;
     flight.occasion = Occasion::due;
     auto const& delay = now.conversation(flight).delays[sender_of(now.message(flight))];
+    if (!delay.until()) return false;
     auto const until = delay.waits_until(now.state.now, now.profile.answer<DelayedConversation>());
     if (!until) return false;
     now.passes(RuleOverTime::delay_1);

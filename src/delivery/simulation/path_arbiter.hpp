@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "oracle/profile.hpp"
+#include "delivery/rules/reading_over_time.hpp"
 #include "routing/arbiter.hpp"
 
 namespace ssbroute::delivery {
@@ -13,14 +13,14 @@ namespace ssbroute::delivery {
 /// Answers readings by the profile, and picks along a path that is moved on to the next.
 class PathArbiter final : public Arbiter {
 public:
-    explicit PathArbiter(Profile const& profile) : profile_(profile) {}
+    explicit PathArbiter(ProfileOverTime const& profile) : profile_(profile) {}
 
     std::size_t pick(Rule /*rule*/, std::size_t alternatives) override {
         if (alternatives == 1) return 0;
         if (asked_ == path_.size()) path_.emplace_back(0, alternatives);
         return path_[asked_++].first;
     }
-    AnswerNumber answer(Reading reading) override { return profile_.preferred(reading); }
+    AnswerNumber answer(Reading reading) override { return profile_.answer(reading); }
 
     /// The next path; false if this was the last one.
     bool move_on() {
@@ -33,7 +33,7 @@ public:
     }
 
 private:
-    Profile const& profile_;
+    ProfileOverTime const& profile_;
     std::vector<std::pair<std::size_t, std::size_t>> path_;
     std::size_t asked_ = 0;
 };

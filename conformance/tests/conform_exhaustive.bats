@@ -1,0 +1,50 @@
+#!/usr/bin/env bats
+# ssbroute conform --exhaustive.
+
+load conform
+
+slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
+
+@test "exhaustive: a correct router passes, with the same output for any number of jobs" {
+    run -0 slice --strict --impl "$router --answer permitted"
+    shows ': 196 cases, 196 conforms$'
+    [ "$(slice --impl "$router --answer permitted" --jobs 3)" = "$output" ]
+}
+
+@test "exhaustive: a fault comes with a scenario that decide reads" {
+    run -1 slice --impl "$router --deviate choose-1-left-out" --max-failures 1
+    shows '^violates pairs/[0-9]+$'
+    shows '^ended after [0-9]+ of 196 cases$'
+    run -0 "$SSBROUTE" decide --explain - <<<"${lines[2]}"
+    shows CHOOSE-1
+}
+
+@test "exhaustive: another reading passes unless it is excluded or inconsistent" {
+    local other="$router --reading forwarding-inactive=delay"
+    run -0 slice --impl "$other"
+    shows 'forwarding-inactive: delay, not the preferred answer'
+    echo '{"readings": {"forwarding-inactive": "drop"}}' >profile.json
+    run -1 slice --impl "$other" --profile profile.json
+    run -1 slice --impl "$(alternating 2 "$router" "$other")"
+    [ "${lines[-1]}" = 'failed; inconsistent readings: forwarding-inactive' ]
+}
+
+@test "exhaustive: unsupported fails only with --strict" {
+    run -0 slice --impl "$(always '{"unsupported": "all"}')"
+    run -1 slice --impl "$(always '{"unsupported": "all"}')" --strict
+    [ "${lines[-1]}" = 'failed; 196 of 196 cases were not answered' ]
+}
+
+@test "exhaustive: the list is protocol requests, and shards divide it" {
+    slice --list >all
+    [ "$("$SSBROUTE" serve <all | grep -c '"permitted"')" -eq 196 ]
+    diff <(sort all) <({ slice --list --shard 1/2; slice --list --shard 2/2; } | sort)
+}
+
+@test "exhaustive: wrong arguments" {
+    run -2 slice --impl ./missing
+    run -2 slice --impl "$drops" --report json=r.json
+    shows '--report: cannot be used with --exhaustive'
+    run -2 conform --impl "$drops" --every 5
+    run -2 conform --impl "$drops" --exhaustive --every 0
+}

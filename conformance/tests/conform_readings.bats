@@ -1,0 +1,69 @@
+#!/usr/bin/env bats
+# The same verdicts for all readings, on decisions and on timelines.
+
+load conform
+
+# ID=ANSWER for each answer that is not preferred.
+other_answers() {
+    python3 -c 'import json, sys
+for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"].items():
+    print(name, reading["enum"][1], sep="=")' <"$root/spec/schema/profile.schema.json"
+}
+
+# judged_fairly OPTIONS ID=ANSWER...: our server passes both suites with these answers, and is credited with no others.
+judged_fairly() {
+    local options=$1 suite
+    shift
+    for suite in '' --timelines; do
+        run -0 conform ${suite:+"$suite"} --strict --impl "'$SSBROUTE' serve $options ${*/#/--reading }"
+        sed -nE 's/^  (.*): (.*), not the preferred answer.*/\1=\2/p' <<<"$output"
+    done >inferred
+    diff <(printf '%s\n' "$@" | sort) <(printf '%s\n' "$@" | sort -u - inferred)
+}
+
+@test "readings: each answer passes and is recognized" {
+    local answer
+    [ "$(other_answers | wc -l)" -eq 25 ]
+    for answer in $(other_answers); do
+        echo "$answer"
+        judged_fairly '' "$answer"
+        # Waiting for the request to end looks like a long time-out, which the preferred answer permits too.
+        [ "$answer" = waiting-for-a-request=request-end ] || grep -qx "$answer" inferred
+    done
+}
+
+@test "readings: seeded combinations pass, with single answers and with whole sets" {
+    local seed answers
+    for seed in 1 2 3; do
+        mapfile -t answers < <(other_answers | python3 -c "import random, sys; print(*random.Random($seed).sample(list(sys.stdin), 25), sep='', end='')")
+        # Between them, the two halves have every answer.
+        judged_fairly "--sample $seed" "${answers[@]:0:12}"
+        judged_fairly "--sample $seed" "${answers[@]:12}"
+        judged_fairly '' "${answers[@]:6:12}"
+    done
+}
+
+@test "readings: alternating between two answers fails, and the last line says why" {
+    local server="'$SSBROUTE' serve --sample 1"
+    run -1 conform --timelines --repeat 2 --filter '*/unroutable-forward/*' \
+        --impl "$(alternating 2 "$server" "$server --reading unroutable-forward=error")"
+    shows_not '^violates'
+    [ "${lines[-1]}" = 'failed; inconsistent readings: unroutable-forward' ]
+}
+
+@test "readings: a profile applies to timelines" {
+    local other="'$SSBROUTE' serve --reading unroutable-forward=error" cases=(--timelines --filter '*/unroutable-forward/*')
+    echo '{"readings": {"unroutable-forward": "error", "expiry-instant": "expired"}}' >profile.json
+    run -0 conform "${cases[@]}" --impl "$other"
+    shows 'permitted only under unroutable-forward=error$'
+    run -0 conform "${cases[@]}" --impl "$other" --profile profile.json --report json=report.json
+    shows ' cases, [0-9]+ conforms$'
+    run -1 conform "${cases[@]}" --impl "'$SSBROUTE' serve" --profile profile.json
+    shows 'permitted only under unroutable-forward=silent, and the profile declares'
+    "$here/check_report.py" profile profile.json
+    "$here/check_report.py" report report.json
+}
+
+@test "readings: two answers to one reading are rejected" {
+    run -2 "$SSBROUTE" serve --reading both-claim=either --reading both-claim=neither </dev/null
+}

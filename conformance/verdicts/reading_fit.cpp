@@ -1,0 +1,90 @@
+#include "conformance/verdicts/reading_fit.hpp"
+
+#include <algorithm>
+#include <bit>
+
+namespace ssbroute::conformance {
+namespace {
+
+// One run. It stands for every profile that gives the same answers to the readings that it consulted.
+struct Trial {
+    PartialProfile profiles;
+    Fit fit;
+};
+
+// Each profile belongs to exactly one of the trials.
+std::vector<Trial> all_trials(std::function<Fit(delivery::ProfileOverTime const&)> const& fit_under) {
+    std::vector<Trial> trials;
+    std::vector<PartialProfile> untried(1);
+    while (!untried.empty()) {
+        auto given = untried.back();
+        untried.pop_back();
+        Answers consulted = 0;
+        auto profile = profile_over_time(given.answers);
+        profile.consulted = &consulted;
+        auto const fit = fit_under(profile);
+        for (auto const& reading : all_readings) {
+            if ((consulted & ~given.fixed & reading.mask) == 0) continue;
+            given.fixed |= reading.mask;
+            untried.push_back({given.fixed, given.answers | reading.mask});
+        }
+        trials.push_back({given, fit});
+    }
+    return trials;
+}
+
+// A reading matters if two profiles that differ only in it fit differently.
+Answers readings_that_matter(std::vector<Trial> const& trials) {
+    Answers matter = 0;
+    for (auto const& one : trials)
+        for (auto const& other : trials) {
+            auto const differing = one.profiles.conflicts_with(other.profiles);
+            if (one.fit != other.fit && std::has_single_bit(differing)) matter |= differing;
+        }
+    return matter;
+}
+
+}  // namespace
+
+std::vector<Answers> combinations_of(Answers met) {
+    std::vector<Answers> all = {0};
+    while (all.back() != met) all.push_back(((all.back() | ~met) + 1) & met);
+    return all;
+}
+
+ReadingFit::ReadingFit(Answers met, std::function<Fit(Answers)> const& fit_under) : met_(met) {
+    for (auto const answers : combinations_of(met)) fits_.emplace_back(answers, fit_under(answers));
+}
+
+ReadingFit ReadingFit::explore(std::function<Fit(delivery::ProfileOverTime const&)> const& fit_under) {
+    auto const trials = all_trials(fit_under);
+    auto const look_up = [&](Answers answers) {
+        auto const covers = [&](Trial const& one) { return one.profiles.agrees_with(answers); };
+        return std::find_if(trials.begin(), trials.end(), covers)->fit;
+    };
+    return {readings_that_matter(trials), look_up};
+}
+
+std::optional<PartialProfile> ReadingFit::nearest(Fit least, PartialProfile const& declared, Answers preferred) const {
+    std::optional<PartialProfile> best;
+    for (auto const& [answers, fit] : fits_) {
+        if (fit < least || declared.conflicts_with({met_, answers}) != 0) continue;
+        auto const differing = (answers ^ preferred) & met_;
+        if (!best || std::popcount(differing) < std::popcount(best->fixed)) best = PartialProfile{differing, answers & differing};
+    }
+    return best;
+}
+
+std::optional<Evidence> ReadingFit::evidence() const {
+    // An incomplete set still shows as much as its members do.
+    for (auto const least : {Fit::right, Fit::part}) {
+        Evidence result{met_, {}};
+        for (auto const& [answers, fit] : fits_)
+            if (fit >= least) result.allowed.push_back(answers);
+        if (result.allowed.size() == fits_.size()) return std::nullopt;
+        if (!result.allowed.empty()) return result;
+    }
+    return std::nullopt;
+}
+
+}  // namespace ssbroute::conformance

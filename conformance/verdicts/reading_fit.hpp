@@ -1,0 +1,49 @@
+// The readings under which a response is right. Decisions and timelines are both judged by this.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "conformance/verdicts/readings.hpp"
+
+namespace ssbroute::conformance {
+
+/// What a response shows: the implementation follows one of these combinations of answers to the readings
+/// that the case meets.
+struct Evidence {
+    Answers met = 0;
+    std::vector<Answers> allowed;  // sorted; within `met`
+
+    friend bool operator==(Evidence const&, Evidence const&) = default;
+    friend auto operator<=>(Evidence const&, Evidence const&) = default;
+};
+
+/// Every combination of answers to these readings, in ascending order.
+std::vector<Answers> combinations_of(Answers met);
+
+/// `part`: a set that has only permitted members, but not all of them.
+enum class Fit : std::uint8_t { wrong, part, right };
+
+/// How well one response fits under each combination of answers.
+class ReadingFit {
+public:
+    /// `fit_under` depends on no reading outside `met`.
+    ReadingFit(Answers met, std::function<Fit(Answers)> const& fit_under);
+    /// Finds the readings that matter by watching which ones `fit_under` consults.
+    static ReadingFit explore(std::function<Fit(delivery::ProfileOverTime const&)> const& fit_under);
+
+    /// The fewest changes to `preferred` that agree with `declared` and give at least this fit.
+    [[nodiscard]] std::optional<PartialProfile> nearest(Fit least, PartialProfile const& declared, Answers preferred) const;
+    /// Nothing if the response is right under all readings, or under none.
+    [[nodiscard]] std::optional<Evidence> evidence() const;
+
+private:
+    Answers met_;
+    std::vector<std::pair<Answers, Fit>> fits_;
+};
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,59 @@
+// The readings of single decisions and those over time as one list, and answers to them.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "delivery/rules/reading_over_time.hpp"
+#include "oracle/profile.hpp"
+#include "routing/reading.hpp"
+
+namespace ssbroute::conformance {
+
+/// An answer to each reading as a bit: 0 for the preferred one.
+using Answers = delivery::ReadingSet;
+using delivery::bit;
+
+struct AnyReading {
+    Answers mask = 0;
+    std::string_view id;
+    std::array<std::string_view, 2> answers;
+
+    [[nodiscard]] std::string_view answer_in(Answers given) const { return answers[(given & mask) != 0 ? 1 : 0]; }
+};
+
+/// In the order of spec/readings.md, which is also the order of their bits.
+inline constexpr auto all_readings = [] {
+    std::array<AnyReading, readings.size() + delivery::readings_over_time.size()> all{};
+    std::size_t next = 0;
+    for (auto const& one : readings) all[next++] = {bit(one.reading), one.id, one.answers};
+    for (auto const& one : delivery::readings_over_time) all[next++] = {bit(one.reading), one.id, one.answers};
+    return all;
+}();
+inline constexpr std::span<AnyReading const> decision_readings{all_readings.data(), readings.size()};
+
+Profile profile_of(Answers answers);
+delivery::ProfileOverTime profile_over_time(Answers answers);
+Answers answers_in(delivery::ProfileOverTime const& profile);
+
+/// Some readings, each with an answer.
+struct PartialProfile {
+    Answers fixed = 0;    // which readings
+    Answers answers = 0;  // 0 where not fixed
+
+    /// Whether these answers are among those that `all` gives.
+    [[nodiscard]] bool agrees_with(Answers all) const { return (all & fixed) == answers; }
+    /// The readings that both answer, but differently.
+    [[nodiscard]] Answers conflicts_with(PartialProfile const& other) const {
+        return (answers ^ other.answers) & fixed & other.fixed;
+    }
+    friend bool operator==(PartialProfile const&, PartialProfile const&) = default;
+};
+
+/// `forwarding-inactive=delay, self-address=address`.
+std::string text(PartialProfile const& profile);
+
+}  // namespace ssbroute::conformance
