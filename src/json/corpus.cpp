@@ -23,9 +23,8 @@ Expected<std::vector<GoldenCase>> decisions_of(std::vector<Source> const& source
         if (!cases) return tl::unexpected(in_source(source, std::move(cases.error())));
         for (auto const& golden : *cases)
             if (!ids.insert(golden.id).second)
-                return tl::unexpected(in_source(
-                    source,
-                    {"/group", "expected ids that no other file has, found " + golden.id + " again"}));
+                return tl::unexpected(
+                    in_source(source, {"/group", "expected unique case ids, found " + golden.id + " again"}));
         corpus.insert(corpus.end(), std::make_move_iterator(cases->begin()),
                       std::make_move_iterator(cases->end()));
     }

@@ -56,7 +56,7 @@ TEST(ReadCorpus, RefusesAnIdThatAnotherFileHas) {
     directory.write("a.json", group("rules/a", "one"));
     auto const file = directory.write("b.json", group("rules/a", "one"));
     EXPECT_EQ(read_corpus({directory.path()}).error(),
-              (Error{file + ": /group", "expected ids that no other file has, found rules/a/one again"}));
+              (Error{file + ": /group", "expected unique case ids, found rules/a/one again"}));
 }
 
 TEST(ReadCorpus, AllowsAGroupInTwoFilesWhoseCasesDiffer) {

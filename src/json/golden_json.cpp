@@ -151,8 +151,7 @@ Expected<std::vector<GoldenCase>> read_golden_group(Json const& value) {
     std::set<std::string> ids;
     for (std::size_t i = 0; i < cases.size(); ++i)
         if (!ids.insert(cases[i].id).second)
-            return tl::unexpected(
-                Error{fmt::format("/cases/{}/id", i), "expected an id that no other case has"});
+            return tl::unexpected(Error{fmt::format("/cases/{}/id", i), "expected a unique case id"});
     return cases;
 }
 

@@ -124,7 +124,7 @@ TEST(ReadGoldenGroup, TellsALifetimeWithoutNowAtTheCaseThatLacksIt) {
     auto const fault = fault_of_group(group(one("a", patch + sales_to_svc)));
     EXPECT_EQ(fault.where, "/cases/0");
     EXPECT_THAT(fault.message,
-                StartsWith("/instance/databases/0/routes/0/lifetime: expected the scenario to give now"));
+                StartsWith("/instance/databases/0/routes/0/lifetime: expected the scenario to set 'now'"));
 }
 
 TEST(ReadGoldenGroup, TellsAnUnsoundInstanceOnceAndNotAtACase) {
@@ -135,7 +135,7 @@ TEST(ReadGoldenGroup, TellsAnUnsoundInstanceOnceAndNotAtACase) {
 
 TEST(ReadGoldenGroup, RefusesAnIdThatAnEarlierCaseHas) {
     auto const cases = one("a", sales_to_svc) + "," + one("b", sales_to_svc) + "," + one("a", sales_to_svc);
-    EXPECT_EQ(fault_of_group(group(cases)), (Error{"/cases/2/id", "expected an id that no other case has"}));
+    EXPECT_EQ(fault_of_group(group(cases)), (Error{"/cases/2/id", "expected a unique case id"}));
 }
 
 TEST(ReadGoldenGroup, RefusesAnOutcomeThatIsPermittedAndContested) {

@@ -55,7 +55,7 @@ Expected<Instance> Instance::create(InstanceParts parts) {
     }
     auto const msdb = index->by_name.find(msdb_name);
     if (msdb == index->by_name.end())
-        return tl::unexpected(Error{"/databases", "expected a database msdb among them"});
+        return tl::unexpected(Error{"/databases", "expected a database msdb: every instance has one"});
     index->msdb = msdb->second;
     index->addresses.insert(index->parts.addresses.begin(), index->parts.addresses.end());
     for (auto const& service : index->parts.pending_route_requests) index->pending.insert(service.text());

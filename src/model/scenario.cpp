@@ -25,7 +25,8 @@ std::optional<std::string> first_lifetime(Instance const& instance) {
 Expected<Scenario> Scenario::create(Instance instance, Message message, std::optional<UtcTime> now) {
     if (!now) {
         if (auto const place = first_lifetime(instance))
-            return tl::unexpected(Error{*place, "expected the scenario to give now beside a lifetime"});
+            return tl::unexpected(
+                Error{*place, "expected the scenario to set 'now', because this route has a lifetime"});
     }
     Database const* origin = nullptr;
     if (auto const& name = message.origin_database) {

@@ -20,7 +20,7 @@ constexpr TransmissionStatus broker_not_here{9795, "the target broker is not in 
 constexpr TransmissionStatus service_not_here{9796,
                                               "a LOCAL route matched, but the instance has no such service"};
 constexpr TransmissionStatus service_not_found{
-    9796, "a LOCAL route matched, but the instance has no such service; servers are reported to write 9793"};
+    9796, "a LOCAL route matched, but the instance has no such service (a server may report 9793 instead)"};
 
 // CHOOSE-5 is reached in several ways, each with a text of its own; one has none. What was done before LOOP-1
 // does not count: it is the decision that starts again.
@@ -86,10 +86,10 @@ Expected<std::vector<ExplainedOutcome>> explained_answer_within(Limits const& li
     if (!answer) return tl::unexpected(std::move(answer.error()));
     auto const routes = routes_to_explain(process.scenario());
     if (routes > limits.explanations / answer->size())
-        return tl::unexpected(
-            Error{"", fmt::format("{} routes for each of {} outcomes are more than {} explanations; the "
-                                  "limit 'explanations' can be raised",
-                                  routes, answer->size(), limits.explanations)});
+        return tl::unexpected(Error{
+            "", fmt::format("{} routes for each of {} outcomes need more than {} explanations; raise the "
+                            "limit 'explanations' to see them",
+                            routes, answer->size(), limits.explanations)});
     std::vector<ExplainedOutcome> result;
     result.reserve(answer->size());
     for (auto& found : *answer)

@@ -96,9 +96,10 @@ Expected<void> explore_within(Limits const& limits, RoutingProcess& process, Pro
         visit({std::move(outcome), arbiter.deviations(), arbiter.way()});
         if (!arbiter.move_on()) return {};
     }
-    return tl::unexpected(Error{"", fmt::format("there are more than {} ways that the message can take; the "
-                                                "limit 'ways' can be raised",
-                                                limits.ways)});
+    return tl::unexpected(
+        Error{"", fmt::format("there are more than {} ways to route this message; raise the "
+                              "limit 'ways' to explore them all",
+                              limits.ways)});
 }
 
 void explore(RoutingProcess& process, Profile const& profile, OtherReadings other_readings,

@@ -103,8 +103,7 @@ std::optional<Error> fault(std::vector<Question> const& questions, Picks const& 
                                      alternatives - 1, id(rule), wanted));
     }
     if (picks.size() > questions.size())
-        return at(questions.size(),
-                  fmt::format("expected no pick beyond the {} choices of this way", questions.size()));
+        return at(questions.size(), fmt::format("too many picks: expected at most {}", questions.size()));
     return std::nullopt;
 }
 

@@ -161,8 +161,7 @@ TEST(Follow, RefusesAPickThatIsNoAlternative) {
 }
 
 TEST(Follow, RefusesAPickWithoutAChoice) {
-    EXPECT_EQ(refused(two_ways_out(), {1, 0}),
-              (Error{"/1", "expected no pick beyond the 1 choices of this way"}));
+    EXPECT_EQ(refused(two_ways_out(), {1, 0}), (Error{"/1", "too many picks: expected at most 1"}));
 }
 
 TEST(Follow, FollowsTheProfile) {

@@ -56,7 +56,7 @@ std::string different_names(std::string_view of_route, std::string_view of_messa
     // The columns hold no more than 256 characters.
     auto names =
         fmt::format("this route is for '{:.256}', the message is for '{:.256}'", of_route, of_message);
-    if (ascii::equal_without_case(of_route, of_message)) return names + ": letter case counts";
+    if (ascii::equal_without_case(of_route, of_message)) return names + ": service names are case-sensitive";
 
     auto const common = std::min(of_route.size(), of_message.size());
     std::size_t at = 0;
@@ -122,7 +122,7 @@ private:
     }
 
     [[nodiscard]] std::string expired(Route const& route) const {
-        return fmt::format("it expired at {}, and now is {}", route.lifetime->text(),
+        return fmt::format("it expired at {}; the current time is {}", route.lifetime->text(),
                            scenario_.now()->text());
     }
 
@@ -142,7 +142,7 @@ private:
             // Some do where the reading identifier-only-route says last-resort.
             if (!identifier_only_match_)
                 return because(route, Rule::match_5,
-                               "it has an identifier and no service name: no message takes such a route");
+                               "it has an identifier and no service name: no message can match it");
             return another_identifier(route, Rule::match_5);
         }
 
@@ -161,7 +161,7 @@ private:
             return because(route, step,
                            fmt::format("this route is for the identifier {}, the message is for {}", own,
                                        given->text()));
-        return because(route, step, fmt::format("another identifier than {} was picked", own));
+        return because(route, step, fmt::format("an identifier other than {} was picked", own));
     }
 
     [[nodiscard]] WhyNot not_chosen(Route const& route) const {
@@ -180,16 +180,15 @@ private:
         assert(chosen_ != nullptr);  // what is chosen is a route of the table
         Route const& chosen = *chosen_;
         if (are_identical(chosen, route))
-            return because(
-                route, Rule::choose_0,
-                fmt::format("it counts as one with '{}': identifier, service name and address are equal",
-                            chosen.name));
+            return because(route, Rule::choose_0,
+                           fmt::format("it duplicates '{}': identifier, service name and address are equal",
+                                       chosen.name));
         if (step == choice.rule)
             return because(route, step,
                            fmt::format("'{}' was picked among {}", chosen.name, choice.routes->size()));
         if (step < choice.rule && step == Rule::choose_2) return local_without_service(route);
         if (step < choice.rule)
-            return because(route, Rule::choose_0, "an identical route without mirror address stands for it");
+            return because(route, Rule::choose_0, "it duplicates a route that has no mirror address");
         return because(route, choice.rule,
                        fmt::format("'{}' comes first: {}", chosen.name, advantage(choice.rule)));
     }

@@ -64,10 +64,12 @@ std::string of_a_route_to(std::string service) {
 TEST(WhyNot, NothingIsSaidOfTheChosenRoute) { EXPECT_THAT(beside_a_named_route({}), IsEmpty()); }
 
 TEST(WhyNot, TellsThatLetterCaseCounts) {
-    EXPECT_EQ(of_a_route_to("svc"),
-              "A.R MATCH-2: this route is for 'svc', the message is for 'Svc': letter case counts");
-    EXPECT_EQ(of_a_route_to("SvC"),
-              "A.R MATCH-2: this route is for 'SvC', the message is for 'Svc': letter case counts");
+    EXPECT_EQ(
+        of_a_route_to("svc"),
+        "A.R MATCH-2: this route is for 'svc', the message is for 'Svc': service names are case-sensitive");
+    EXPECT_EQ(
+        of_a_route_to("SvC"),
+        "A.R MATCH-2: this route is for 'SvC', the message is for 'Svc': service names are case-sensitive");
 }
 
 TEST(WhyNot, TellsThePlaceOfADifferenceThatCannotBeSeen) {
@@ -109,17 +111,17 @@ TEST(WhyNot, NamesBothServicesWhereTheRoutesEndsBefore) {
 
 TEST(WhyNot, AServiceNameThatDiffersIsToldAtTheStepThatAsksForSuchARoute) {
     auto const by_identifier = route("R").to("svc").with(guid_1);
-    EXPECT_EQ(beside_a_named_route({by_identifier}).at(0),
-              "A.R MATCH-3: this route is for 'svc', the message is for 'Svc': letter case counts");
+    EXPECT_EQ(
+        beside_a_named_route({by_identifier}).at(0),
+        "A.R MATCH-3: this route is for 'svc', the message is for 'Svc': service names are case-sensitive");
     auto const given =
         outgoing("A", "Svc")
             .with(guid_1)
             .in({
                 database("A").routing_by({route("Chosen").to("Svc").at("TCP://a:1"), by_identifier}),
             });
-    EXPECT_THAT(
-        why(given, "send TCP://a:1"),
-        ElementsAre("A.R MATCH-1: this route is for 'svc', the message is for 'Svc': letter case counts"));
+    EXPECT_THAT(why(given, "send TCP://a:1"), ElementsAre("A.R MATCH-1: this route is for 'svc', the message "
+                                                          "is for 'Svc': service names are case-sensitive"));
 }
 
 TEST(WhyNot, IdentifierDiffers) {
@@ -143,10 +145,10 @@ TEST(WhyNot, AnotherIdentifierWasPicked) {
                                   }),
                               });
     EXPECT_THAT(why(scenario, "send TCP://a:1"),
-                ElementsAre("A.Q MATCH-3: another identifier than Broker was picked"));
+                ElementsAre("A.Q MATCH-3: an identifier other than Broker was picked"));
     EXPECT_THAT(
         why(scenario, "send TCP://b:1"),
-        ElementsAre("A.R MATCH-3: another identifier than 11111111-1111-1111-1111-111111111111 was picked"));
+        ElementsAre("A.R MATCH-3: an identifier other than 11111111-1111-1111-1111-111111111111 was picked"));
 }
 
 TEST(WhyNot, AnEarlierStepEndedMatching) {
@@ -206,8 +208,9 @@ TEST(WhyNot, ExpiredAt) {
     EXPECT_THAT(
         beside_a_named_route({route("R").to("Svc").at("TCP://b:1").until("2025-12-31T23:00:00-01:00"),
                               route("Q").to("Other").until("2025-06-01T12:00:00.5Z")}),
-        ElementsAre("A.R EXPIRY-1: it expired at 2026-01-01T00:00:00Z, and now is 2026-01-01T00:00:00Z",
-                    "A.Q EXPIRY-1: it expired at 2025-06-01T12:00:00.5Z, and now is 2026-01-01T00:00:00Z"));
+        ElementsAre(
+            "A.R EXPIRY-1: it expired at 2026-01-01T00:00:00Z; the current time is 2026-01-01T00:00:00Z",
+            "A.Q EXPIRY-1: it expired at 2025-06-01T12:00:00.5Z; the current time is 2026-01-01T00:00:00Z"));
 }
 
 TEST(WhyNot, AnExpiredRouteThatIsKeptIsNotToldToBeExpired) {
@@ -229,7 +232,7 @@ TEST(WhyNot, ARouteWithOnlyAnIdentifierIsTakenByNoStep) {
             .in({database("A").routing_by({route("R").with(guid_1), route("Q").at("TCP://a:1")})});
     EXPECT_THAT(
         why(scenario, "send TCP://a:1"),
-        ElementsAre("A.R MATCH-5: it has an identifier and no service name: no message takes such a route"));
+        ElementsAre("A.R MATCH-5: it has an identifier and no service name: no message can match it"));
 }
 
 TEST(WhyNot, WhereARouteWithOnlyAnIdentifierIsTakenAnotherDiffersInItsIdentifier) {
@@ -243,7 +246,7 @@ TEST(WhyNot, WhereARouteWithOnlyAnIdentifierIsTakenAnotherDiffersInItsIdentifier
                 ElementsAre("A.Q MATCH-5: this route is for the identifier Broker, the message is for "
                             "11111111-1111-1111-1111-111111111111"));
     EXPECT_THAT(why(scenario, "send TCP://a:1", last_resort),
-                ElementsAre("A.Q MATCH-5: another identifier than Broker was picked"));
+                ElementsAre("A.Q MATCH-5: an identifier other than Broker was picked"));
 }
 
 TEST(WhyNot, ARouteOfLastResortWasTriedWhereTheDynamicRoutingServiceIsAskedLast) {
@@ -253,7 +256,7 @@ TEST(WhyNot, ARouteOfLastResortWasTriedWhereTheDynamicRoutingServiceIsAskedLast)
                 database("A").routing_by({route("R").with(guid_1), route("D").to(dynamic_routing_service)}),
             });
     EXPECT_EQ(why(scenario, ScriptedArbiter().reading(DynamicRoutingOrder::when_nothing_matches)).at(0),
-              "A.R MATCH-5: it has an identifier and no service name: no message takes such a route");
+              "A.R MATCH-5: it has an identifier and no service name: no message can match it");
 }
 
 TEST(WhyNot, LocalWithoutService) {
@@ -325,8 +328,7 @@ TEST(WhyNot, CountsAsOneWithTheChosenRoute) {
             });
     EXPECT_THAT(
         why(scenario, "send TCP://a:1"),
-        ElementsAre(
-            "A.Q CHOOSE-0: it counts as one with 'R': identifier, service name and address are equal"));
+        ElementsAre("A.Q CHOOSE-0: it duplicates 'R': identifier, service name and address are equal"));
 }
 
 TEST(WhyNot, ThatRoutesCountAsOneDoesNotEndMatching) {
@@ -350,8 +352,7 @@ TEST(WhyNot, ATwinWithoutMirrorAddressCountsAsOneWithTheMirroredRoute) {
             });
     EXPECT_THAT(
         why(scenario, "send TCP://a:1 or TCP://b:1"),
-        ElementsAre(
-            "A.R CHOOSE-0: it counts as one with 'Q': identifier, service name and address are equal"));
+        ElementsAre("A.R CHOOSE-0: it duplicates 'Q': identifier, service name and address are equal"));
 }
 
 TEST(WhyNot, ARepresentativeWithoutMirrorAddressStandsForAMirroredRoute) {
@@ -365,11 +366,10 @@ TEST(WhyNot, ARepresentativeWithoutMirrorAddressStandsForAMirroredRoute) {
                                       route("O").at("TCP://b:1").mirrored_at("TCP://m:1"),
                                   }),
                               });
-    EXPECT_THAT(
-        why(scenario, "send TCP://a:1"),
-        ElementsAre("A.Q CHOOSE-0: it counts as one with 'R': identifier, service name and address are equal",
-                    "A.P CHOOSE-3: 'R' was picked among 2",
-                    "A.O CHOOSE-0: an identical route without mirror address stands for it"));
+    EXPECT_THAT(why(scenario, "send TCP://a:1"),
+                ElementsAre("A.Q CHOOSE-0: it duplicates 'R': identifier, service name and address are equal",
+                            "A.P CHOOSE-3: 'R' was picked among 2",
+                            "A.O CHOOSE-0: it duplicates a route that has no mirror address"));
 }
 
 TEST(WhyNot, TheDestinationWasNotFoundAndAnotherRouteWasChosen) {
@@ -457,10 +457,10 @@ TEST(WhyNot, AfterALoopBothTablesAreToldTheSendingDatabasesFirst) {
                 database("msdb").routing_by({route("M").to("svc"), route("N").at("TCP://a:1")}),
                 database("A").routing_by({route("R").to("Svc").at("TCP://here:1"), route("Q")}),
             });
-    EXPECT_THAT(
-        why(scenario, "forward TCP://a:1"),
-        ElementsAre("A.Q MATCH-2: a route for exactly this service was found first",
-                    "msdb.M MATCH-2: this route is for 'svc', the message is for 'Svc': letter case counts"));
+    EXPECT_THAT(why(scenario, "forward TCP://a:1"),
+                ElementsAre("A.Q MATCH-2: a route for exactly this service was found first",
+                            "msdb.M MATCH-2: this route is for 'svc', the message is for 'Svc': service "
+                            "names are case-sensitive"));
 }
 
 TEST(WhyNot, AfterALoopOfMsdbItsTableIsToldTwice) {
@@ -497,10 +497,10 @@ TEST(WhyNot, TheSupposedLocalRouteIsNoRouteOfTheTable) {
                                   database("A").identified_by(guid_1).offering({"Svc"}).routing_by(
                                       {route("R").to("svc"), route("").to("Other")}),
                               });
-    EXPECT_THAT(
-        why(scenario, "deliver A"),
-        ElementsAre("A.R MATCH-2: this route is for 'svc', the message is for 'Svc': letter case counts",
-                    "A. MATCH-2: this route is for 'Other', the message is for 'Svc'"));
+    EXPECT_THAT(why(scenario, "deliver A"),
+                ElementsAre("A.R MATCH-2: this route is for 'svc', the message is for 'Svc': service names "
+                            "are case-sensitive",
+                            "A. MATCH-2: this route is for 'Other', the message is for 'Svc'"));
 }
 
 }  // namespace

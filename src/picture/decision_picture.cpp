@@ -95,7 +95,7 @@ private:
         auto const named = [&](std::string const& name) {
             auto const found = addresses.find(name);
             // MATCH-6 supposes a route that has no name.
-            return found == addresses.end() ? Named{"the supposed LOCAL route", ""}
+            return found == addresses.end() ? Named{"the implicit LOCAL route", ""}
                                             : Named{name, found->second};
         };
         if (step.chosen) return {{named(*step.chosen)}};

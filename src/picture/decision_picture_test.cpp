@@ -70,7 +70,7 @@ TEST(Draw, PutsEachRouteThatFellOutAtItsStep) {
     EXPECT_EQ(picture.message, "from A to orderparts");
     EXPECT_EQ(step(picture, Rule::scope_1).finding, "sys.routes of A: 2 routes");
     ASSERT_THAT(names(step(picture, Rule::match_2).fallen), ElementsAre("OrderPartsRoute"));
-    EXPECT_THAT(step(picture, Rule::match_2).fallen.shown[0].beside, HasSubstr("letter case counts"));
+    EXPECT_THAT(step(picture, Rule::match_2).fallen.shown[0].beside, HasSubstr("case-sensitive"));
     EXPECT_THAT(names(step(picture, Rule::match_5).kept), ElementsAre("AutoCreatedLocal"));
     EXPECT_EQ(step(picture, Rule::match_5).kept.shown[0].beside, "LOCAL");
     EXPECT_THAT(names(step(picture, Rule::choose_2).fallen), ElementsAre("AutoCreatedLocal"));
@@ -118,7 +118,7 @@ TEST(Draw, NamesTheRouteThatMatch6Supposes) {
         drawn(outgoing("A", "Svc")
                   .with(guid_1)
                   .in({database("A"), database("B").offering({"Svc"}).identified_by(guid_1)}));
-    EXPECT_THAT(names(step(picture, Rule::choose_2).kept), ElementsAre("the supposed LOCAL route"));
+    EXPECT_THAT(names(step(picture, Rule::choose_2).kept), ElementsAre("the implicit LOCAL route"));
 }
 
 TEST(Draw, SumsUpManyRoutes) {
@@ -185,7 +185,7 @@ TEST(Svg, HasWhatPagesRelyOn) {
 TEST(Svg, GivesTheReasonAsTextAndTitle) {
     auto const document = parsed(svg(drawn(example_2())));
     auto const fallen = document.select_node("//g[@data-route='OrderPartsRoute']").node();
-    EXPECT_THAT(fallen.child_value("title"), HasSubstr("letter case counts"));
+    EXPECT_THAT(fallen.child_value("title"), HasSubstr("case-sensitive"));
     EXPECT_TRUE(fallen.select_node(".//text[contains(., 'this route is for')]"));
 }
 

@@ -94,7 +94,7 @@ const nothingFound = { 'MATCH-7': 'no step matches', 'CHOOSE-5': 'nothing is lef
 function lookedAt({ rule, table: name, expired, chosen, routes, database, address, mirror_address: mirror, reason }) {
     if (name) return `sys.routes of ${name}`;
     if (expired) return `expired: ${expired.join(', ')}`;
-    if (chosen === '') return 'the supposed LOCAL route';
+    if (chosen === '') return 'the implicit LOCAL route';
     if (chosen) return routes.length > 1 ? `${chosen}, among ${routes.join(', ')}` : chosen;
     if (address) return mirror ? `${address} or ${mirror}` : address;
     if (reason) return reason;

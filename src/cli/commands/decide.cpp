@@ -42,9 +42,9 @@ struct Question {
 Error no_scenario(formats::Source const& source, Error error) {
     auto const recognised = formats::recognise(source);
     if (!recognised || std::holds_alternative<Json>(recognised->content)) return error;
-    return {"",
-            "expected a scenario in JSON, found T-SQL or rows of catalog views; `ssbroute where` answers for "
-            "them"};
+    return {
+        "",
+        "expected a scenario in JSON, found T-SQL or rows of catalog views; `ssbroute where` reads those"};
 }
 
 // Whether a text begins as `ssbroute cases` prints it: a case a line.
@@ -121,8 +121,7 @@ Expected<std::vector<Question>> all_questions(std::vector<std::string> const& fi
 Expected<void> keep_case(std::vector<Question>& questions, std::string const& id) {
     if (id.empty()) return {};
     std::erase_if(questions, [&](Question const& one) { return one.golden_case != id; });
-    if (questions.empty())
-        return tl::unexpected(Error{"--case " + id, "expected the id of a case in the files"});
+    if (questions.empty()) return tl::unexpected(Error{"--case " + id, "no such case in the input files"});
     return {};
 }
 
@@ -173,21 +172,22 @@ Expected<OrderedJson> add_explained_answer(OrderedJson line, RoutingProcess& pro
 }  // namespace
 
 Decide::Decide(CLI::App& program)
-    : command_(program.add_subcommand("decide", "Say where messages go, and by which rules")) {
+    : command_(
+          program.add_subcommand("decide", "Route the message in a scenario and show the rules applied")) {
     command_
         ->add_option("FILE", files_,
-                     "Scenarios and golden groups; - is standard input, a directory is searched")
+                     "Scenarios or golden groups, or a directory of them; - reads standard input")
         ->required();
     command_->add_flag("--json", json_, "Print one line of JSON for each answer");
     command_->add_flag("--explain", explain_, "Explain why the other routes are not used");
     command_->add_option("--case", case_, "Decide only this golden case")->type_name("ID");
-    diagram_.add_to(*command_, "the decision (its first permitted outcome, or that of --sample)",
-                    {".svg", ".mmd", ".dot"});
+    diagram_.add_to(*command_, "the first permitted (or the sampled) outcome", {".svg", ".mmd", ".dot"});
     options_.add_to(*command_);
-    add_whole_number(*command_, "--explanations",
-                     fmt::format("Limit for --explain and --json: outcomes times routes; default {}",
-                                 options_.limits.explanations),
-                     [this](std::uint64_t number) { options_.limits.explanations = number; });
+    add_whole_number(
+        *command_, "--explanations",
+        fmt::format("Maximum number of explanations (outcomes times routes) for --explain --json; default {}",
+                    options_.limits.explanations),
+        [this](std::uint64_t number) { options_.limits.explanations = number; });
 }
 
 ExitStatus Decide::run() const {
@@ -198,11 +198,12 @@ ExitStatus Decide::run() const {
     if (auto const kept = keep_case(*questions, case_); !kept) return complain(kept.error());
     if (diagram_.wanted() && questions->size() != 1)
         return complain({"--diagram " + diagram_.name(),
-                         fmt::format("expected one question to draw, found {}; --case ID picks a case",
+                         fmt::format("expected one scenario to draw, found {}; select one with --case ID",
                                      questions->size())});
-    if (diagram_.wanted())
-        if (auto const drawn = draw(questions->front().scenario, *profile); drawn != ExitStatus::done)
-            return drawn;
+    if (diagram_.wanted()) {
+        auto const drawn = draw(questions->front().scenario, *profile);
+        if (drawn != ExitStatus::done || diagram_.name() == "-") return drawn;
+    }
 
     Output output;
     auto status = ExitStatus::done;

@@ -87,7 +87,7 @@ Expected<std::string> text_of(CatalogueEntry const& entry) {
 }  // namespace
 
 Rules::Rules(CLI::App& program)
-    : command_(program.add_subcommand("rules", "Print the rules and readings, or one of them in full")) {
+    : command_(program.add_subcommand("rules", "List the rules and readings, or show one in full")) {
     command_->add_option("ID", id_, "The id of a rule or a reading, such as MATCH-2 or expiry-instant");
 }
 

@@ -8,22 +8,23 @@
 namespace ssbroute::cli {
 
 void add_limit_of_ways(CLI::App& command, Limits& limits) {
-    add_whole_number(command, "--ways",
-                     fmt::format("Refuse a message that can take more than N ways; default {}", limits.ways),
-                     [&limits](std::uint64_t number) { limits.ways = number; });
+    add_whole_number(
+        command, "--ways",
+        fmt::format("Maximum number of decision paths to explore per message; default {}", limits.ways),
+        [&limits](std::uint64_t number) { limits.ways = number; });
 }
 
 void QuestionOptions::add_to(CLI::App& command) {
-    add_whole_number(command, "--sample", "Answer with one permitted outcome, drawn from SEED",
+    add_whole_number(command, "--sample", "Pick one permitted outcome at random, using SEED",
                      [this](std::uint64_t number) { seed = number; })
         ->type_name("SEED");
     command
         .add_option("--reading", fixed_readings,
-                    "Answer the open question ID with ANSWER; `ssbroute rules` lists them")
+                    "Choose how to read an ambiguity in the documentation; see `ssbroute rules`")
         ->type_name("ID=ANSWER")
         ->take_all()
         ->expected(1);
-    command.add_flag("--no-contested", no_contested, "Leave out what only another reading permits");
+    command.add_flag("--no-contested", no_contested, "Omit outcomes that only another reading permits");
     add_limit_of_ways(command, limits);
 }
 
@@ -43,7 +44,7 @@ Expected<Profile> QuestionOptions::profile() const {
             return fault(fmt::format("expected one of {}", fmt::join(entry(*reading).answers, ", ")));
         auto& earlier = fixed_already[static_cast<std::size_t>(*reading)];
         if (earlier && profile.preferred(*reading) != *answer)
-            return fault("expected one answer for a reading, found two");
+            return fault("this reading was already given a different answer");
         earlier = *reading;
         profile.prefer(*reading, *answer);
     }

@@ -90,8 +90,8 @@ TEST_F(QuestionOptionsTest, RefuseAnUnknownAnswerAndNameTheAnswers) {
 
 TEST_F(QuestionOptionsTest, RefuseTwoAnswersToAReading) {
     options_.fixed_readings = {"expiry-instant=live", "expiry-instant=expired"};
-    EXPECT_EQ(options_.profile().error(),
-              (Error{"--reading expiry-instant=expired", "expected one answer for a reading, found two"}));
+    EXPECT_EQ(options_.profile().error(), (Error{"--reading expiry-instant=expired",
+                                                 "this reading was already given a different answer"}));
 }
 
 TEST_F(QuestionOptionsTest, AllowTheSameAnswerTwice) {

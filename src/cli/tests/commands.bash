@@ -73,7 +73,9 @@ prints() {
     shift
     run --separate-stderr "$@"
     show
-    [ "$status" -eq 0 ] && [ "$output" = "$expected" ] && [ -z "$stderr" ]
+    [ "$status" -eq 0 ]
+    [ "$output" = "$expected" ]
+    [ -z "$stderr" ]
 }
 
 # contains TEXT...: the output has each text, one behind the other.
@@ -92,7 +94,10 @@ refused() {
     shift
     run --separate-stderr "$@"
     show
-    [ "$status" -eq 2 ] && [ -z "$output" ] && [[ $stderr == "ssbroute: $message"* ]] && [ "${#stderr_lines[@]}" -eq 1 ]
+    [ "$status" -eq 2 ]
+    [ -z "$output" ]
+    [[ $stderr == "ssbroute: $message"* ]]
+    [ "${#stderr_lines[@]}" -eq 1 ]
 }
 
 # A test that fails shows what the command said.

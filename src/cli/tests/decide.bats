@@ -239,7 +239,7 @@ JSON
     refused "--reading expiry-instant: expected ID=ANSWER" ssbroute decide --reading expiry-instant send.json
     refused "--reading expiry-instant=never: expected one of expired, live" \
         ssbroute decide --reading expiry-instant=never send.json
-    refused "--reading expiry-instant=expired: expected one answer for a reading, found two" \
+    refused "--reading expiry-instant=expired: this reading was already given a different answer" \
         ssbroute decide --reading expiry-instant=live --reading expiry-instant=expired send.json
 }
 
@@ -470,11 +470,18 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     refused "--case send: expected the id of a case" ssbroute decide --case send send.json
 }
 
+@test "--diagram - prints only the picture" {
+    "$SSBROUTE" decide --diagram drawn.svg "$BATS_TEST_DIRNAME/../../../docs/first/scenario.json"
+    "$SSBROUTE" decide --diagram - "$BATS_TEST_DIRNAME/../../../docs/first/scenario.json" | cmp - drawn.svg
+}
+
 @test "--diagram draws one question only, to a file that can be written and has a known ending" {
-    refused "--diagram drawn.svg: expected one question to draw, found 2" \
+    refused "--diagram drawn.svg: expected one scenario to draw, found 2" \
         ssbroute decide --diagram drawn.svg group.json
     [ ! -e drawn.svg ]
     refused "absent/drawn.svg: could not be written" ssbroute decide --diagram absent/drawn.svg send.json
     run --separate-stderr ssbroute decide --diagram drawn.png send.json
-    [ "$status" -eq 2 ] && [ -z "$output" ] && [[ $stderr == *"ends in .svg or .mmd or .dot"* ]]
+    [ "$status" -eq 2 ]
+    [ -z "$output" ]
+    [[ $stderr == *"ends in .svg or .mmd or .dot"* ]]
 }

@@ -12,7 +12,9 @@ misused() {
     shift
     run --separate-stderr "$@"
     show
-    [ "$status" -eq 2 ] && [ -z "$output" ] && [[ $stderr == *"$words"* ]]
+    [ "$status" -eq 2 ]
+    [ -z "$output" ]
+    [[ $stderr == *"$words"* ]]
 }
 
 @test "--help lists the commands" {

@@ -28,13 +28,13 @@ std::string nothing_found(Rule rule) {
         case Rule::match_2: return "no route with this service name and no identifier";
         case Rule::match_3: return "no route with this service name and an identifier";
         case Rule::match_4: return "no route to the dynamic routing service";
-        case Rule::match_5: return "no route with neither service name nor identifier";
+        case Rule::match_5: return "no catch-all route";
         case Rule::match_7: return "no step matches";
         case Rule::choose_1: return "no mirrored route";
         case Rule::choose_2: return "no LOCAL route";
         case Rule::choose_3: return "no route with a network address";
         case Rule::choose_4: return "no TRANSPORT route";
-        case Rule::choose_5: return "nothing is left to choose";
+        case Rule::choose_5: return "no usable route remains";
         default: return "nothing";
     }
 }
@@ -42,7 +42,7 @@ std::string nothing_found(Rule rule) {
 std::string looked_at(TraceStep const& step) {
     if (step.table) return fmt::format("sys.routes of {}", *step.table);
     if (step.expired) return "expired: " + listed(*step.expired);
-    if (step.chosen && step.chosen->empty()) return "the supposed LOCAL route";
+    if (step.chosen && step.chosen->empty()) return "the implicit LOCAL route";
     if (step.chosen && step.routes->size() == 1) return *step.chosen;
     if (step.chosen) return fmt::format("{}, among {}", *step.chosen, listed(*step.routes));
     if (step.address && step.mirror_address)
@@ -84,7 +84,7 @@ std::string why_not_text(std::vector<WhyNot> const& routes) {
     std::string_view table;
     for (auto const& route : routes) {
         if (text.empty() || route.table != table)
-            text += visible(fmt::format("    not taken, of sys.routes of {}:", route.table)) + "\n";
+            text += visible(fmt::format("    routes not taken in {}:", route.table)) + "\n";
         table = route.table;
         text += visible(fmt::format("      {:<{}}  {:<12}{}", route.route, widest, id(route.rule),
                                     route.because)) +
