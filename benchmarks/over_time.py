@@ -73,7 +73,7 @@ def write_recording(path: Path, messages: int) -> Path:
     return path
 
 
-def lines(program: Path, measure: Measure) -> list[tuple[str, float, float]]:
+def lines(program: Path, measure: Measure) -> list[tuple[str, float, float | None]]:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         sent = write_timeline(folder / "timeline.json", MESSAGES)
@@ -87,6 +87,6 @@ def lines(program: Path, measure: Measure) -> list[tuple[str, float, float]]:
     return [
         (f"check-history, {2 * events:,} events / {events // 5:,}", statistics.median(judged), 13),
         (f"megabytes to check {events:,} events", memory / 1e6, 150),
-        (f"simulate {events:,} events, as text / as JSON", statistics.median(printed), 1.2),
-        (f"seconds for the links of {CONVERSATIONS:,} conversations over {BRANCHES}", links, 10),
+        (f"simulate {events:,} events, as text / as JSON", statistics.median(printed), None),
+        (f"seconds for --what-if link-down, {CONVERSATIONS:,} conversations on {BRANCHES} links", links, None),
     ]

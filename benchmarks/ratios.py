@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Prints the benchmarks' ratios, a line each: name, ratio, bar. Exits 1 if one is above its bar.
+"""Runs the benchmarks and prints a Markdown table. Exits 1 if growth or memory use exceeds its threshold.
 
-Both sides of a ratio are measured in turn, in one run, and their medians are compared.
+Comparisons between different programs depend on the machine, so they are only reported.
 """
 import argparse
 import itertools
@@ -16,17 +16,19 @@ import sys
 import tempfile
 import time
 
+import estates
 import over_time
+import results
 
 SERVED_LINES = 100_000
-SERVED_RUNS = 9
+SERVED_RUNS = 3
 FEW_ROUTES, MANY_ROUTES = 10, 10_000
 FEW_ALTERNATIVES, MANY_ALTERNATIVES = 100, 1_000
 CORPUS_REPEATED = 20
 CORPUS_REPEATED_BY_WASM = 100
-CONFORM_RUNS = 21
+CONFORM_RUNS = 5
 FEW_ROUTES_TO_READ = 10_000
-IMPORT_RUNS = 5
+IMPORT_RUNS = 3
 FEW_CASES, MANY_CASES = 100_000, 1_000_000
 FEW_MESSAGES, MANY_MESSAGES = 100_000, 1_000_000
 FEW_FORWARDERS, MANY_FORWARDERS = 1, 10
@@ -122,10 +124,7 @@ def wasm_against_serve(build, package):
 
 def peak_memory(command):
     """Bytes, of the command or of a process that it waited for, whichever is more."""
-    process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
-    _, status, usage = os.wait4(process.pid, 0)
-    assert status == 0, f"{command} failed"
-    return usage.ru_maxrss * 1024
+    return time_and_memory(command, statuses=(0,))[1]
 
 
 def fuzz_memory(build, cases):
@@ -145,12 +144,15 @@ def script_of(statements):
     return "\n".join(lines) + "\n"
 
 
-def time_and_memory(command):
+def time_and_memory(command, statuses=(0, 1)):
     """CPU seconds and peak bytes of a command; findings are no failure."""
-    process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    _, status, usage = os.wait4(process.pid, 0)
-    assert os.waitstatus_to_exitcode(status) in (0, 1), f"{command} failed"
-    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024
+    # A direct child would inherit Python's own peak memory, which can hide the command's.
+    with tempfile.NamedTemporaryFile("r") as kilobytes:
+        timed = ["time", "--quiet", "--format=%M", f"--output={kilobytes.name}", *command]
+        process = subprocess.Popen(timed, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        assert os.waitstatus_to_exitcode(status) in statuses, f"{command[:8]} failed"
+        return usage.ru_utime + usage.ru_stime, int(kilobytes.read()) * 1024
 
 
 def export_of(rows):
@@ -173,7 +175,7 @@ def reading_lines(build):
         gigabytes = max(gigabytes, *(larger[1] / 1e9 for _, larger in runs))
         name = f"{command} of {large.stat().st_size / 1e6:.0f} MB of {ending}, {10 * FEW_ROUTES_TO_READ:,} routes / {FEW_ROUTES_TO_READ:,}"
         lines.append((name, statistics.median(larger[0] / smaller[0] for smaller, larger in runs), bar))
-    return [*lines, ("gigabytes that the largest of them took", gigabytes, 1)]
+    return [*lines, ("peak memory of these imports, GB", gigabytes, 1)]
 
 
 def chain(build, messages, forwarders):
@@ -202,28 +204,37 @@ def delivery_lines(build):
     ]
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("build", type=pathlib.Path, help="the folder of a release build")
-    parser.add_argument("package", type=pathlib.Path, help="the folder of the npm package")
-    arguments = parser.parse_args()
-    build = arguments.build.resolve()
-
+def oracle_lines(build, package):
     times = decision_times(build)
     served, size = serve_against_echo(build)
-    lines = [
+    return [
         (f"decision, {MANY_ROUTES:,} routes / {FEW_ROUTES}", times[f"decision/{MANY_ROUTES}"] / times[f"decision/{FEW_ROUTES}"], 4),
         (f"whole answer, {MANY_ALTERNATIVES:,} alternatives / {FEW_ALTERNATIVES}",
          times[f"whole_answer/{MANY_ALTERNATIVES}"] / times[f"whole_answer/{FEW_ALTERNATIVES}"], 15),
-        (f"serve / parse and print, {SERVED_LINES:,} lines of {size:.0f} bytes", served, 1.3),
-        (f"conform / serve, the corpus {CORPUS_REPEATED} times", conform_against_serve(build), 2.5),
-        (f"WebAssembly in Node.js / serve, the corpus {CORPUS_REPEATED_BY_WASM} times", wasm_against_serve(build, arguments.package), 5),
+        (f"serve / parse and print, {SERVED_LINES:,} lines of {size:.0f} bytes", served, None),
+        (f"conform / serve, the corpus {CORPUS_REPEATED} times", conform_against_serve(build), None),
+        (f"WebAssembly in Node.js / serve, the corpus {CORPUS_REPEATED_BY_WASM} times", wasm_against_serve(build, package), None),
         (f"memory of fuzz, {MANY_CASES:,} cases / {FEW_CASES:,}", fuzz_memory(build, MANY_CASES) / fuzz_memory(build, FEW_CASES), 1.1),
     ]
-    lines += reading_lines(build) + delivery_lines(build) + over_time.lines(build / "ssbroute", time_and_memory)
-    for name, ratio, bar in lines:
-        print(f"{name}: {ratio:.2f} (bar {bar}){'' if ratio <= bar else '  ABOVE'}")
-    sys.exit(any(ratio > bar for _, ratio, bar in lines))
+
+
+def main():
+    groups = {
+        "oracle": lambda: oracle_lines(build, arguments.package),
+        "import": lambda: reading_lines(build),
+        "simulation": lambda: delivery_lines(build) + over_time.lines(build / "ssbroute", time_and_memory),
+        "estates": lambda: estates.lines(build / "ssbroute", time_and_memory),
+    }
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=pathlib.Path, help="the folder of a release build")
+    parser.add_argument("package", type=pathlib.Path, help="the folder of the npm package")
+    parser.add_argument("--only", choices=groups, action="append", help="run only this group")
+    parser.add_argument("--write", action="store_true", help="record the results in docs/performance.md")
+    arguments = parser.parse_args()
+    build = arguments.build.resolve()
+
+    passed = [results.report(group, groups[group](), arguments.write) for group in arguments.only or groups]
+    sys.exit(not all(passed))
 
 
 main()
