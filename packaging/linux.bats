@@ -4,13 +4,14 @@
 load packages
 
 @test "the program needs nothing but itself" {
-    as_the_readme_says 'tar -xzf ssbroute-0.1.0-linux-x86_64.tar.gz'
+    as_documented 'tar -xzf ssbroute-0.1.0-linux-x86_64.tar.gz'
     cd ssbroute-0.1.0-linux-x86_64
     mv ../sales.sql .
     [[ $(file ssbroute) == *'statically linked'* ]]
     is_ssbroute ./ssbroute
     conforms ./ssbroute
     has_manual ssbroute.1
+    grep -q utf8proc THIRD-PARTY-LICENSES
 
     # shellcheck source=/dev/null
     source completion.bash

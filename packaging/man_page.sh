@@ -19,5 +19,5 @@ for command in $("$program" --help | sed -n '/^Subcommands:/,$ s/^  \([a-z-]\+\)
         sed -e '1,/^\.SH DESCRIPTION/d' -e 's/^\.SH OPTIONS/.SS "Options:"/' -e '/^\.TP$/ { N; /-help$\|-version$/ { N; d } }'
     echo
 done >"$place/commands"
-help2man --no-info --section 1 --name 'where does SQL Server Service Broker send a message, and why' \
+help2man --no-info --section 1 --name 'executable specification of SQL Server Service Broker routing' \
     --include "$place/commands" --output "$output" "$place/ssbroute"

@@ -9,9 +9,10 @@ SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
 readonly version processor name=ssbroute-$version build=$PWD/build dist=$PWD/dist place=$PWD/build/packed
 export SOURCE_DATE_EPOCH
 
-# What stands beside every program.
+# beside_program FOLDER PACKAGE...: the packages are the runtime libraries linked into this form.
 beside_program() {
     cp LICENSE packaging/completion.bash build/packaging/ssbroute.1 "$1"
+    packaging/third_party_licenses.sh "${@:2}" >"$1/THIRD-PARTY-LICENSES"
 }
 
 # What is committed.
@@ -21,7 +22,7 @@ linux() {
     local folder=$place/$name-linux-$processor
     mkdir -p "$folder"
     cp build-static/ssbroute "$folder"
-    beside_program "$folder"
+    beside_program "$folder" libc6-dev libstdc++6
     tar -C "$place" -czf "$dist/${folder##*/}.tar.gz" "${folder##*/}"
 }
 
@@ -29,7 +30,7 @@ windows() {
     local folder=$place/$name-windows-x86_64
     mkdir -p "$folder"
     cp build-windows/ssbroute.exe "$folder"
-    beside_program "$folder"
+    beside_program "$folder" libstdc++6 mingw-w64-common
     rm -f "$dist/${folder##*/}.zip"
     (cd "$place" && zip --quiet --recurse-paths "$dist/${folder##*/}.zip" "${folder##*/}")
 }
@@ -47,7 +48,10 @@ debian() {
     cp "$place"/debian/*.deb "$dist"
 }
 
-npm() { command npm pack --silent --pack-destination "$dist" ./build-wasm/bindings/js; }
+npm() {
+    packaging/third_party_licenses.sh emscripten >build-wasm/bindings/js/THIRD-PARTY-LICENSES
+    command npm pack --silent --pack-destination "$dist" ./build-wasm/bindings/js
+}
 
 rm -rf "$place"
 mkdir -p "$place" "$dist"

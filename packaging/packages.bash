@@ -11,13 +11,13 @@ as_root() {
     if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
 }
 
-# readme TEXT: the README's section on installing has it, word for word.
-readme() {
-    sed -n '/^## Install/,/^## [^I]/p' "$CHECKOUT/README.md" | grep -qF -- "$1" || { echo "not in the README: $1"; return 1; }
+# documented TEXT: the installation or library page has it, word for word.
+documented() {
+    grep -qF -- "$1" "$CHECKOUT"/docs/{installation,library}.md || { echo "not documented: $1"; return 1; }
 }
 
-as_the_readme_says() {
-    readme "$1"
+as_documented() {
+    documented "$1"
     eval "$1"
 }
 

@@ -6,7 +6,7 @@ load packages
 # As ./dev compiles, whose cache has much of it by then.
 meson() {
     [ "$1" != setup ] || set -- "$@" --werror
-    CXX='ccache g++' CCACHE_BASEDIR=$PWD command meson "$@"
+    CXX='ccache g++' CXXFLAGS=-fmacro-prefix-map=$PWD/build/= CCACHE_BASEDIR=$PWD command meson "$@"
 }
 
 sudo() { "$@"; }
@@ -17,7 +17,7 @@ setup_file() {
     tar -xzf "${BATS_TEST_DIRNAME%/*}"/dist/ssbroute-0.1.0.tar.gz
     cd ssbroute-0.1.0 || return
     export DESTDIR=$BATS_FILE_TMPDIR/elsewhere
-    as_the_readme_says 'meson setup build && sudo meson install -C build'
+    as_documented 'meson setup build && sudo meson install -C build'
     unset DESTDIR
     mv ../elsewhere/usr/local ../moved
     export MOVED=$BATS_FILE_TMPDIR/moved
@@ -35,13 +35,13 @@ setup_file() {
 }
 
 @test "the library by pkg-config" {
-    as_the_readme_says 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
+    as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out
 }
 
 @test "the library by CMake" {
-    readme 'find_package(ssbroute 0.1 REQUIRED)'
-    readme 'target_link_libraries(main ssbroute::ssbroute)'
+    documented 'find_package(ssbroute 0.1 REQUIRED)'
+    documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
@@ -56,8 +56,8 @@ CMAKE
 
 @test "the library as a subproject of Meson" {
     mkdir subprojects
-    # The README's, with the address of this repository.
-    sed -n '/^\[wrap-git\]/,/^```/p' "$CHECKOUT/README.md" | sed -e "s|^url = .*|url = file://$CHECKOUT|" -e '/^```/d' >subprojects/ssbroute.wrap
+    # The documented wrap file, with the address of this repository.
+    sed -n '/^\[wrap-git\]/,/^```/p' "$CHECKOUT/docs/library.md" | sed -e "s|^url = .*|url = file://$CHECKOUT|" -e '/^```/d' >subprojects/ssbroute.wrap
     cat >meson.build <<'MESON'
 project('user', 'cpp', default_options: 'cpp_std=c++20')
 executable('main', 'decide_one.cpp', dependencies: dependency('ssbroute'))

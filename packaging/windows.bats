@@ -15,7 +15,7 @@ setup_file() {
 teardown_file() { wineserver --kill; }
 
 @test "it answers, and judges an implementation that it starts" {
-    readme ssbroute-0.1.0-windows-x86_64.zip
+    documented ssbroute-0.1.0-windows-x86_64.zip
     cp "$PROGRAM"/* .
     is_ssbroute wine ssbroute.exe
     conforms wine ssbroute.exe

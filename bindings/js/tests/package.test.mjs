@@ -38,7 +38,7 @@ test('installed into an empty folder, it runs the example of its README', () => 
     inEmptyFolder((empty, packed) => {
         assert.deepEqual(
             // The command line and its manual page are there once `./dev package` has made them.
-            packed.files.map(({ path }) => path).filter((path) => !/^(?:command\.|ssbroute\.1$)/u.test(path)).sort(),
+            packed.files.map(({ path }) => path).filter((path) => !/^(?:command\.|THIRD-PARTY|ssbroute\.1$)/u.test(path)).sort(),
             ['LICENSE', 'README.md', 'completion.bash', 'package.json', 'ssbroute.d.ts', 'ssbroute.mjs', 'ssbroute.wasm'],
         );
         const readme = readFileSync(join(empty, 'node_modules/ssbroute/README.md'), 'utf8');
