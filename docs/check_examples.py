@@ -96,7 +96,7 @@ def documents(arguments):
     for path in map(pathlib.Path, arguments):
         found = sorted(path.rglob("*.md")) if path.is_dir() else [path]
         # Files that the site shows as they are, are no documents.
-        yield from (file for file in found if not file.is_relative_to(path / "source"))
+        yield from (file for file in found if not file.is_relative_to(path / "source") and "node_modules" not in file.parts)
 
 
 def main(program, *arguments):

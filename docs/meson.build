@@ -19,10 +19,21 @@ test(
     args: [
         files('check_examples.py'),
         program.full_path(),
-        files('../CONTRIBUTING.md', '../README.md', '../conformance/README.md', 'evidence.md', 'guide.md'),
-        meson.current_source_dir() / 'guide',
+        files('../CONTRIBUTING.md', '../README.md'),
+        meson.current_source_dir(),
+        meson.project_source_root() / 'conformance',
     ],
     depends: program,
+    protocol: 'tap',
+    suite: 'docs',
+)
+test('reference pages', python, args: [files('reference.py'), program.full_path(), '--check'], depends: program, suite: 'docs')
+test('demo', python, args: [files('demo.py'), program.full_path()], depends: program, suite: 'docs', timeout: 120)
+test(
+    'links',
+    python,
+    args: [files('check_links.py'), 'README.md', 'CONTRIBUTING.md', 'bindings', 'conformance', 'docs', 'golden', 'property-tests', 'spec'],
+    workdir: meson.project_source_root(),
     protocol: 'tap',
     suite: 'docs',
 )

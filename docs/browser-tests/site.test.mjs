@@ -186,7 +186,7 @@ test('a script that breaks a rule about definitions is told so, until it is mend
     await one.getByRole('button').click();
     await one.getByText('DEFINE-6').waitFor();
     await one.getByRole('textbox').fill("USE Sales;\nCREATE ROUTE Parts WITH ADDRESS = 'TCP://parts.example:4022';");
-    await one.getByText('Nothing is said against this script.').waitFor();
+    await one.getByText('No problems found in this script.').waitFor();
     assert.deepEqual(errors, []);
     await close();
 });

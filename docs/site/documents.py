@@ -27,14 +27,31 @@ DOCUMENTS = {
     "docs/evidence.md": "evidence/index.md",
     "bindings/js/README.md": "bindings/javascript.md",
     "bindings/c/README.md": "bindings/c.md",
+    "docs/installation.md": "install.md",
+    "docs/scenarios.md": "scenario.md",
+    "docs/commands.md": "command-line.md",
     "docs/playground": "playground/index.html",
 }
-# The README itself is replaced by the site's first page; what else is looked for in it has pages of its own.
-README_SECTIONS = {"Install": "install.md", "A scenario": "scenario.md", "What it cannot do": "limits.md"}
+# The site's home page replaces the README, but these sections get pages of their own.
+README_SECTIONS = {"Limitations": "limits.md"}
 LANGUAGES = {
     ".bash": "bash", ".bats": "bash", ".cpp": "cpp", ".hpp": "cpp", ".js": "javascript", ".json": "json", ".lp": "prolog",
     ".md": "markdown", ".mjs": "javascript", ".py": "python", ".sh": "bash", ".sql": "tsql", ".ts": "typescript",
 }
+# Any other Markdown file gets its page, and its place in the navigation, from its folder. The first match wins.
+SECTIONS = {
+    "docs/guide/": "guide/", "docs/": "reference/", "spec/": "specification/", "conformance/": "implementers/", "": "reference/",
+}
+
+
+def other_documents(root):
+    """{file: page} for the Markdown files that DOCUMENTS does not list."""
+    pages = {}
+    for path in subprocess.check_output(["git", "ls-files", "*.md"], cwd=root, text=True).splitlines():
+        if path not in DOCUMENTS and not path.startswith(("docs/site/", "src/")):
+            folder = next(folder for folder in SECTIONS if path.startswith(folder))
+            pages[path] = SECTIONS[folder] + path.removeprefix(folder).replace("/README.md", ".md")
+    return pages
 
 
 class Documents:
@@ -43,6 +60,8 @@ class Documents:
     def __init__(self, root, pages):
         self._root = root
         self._pages = pages
+        self.others = other_documents(root)
+        self.all = DOCUMENTS | self.others
         self._rule_pages = {}
         self._readme_pages = {slug(title): page for title, page in README_SECTIONS.items()}
         self._asked = set()
@@ -66,8 +85,8 @@ class Documents:
         schema = re.fullmatch(r"spec/schema/([\w-]+)\.schema\.json", path)
         if schema:
             return f"formats/{schema[1]}.md"
-        if path in DOCUMENTS:
-            return DOCUMENTS[path]
+        if path in self.all:
+            return self.all[path]
         if not (self._root / path).exists():
             raise SystemExit(f"a link leads to {path}, which does not exist")
         self._asked.add(path)

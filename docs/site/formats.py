@@ -33,7 +33,7 @@ class Schema:
 
     def _members(self, schema):
         rows = list(self._rows(schema, "", ""))
-        return table(["member", "type", "needed", "meaning"], rows) if rows else ""
+        return table(["member", "type", "required", "meaning"], rows) if rows else ""
 
     def _rows(self, schema, prefix, condition):
         """A row for each member of an object, and of the objects in it that have no name of their own."""
@@ -104,8 +104,8 @@ def write(root, documents):
         documents.write(schema.page, schema.markdown())
         rows.append([f"[{schema.title}]({schema.name}.md)", schema.description.split(". ")[0].rstrip(".") + "."])
     introduction = (
-        "# Formats\n\nNames are those of the catalog views. Absent and `null` mean the same; an empty string is a value; unknown "
-        "and repeated members are errors.\nEach format has a JSON Schema (draft 2020-12); these pages are made from them.\n\n"
+        "# Formats\n\nMember names match the catalog views. An absent member equals `null`. An empty string is a value. Unknown "
+        "and repeated members are errors.\nEach format has a JSON Schema (draft 2020-12), from which its page is generated.\n\n"
     )
-    documents.write("formats/index.md", introduction + table(["format", "what it is"], rows))
+    documents.write("formats/index.md", introduction + table(["format", "description"], rows))
     return [(schema.title, schema.page) for schema in schemas]

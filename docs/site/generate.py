@@ -11,11 +11,10 @@ import shutil
 import subprocess
 import sys
 
-import command_line
 import formats
 from corpus import Corpus, Timelines
 from definitions import Definitions
-from documents import DOCUMENTS, README_SECTIONS, Documents
+from documents import README_SECTIONS, Documents
 from measured import Measured
 from names import Names
 from paste import paste_box
@@ -30,7 +29,7 @@ CORPUS = "implementers/corpus.md"
 
 def write_documents(documents):
     """Each document of the project that is a page as it stands."""
-    for source, page in DOCUMENTS.items():
+    for source, page in documents.all.items():
         path = ROOT / source
         own = source in ("README.md", "spec/routing.md", "spec/readings.md", "spec/sources.md")
         if path.suffix == ".md" and path.exists() and not own:
@@ -63,8 +62,8 @@ def write_corpus(documents, corpus, timelines):
     for name, title in timelines.titles().items():
         group, _, case = name.rpartition("/")
         groups.setdefault(group, []).append((case, title))
-    parts = [f"# The golden corpus\n\n{len(titles)} decisions, and timelines beside them, derived from the documents by reasoning. "
-             "`ssbroute cases` prints the decisions self-contained, one a line.\n"]
+    parts = [f"# The golden corpus\n\n{len(titles)} decisions and a set of timelines, all derived from the documentation. "
+             "`ssbroute cases` prints each decision as one self-contained line.\n"]
     for group, cases in groups.items():
         file = documents.link(f"golden/{group}.json", "", page)
         parts.append(f"## {group}\n\n[golden/{group}.json]({file})\n\n{table(['case', 'what it shows'], cases)}")
@@ -81,23 +80,30 @@ def write_names(output, specification, corpus, timelines):
     (output / "pages/assets/places.mjs").write_text(f"export const places = {json.dumps(places, indent=4)};\n", encoding="utf-8")
 
 
-def navigation(specification, schemas):
+def title_of(source):
+    return re.search(r"^# (.*)", (ROOT / source).read_text(encoding="utf-8"), re.M)[1]
+
+
+def navigation(documents, specification, schemas):
     """The tabs and what is below them: (title, page) or (title, [...])."""
-    bindings = [(title, DOCUMENTS[source]) for title, source in
-                [("JavaScript", "bindings/js/README.md"), ("C", "bindings/c/README.md")] if (ROOT / source).exists()]
+
+    def others(folder):
+        return [(title_of(source), page) for source, page in documents.others.items() if page.startswith(folder)]
+
+    def titled(*sources):
+        return [(title_of(source), documents.page_of(source)) for source in sources]
+
     return [
         ("Home", "index.md"),
-        ("Guide", [("Where does my message go?", "guide/index.md"), ("What can be read", "guide/sources.md"),
-                   ("Conversations over time", "guide/over-time.md"), ("Install", README_SECTIONS["Install"]),
-                   ("What it cannot do", README_SECTIONS["What it cannot do"])]),
+        ("Guide", [*titled("docs/guide.md", "docs/installation.md", "docs/guide/sources.md", "docs/guide/over-time.md"),
+                   *others("guide/"), *README_SECTIONS.items()]),
         ("Specification", [("Overview", "specification/index.md"), *specification.pages(),
                            ("Readings", "specification/readings.md"), ("Sources", "specification/sources.md"),
-                           ("Two routes are enough", "specification/two-routes.md")]),
-        ("Implementers", [("The conformance kit", "implementers/index.md"), ("The golden corpus", CORPUS)]),
+                           *titled("spec/two-routes.md"), *others("specification/")]),
+        ("Implementers", [*titled("conformance/README.md"), ("The golden corpus", CORPUS), *others("implementers/")]),
         ("Evidence", "evidence/index.md"),
-        ("Reference", [("Command line", "command-line.md"), ("A scenario", README_SECTIONS["A scenario"]),
-                       ("Formats", [("Overview", "formats/index.md"), *schemas]), *bindings,
-                       ("Working on ssbroute", "contributing.md")]),
+        ("Reference", [*titled("docs/commands.md", "docs/scenarios.md"), ("Formats", [("Overview", "formats/index.md"), *schemas]),
+                       *others("reference/"), *titled("bindings/c/README.md", "bindings/js/README.md", "CONTRIBUTING.md")]),
         ("Playground", "playground/index.html"),
     ]
 
@@ -140,10 +146,9 @@ def main(build, output):
     write_readme_sections(documents)
     write_home(documents, corpus, program)
     write_corpus(documents, corpus, timelines)
-    command_line.write(program, documents)
     schemas = formats.write(ROOT, documents)
     documents.write_shown()
-    write_configuration(output, navigation(specification, schemas))
+    write_configuration(output, navigation(documents, specification, schemas))
 
 
 if __name__ == "__main__":

@@ -20,10 +20,10 @@ def paste_box(program: pathlib.Path, example: pathlib.Path) -> str:
 <button type="button" class="md-button">Try an example</button>
 </div>
 <p role="alert"></p>
-<noscript>The answer is found in your browser, which needs JavaScript for it.</noscript>
+<noscript>Enable JavaScript: the diagnosis runs in your browser.</noscript>
 </form>
 <figure>
-<figcaption>The answer to the example begins:</figcaption>
+<figcaption>Cause and fix for the example:</figcaption>
 <p><strong>{escape(cause["sentence"])}</strong></p>
 <pre><code>{escape(cause["repair"]["statement"])}</code></pre>
 </figure>

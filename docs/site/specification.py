@@ -115,7 +115,7 @@ class Specification:
             rows = [[f'<span id="{entry.id}">{entry.id}</span>', self._titles[entry.id], sentence]
                     for entry, sentence in zip(section.entries, sentences)]
             head = f"## [{section.title}]({self._documents.link('spec/routing.md', slug(section.title), page)})\n"
-            parts += [head, table(["rule", "title", "what it says"], rows)] if rows else []
+            parts += [head, table(["rule", "title", "statement"], rows)] if rows else []
         self._documents.write(page, "\n".join(parts))
 
     def _write_section(self, section, source, page):
@@ -166,7 +166,7 @@ class Specification:
             first, text = excerpt((self._root / path).read_text(encoding="utf-8"), rule, int(line))
             shown[path, first] = text
         for (path, first), text in shown.items():
-            whole = f"[In its file]({self._documents.link(path, f'L{first}', page)})"
+            whole = f"[View the file]({self._documents.link(path, f'L{first}', page)})"
             yield folded(f"Code <span>{path}:{first}</span>", f"{fence(text, 'cpp', first_line=first)}\n{whole}", "code")
 
     def _findings(self, identifier):
@@ -174,7 +174,7 @@ class Specification:
         if not found:
             return ""
         rows = [[code(finding), severity, text] for finding, severity, text in found]
-        return folded(f"Findings of lint <span>{len(found)}</span>", table(["finding", "severity", "meaning"], rows), "findings")
+        return folded(f"Lint findings <span>{len(found)}</span>", table(["finding", "severity", "meaning"], rows), "findings")
 
     def _properties(self, identifier, page):
         found = list(self._measured.properties(identifier))

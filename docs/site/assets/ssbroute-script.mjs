@@ -32,7 +32,7 @@ function remarks(importSql, text) {
     try {
         const against = importSql(text, { name: 'script' }).reported.filter(({ severity }) => severity !== 'note');
         return against.length === 0
-            ? ['Nothing is said against this script.']
+            ? ['No problems found in this script.']
             : against.map(({ line, column, severity, message }) => `${line}:${column}: ${severity}: ${message}`);
     } catch (error) {
         return [error.message];
