@@ -50,7 +50,7 @@ byte event_identifier;
 #define verdict(word) skip
 #endif
 
-/* MATCH-3: "one of these is picked arbitrarily". Kept: "from then on the conversation gives it". */
+/* MATCH-3: "one identifier is picked arbitrarily". Kept: "the conversation keeps it". */
 inline picks(identifier) {
     begin_listing("picked", identifier);
     if
@@ -60,7 +60,7 @@ inline picks(identifier) {
     verdict("");
 }
 
-/* "A message is sent again until it is acknowledged, each time by a decision of its own". One that carries an identifier
+/* "A message is resent until it is acknowledged. Each attempt is a separate decision". One that carries an identifier
  * gets to the database that has it or to none (MATCH-1, MATCH-2, LOCATE-1). One without may get to any target, whatever was
  * picked here: the next instance need not see it (route-identifier), and picks as well. */
 inline sends(which) {
@@ -85,14 +85,14 @@ proctype Message(byte which) {
     od
 }
 
-/* "Only the last target of a message acknowledges, forwarders never do": whoever it reached, as often as it does. FORWARD-2:
- * a forwarder "acknowledges nothing and keeps nothing; the sender has the message until the target acknowledges it". */
+/* "Only the final destination acknowledges a message": whoever it reached, as often as it does. FORWARD-2: a forwarder
+ * "never stores or acknowledges it. The sender keeps the message until the target acknowledges it". */
 inline takes(who, which) {
     message[of(which, who)] = false;
     reached[who] = true;
     if
     :: !ended[who] -> acknowledgement[of(which, who)] = true
-    :: ended[who] || !settled -> skip                       /* lost, or delayed and so "not kept" (DELAY-1) */
+    :: ended[who] || !settled -> skip                       /* lost, or delayed and so "discarded" (DELAY-1) */
     fi
 }
 
@@ -103,9 +103,9 @@ proctype Target(byte who) {
     od
 }
 
-/* "After the first acknowledgement from the target, the initiator's messages carry the broker identifier from that acknowledgement. It
- * takes the place of one that BEGIN DIALOG gave." Of another target's: "In both the identifier stays, and the message that
- * was acknowledged still waits for its acknowledgement", and refused: "the conversation of that target ends". */
+/* "After the first acknowledgement from the target, the initiator's messages carry the broker identifier from that
+ * acknowledgement. This identifier replaces any that BEGIN DIALOG specified". For another target's acknowledgement, "the
+ * identifier is unchanged and the message remains unacknowledged", and if refused, "that target's conversation ends". */
 inline hears(who, which) {
     acknowledgement[of(which, who)] = false;
     begin_listing("acknowledged", who);

@@ -31,7 +31,7 @@ byte listed;
 #define verdict(word) skip
 #endif
 
-/* "Exactly once, and in the order in which they were sent": the application takes what is due as long as it is there. */
+/* "Exactly once" and "in the order they were sent": the application takes what is due as long as it is there. */
 inline application_takes() {
     do
     :: due < MESSAGES && here[due] ->
@@ -45,8 +45,7 @@ inline application_takes() {
     od
 }
 
-/* "A message that arrives again is acknowledged again, and not delivered. One that arrives before an earlier one is
- * acknowledged, too, and held back". */
+/* "A duplicate is acknowledged again but not delivered. A message that arrives out of order is acknowledged and held". */
 inline arrives(which) {
     on_its_way[which] = false;
     begin_listing(which);
