@@ -143,5 +143,6 @@ test(
     protocol: 'tap',
     suite: ['model', 'routing', 'delivery', 'spec'],
 )
+test('cross-reference', python, args: files('spec/check_cross_reference.py'), protocol: 'tap', suite: 'spec')
 subdir('benchmarks')
 subdir('docs')

@@ -1,0 +1,50 @@
+#!/usr/bin/env python3
+"""Checks that cross-reference.md lists every rule and reading, and that everything it cites exists. Prints TAP."""
+import json
+import pathlib
+import re
+
+SPEC = pathlib.Path(__file__).resolve().parent
+GOLDEN = SPEC.parent / "golden"
+
+
+def cited(column: str) -> set[str]:
+    """The comma-separated entries in one column of the table."""
+    lines = (SPEC / "cross-reference.md").read_text(encoding="utf-8").splitlines()
+    header, _, *rows = ([cell.strip() for cell in line.split("|")] for line in lines if line.startswith("|"))
+    return {entry for row in rows for entry in row[header.index(column)].split(", ") if entry}
+
+
+def links_to_entries(page: str) -> set[str]:
+    ids = re.findall(r'^<a id="([^"]+)">', (SPEC / page).read_text(encoding="utf-8"), re.MULTILINE)
+    return {f"[{name}]({page}#{name})" for name in ids}
+
+
+def links_to_cases() -> set[str]:
+    """A link shows the id of a group or of one of its cases, and leads to the group's file."""
+    links = {f"[{folder.name}](../golden/{folder.name})" for folder in GOLDEN.iterdir() if folder.is_dir()}
+    for path in GOLDEN.rglob("*.json"):
+        group = json.loads(path.read_text(encoding="utf-8"))
+        names = [group["group"], *(case["id"] for case in group["cases"])]
+        links |= {f"[{name}](../golden/{group['group']}.json)" for name in names}
+    return links
+
+
+def main() -> None:
+    rules, readings = links_to_entries("routing.md"), links_to_entries("readings.md")
+    checks = {
+        "every cited rule exists": cited("rules") - rules,
+        "every cited reading exists": cited("readings") - readings,
+        "every cited golden case exists": cited("golden cases") - links_to_cases(),
+        "every rule is listed under a passage or another source": rules - cited("rules"),
+        "every reading is listed": readings - cited("readings"),
+    }
+    print(f"1..{len(checks)}")
+    for number, (name, faults) in enumerate(checks.items(), 1):
+        print(f"{'not ok' if faults else 'ok'} {number} - {name}")
+        for fault in sorted(faults):
+            print(f"# {fault}")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,109 @@
+(** The remaining proofs, and the check that no law depends on an axiom or an unfinished proof. *)
+From Routing Require Import Pair Bystander.
+
+(** * Only the set of live routes matters *)
+
+Lemma same_set_if {A} (test : bool) (a b c d : list A) : a == c -> b == d -> (if test then a else b) == (if test then c else d).
+Proof. now destruct test. Qed.
+
+Lemma same_live_routes s owner a b :
+  EXPIRY_1 (now s) a == EXPIRY_1 (now s) b -> permitted (with_table s owner a) == permitted (with_table s owner b).
+Proof.
+  intro Live.
+  assert (Search : forall sender, search_in s sender a == search_in s sender b).
+  { intro. exact (ranked_same_set _ (search_ranked _ _ _ _) _ _ Live). }
+  assert (Incoming : incoming (with_table s OfMsdb a) == incoming (with_table s OfMsdb b)).
+  { destruct s. apply same_set_if; [easy |]. apply same_set_flat_map; [| easy]. apply same_set_if; [easy | apply Search]. }
+  destruct s as [? m ? ? [sender |]], owner; [| | easy | exact Incoming]; (apply same_set_if; [easy |]).
+  - apply same_set_flat_map; [apply Search | easy].
+  - apply same_set_flat_map; [easy |]. intros [| r | | |]; try easy. unfold conclude, send, to_next_hop. simpl.
+    destruct (route_address r), (TRANSPORT_1 m); try easy; now apply same_set_if.
+Qed.
+
+Theorem expired_routes : expired_routes_change_nothing.
+Proof.
+  intros s owner table r expiry Lifetime Past%Nat.ltb_ge. apply same_live_routes.
+  unfold EXPIRY_1, is_live. simpl. now rewrite Lifetime, Past.
+Qed.
+
+Theorem identical_routes : identical_routes_change_nothing.
+Proof.
+  intros s owner table r copy I Live (? & ? & ?) ?. apply same_live_routes.
+  assert (E : row_route copy = row_route r) by (destruct (row_route copy), (row_route r); simpl in *; congruence).
+  unfold EXPIRY_1. simpl. destruct (is_live (now s) copy); [| easy]. split; [| now right].
+  intros [<- |]; trivial. rewrite E. now apply in_map, filter_In.
+Qed.
+
+Theorem route_order : route_order_does_not_matter.
+Proof.
+  intros s owner table shuffled P. apply same_live_routes. intro. unfold EXPIRY_1. rewrite !in_map_iff.
+  setoid_rewrite filter_In. now setoid_rewrite P.
+Qed.
+
+(** * There is always an outcome *)
+
+Lemma first_step_nonempty (steps : list ((route -> bool) * _)) (otherwise : list result) routes :
+  Forall (fun step => forall l, l <> [] -> snd step l <> []) steps -> otherwise <> [] -> first_step steps otherwise routes <> [].
+Proof. induction 1 as [| [test next] later Next]; simpl; trivial. destruct (filter test routes); trivial. intro. now apply Next. Qed.
+
+Lemma choose_nonempty m sender dbs l : choose m sender dbs l <> [].
+Proof.
+  apply first_step_nonempty; [| easy]. apply Forall_map, Forall_forall. intros test _ found Found.
+  apply flat_map_nonempty; trivial. intro r. unfold follow. destruct (is_local r); [now apply or_else_nonempty | easy].
+Qed.
+
+Lemma search_nonempty m pending sender dbs l : search m pending sender dbs l <> [].
+Proof.
+  apply first_step_nonempty.
+  - unfold pick_identifier. repeat constructor; cbn [snd]; auto using choose_nonempty, @flat_map_nonempty; easy.
+  - destruct (MATCH_6 m dbs); [apply choose_nonempty | easy].
+Qed.
+
+Lemma to_next_hop_cases (P : list outcome -> Prop) m sender go r :
+  P [TRANSPORT_2 sender] -> (forall h mirror, P (go h mirror)) -> P (to_next_hop m sender go r).
+Proof. unfold to_next_hop. now destruct (route_address r), (TRANSPORT_1 m). Qed.
+
+Lemma incoming_nonempty s : incoming s <> [].
+Proof.
+  unfold incoming. destruct (ENABLED_3 s); [easy |]. apply flat_map_nonempty.
+  - destruct (is_reply_to_this_instance s); [now apply or_else_nonempty | apply search_nonempty].
+  - intros []; try easy. unfold conclude, forward. destruct (is_forwarding_enabled s); [now apply to_next_hop_cases | easy].
+Qed.
+
+Theorem always_an_outcome : there_is_always_an_outcome.
+Proof.
+  intro s. unfold permitted, outgoing. destruct (origin_database s) as [sender |]; [| apply incoming_nonempty].
+  destruct (ENABLED_2 s sender); [easy |]. apply flat_map_nonempty; [apply search_nonempty |].
+  intros []; try easy. unfold conclude, send. apply to_next_hop_cases; [easy |].
+  intros h mirror. destruct (LOOP_1 s h); [apply incoming_nonempty | easy].
+Qed.
+
+(** * Forwarding and arrival *)
+
+Theorem forwarding_off : nothing_is_forwarded_while_forwarding_is_off.
+Proof.
+  intros s h mirror Off. assert (Incoming : ~ In (Forward h mirror) (incoming s)).
+  { unfold incoming, forward. rewrite Off. destruct (ENABLED_3 s); [now intros [] |].
+    intros (result & _ & O)%in_flat_map. now destruct result, O. }
+  unfold permitted, outgoing. destruct (origin_database s) as [sender |]; trivial.
+  destruct (ENABLED_2 s sender); [now intros [] |]. intros (result & _ & O)%in_flat_map. revert O.
+  destruct result; try now intros []. unfold conclude, send. apply to_next_hop_cases; [now intros [] |].
+  intros next ?. destruct (LOOP_1 s next); [exact Incoming | now intros []].
+Qed.
+
+Theorem arrival : ARRIVAL.
+Proof.
+  intro s. unfold permitted, outgoing. simpl. destruct (origin_database s) as [sender |]; [intros _ | easy].
+  change (ENABLED_2 (departure_only s)) with (ENABLED_2 s). destruct (ENABLED_2 s sender); [easy |].
+  rewrite flat_map_flat_map. apply same_set_flat_map; [easy |]. intros [| r | | |]; try easy.
+  unfold conclude, send, to_next_hop. simpl.
+  destruct (route_address r), (TRANSPORT_1 (message_target s)); simpl; now rewrite ?app_nil_r.
+Qed.
+
+Theorem all_laws_hold : all_laws.
+Proof.
+  unfold all_laws.
+  auto 9 using expired_routes, identical_routes, route_order, always_an_outcome, forwarding_off, pair, arrival, bystander.
+Qed.
+
+Print Assumptions all_laws_hold.

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# Checks the proofs, then tests the extracted model against the program: prove.sh PROGRAM BUILD_FOLDER
+set -euo pipefail
+program=$(realpath "${1:?usage: prove.sh PROGRAM BUILD_FOLDER}")
+sources=$(realpath "$(dirname "${BASH_SOURCE[0]}")")
+mkdir -p "${2:?usage: prove.sh PROGRAM BUILD_FOLDER}"
+cd "$2"
+cp "$sources"/*.v "$sources/driver.ml" .
+ln -sf "$sources/adapter.py" .
+
+for module in Model Laws Basics Ranking Pair Bystander Extract; do
+    coqc -Q . Routing "$module.v"
+done
+assumptions=$(coqc -Q . Routing Theorems.v)
+if [ "$assumptions" != 'Closed under the global context' ]; then
+    printf 'the laws depend on something unproved:\n%s\n' "$assumptions" >&2
+    exit 1
+fi
+echo 'all laws in Laws.v are proved, with no axioms'
+
+ocamlopt model.mli model.ml driver.ml -o driver
+
+# Without a profile, a model that followed another reading would pass as contested.
+# shellcheck disable=SC2016 # The backticks are Markdown.
+preferred=$(sed -nE '/^## /q; s/^\| \[([a-z-]+)\][^|]*\| `([a-z-]+)`.*/"\1": "\2"/p' "$sources/../readings.md" | paste -sd,)
+echo "{\"readings\": {${preferred:?no readings found in readings.md}}}" >preferred.json
+
+conform() { "$program" conform --strict --profile preferred.json --impl './adapter.py ./driver' "$@"; }
+conform
+readonly every=20
+conform --exhaustive --every "$every" --jobs "$(nproc)"
+echo "proved with no axioms; the model passes every golden case and 1 in $every scenarios of the exhaustive scope"
