@@ -17,7 +17,7 @@ executable(
 command = executable(
     'command',
     package_commands,
-    files('../../src/files/files.cpp', '../../src/import/included_files.cpp'),
+    files('../../src/files/files.cpp', '../../src/import/sets/disk.cpp'),
     name_suffix: 'js',
     dependencies: [api_dep, output_dep, cli11],
     link_with: commit_library,

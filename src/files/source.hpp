@@ -16,6 +16,8 @@ struct Source {
     std::string text;
     /// Of a file that another one names: what there is to say of how it was found and read.
     std::vector<std::string> remarks = {};
+    /// The folder in which the file was found, if the user gave that folder and not the file.
+    std::string folder = {};
 };
 
 /// The most bytes that a script or an export may have.

@@ -8,7 +8,7 @@
 
 #include "import/exports/delimited_table.hpp"
 #include "import/exports/text_lines.hpp"
-#include "json/json_text.hpp"
+#include "import/exports/views.hpp"
 #include "model/ascii.hpp"
 #include "model/utf_8.hpp"
 
@@ -36,9 +36,8 @@ constexpr std::array signatures = {
 };
 
 constexpr auto without_headers =
-    "rows without the names of their columns; copy them with headers (Ctrl+Shift+C in the grid of SSMS), and "
-    "save them "
-    "so: Options > Query Results > SQL Server > Results to Grid > Include column headers";
+    "rows without column headers; in SSMS, use Copy with Headers (Ctrl+Shift+C), or turn on Options > Query "
+    "Results > SQL Server > Results to Grid > Include column headers";
 
 // Of a line.
 constexpr std::size_t longest_looked_at = 10'000;
@@ -129,6 +128,26 @@ bool begins_program(std::string_view line) {
                        [&](std::string_view one) { return line.substr(0, one.size()) == one; });
 }
 
+std::optional<std::string> damaged_export(std::string_view text, Tables const& tables) {
+    if (tables.server_error) return tables.server_error->message;
+    auto const header = first_lines(text).front();
+    auto others = tables.others;
+    if (std::string_view("<{[").find(header.front()) == std::string_view::npos) {
+        for (char const separator : separators)
+            if (static_cast<std::size_t>(std::count(header.begin(), header.end(), separator)) >= most_columns)
+                return "a table with more than 4,096 columns";
+        others.push_back({.position = {}, .columns = values_of(header)});
+    }
+    for (auto const& table : others) {
+        // Many JSON and XML files have a member `name` or `port`.
+        if (table.nulls == Nulls::left_out && KnownColumns(table.columns).count() < 3) continue;
+        if (auto const missing = missing_column(table.columns))
+            return fmt::format("a table with the columns {}; {}{}", names_of(table.columns), *missing,
+                               table.is_ruled ? console_advice : "");
+    }
+    return std::nullopt;
+}
+
 std::string look_of(std::string_view text, Tables const& tables) {
     auto const first = trimmed(text).front();
     if (first == '<') return look_of_markup(text);
@@ -138,7 +157,8 @@ std::string look_of(std::string_view text, Tables const& tables) {
     if (has_data(values_of(lines.front())) || has_data(aligned_values_of(lines.front())))
         return without_headers;
     if (!tables.others.empty())
-        return fmt::format("a table with the columns {}", names_of(tables.others.front().columns));
+        return fmt::format("a table with the columns {}{}", names_of(tables.others.front().columns),
+                           tables.others.front().is_ruled ? console_advice : "");
     if (has_rows(lines))
         return fmt::format("a table with the columns {}", names_of(values_of(lines.front())));
     if (begins_program(lines.front())) return "a program in another language; copy the T-SQL out of it";

@@ -4,85 +4,129 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iterator>
+#include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "import/catalog/servers.hpp"
 #include "import/exports/exports.hpp"
-#include "import/recogniser.hpp"
+#include "import/sets/assignment.hpp"
+#include "import/sets/inputs.hpp"
 #include "import/tsql/interpreter.hpp"
-#include "import/tsql/text_encoding.hpp"
 #include "json/scenario_json.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
+// Applies the selected inputs to their servers, in order.
 class Importer {
 public:
-    explicit Importer(ImportOptions const& options) : options_(options), servers_(options.strictness) {}
+    Importer(std::vector<InstanceSources> const& sources, ImportOptions const& options)
+        : sources_(sources), options_(options), files_(sources, options), servers_(options.strictness) {}
 
-    // The Error of a source that cannot be used.
-    std::optional<Error> read(InstanceSources const& instance);
-    Expected<Import> take();
+    Expected<Import> run();
 
 private:
-    std::optional<Error> read(Source const& source, std::string const& instance, ScriptVariables& variables);
+    std::optional<Error> read(InputGroup& group);
+    std::optional<Error> read(InputFile& input, std::string const& instance, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
-    std::optional<Error> read_export(std::string const& file, Tables const& tables,
-                                     std::string const& instance);
-    void read_script(Source const& source, std::string const& instance, ScriptVariables& variables);
+    std::optional<Error> read_export(Export& rows, std::vector<std::string> const& servers);
+    ScriptResult read_project(Project const& project, std::string const& server);
+    std::optional<Error> add_script(ScriptResult script, std::string const& server);
+    void report(std::vector<Reported> reported);
+    void report_idle_scripts();
 
     std::optional<Error> add(ImportedInstance instance);
-    [[nodiscard]] bool has(std::string const& instance) const;
     // Scripts and exports change servers only.
     void load_given_instances();
     // Messages whose database did not stay are no questions.
     void leave_out_lost_messages();
+    Expected<Import> take();
 
+    // The source that is being read.
+    ImportedSource& current() { return result_.sources.back(); }
+
+    std::vector<InstanceSources> const& sources_;
     ImportOptions const& options_;
+    FileSet files_;
+    ServerAssignment assignment_;
     Servers servers_;
     std::vector<ImportedInstance> given_;  // in JSON, and not touched since
+    std::unordered_set<std::string> given_names_;
+    std::size_t projects_ = 0;
+    // The files or folders with scripts that say nothing about routing, and the folders with a file that
+    // does.
+    std::vector<std::string> idle_scripts_;
+    std::unordered_set<std::string> useful_folders_;
     Import result_;
 };
-
-bool says_nothing(std::string const& instance) {
-    return instance.empty() || ascii::equal_without_case(instance, local_server);
-}
 
 std::string name_or_local(std::string const& instance) {
     return instance.empty() ? std::string(local_server) : instance;
 }
 
-std::optional<Error> Importer::read(InstanceSources const& instance) {
-    ScriptVariables variables;
-    for (auto const& [name, value] : options_.variables) variables[name] = value;
-    for (auto const& source : instance.sources)
-        if (auto fault = read(source, instance.name, variables)) return in_source(source, std::move(*fault));
+Expected<Import> Importer::run() {
+    auto groups = select_inputs(sources_, files_, options_, result_.reported);
+    if (!groups) return tl::unexpected(std::move(groups.error()));
+    auto assignment = assign_servers(*groups, options_.option_names, result_.reported);
+    if (!assignment) return tl::unexpected(std::move(assignment.error()));
+    assignment_ = std::move(*assignment);
+    for (auto const& [alias, name] : assignment_.aliases) servers_.add_alias(alias, name);
+    for (auto const& group : *groups)
+        for (auto const& input : group.inputs)
+            if (std::holds_alternative<Project>(input.content)) ++projects_;
+    for (auto& group : *groups)
+        if (auto fault = read(group)) return tl::unexpected(std::move(*fault));
+    report_idle_scripts();
+    return take();
+}
+
+std::optional<Error> Importer::read(InputGroup& group) {
+    auto variables = initial_variables(options_);
+    for (auto& input : group.inputs) {
+        result_.sources.push_back({.file = input.source->name,
+                                   .read_as = "",
+                                   .is_by_default = group.server.empty(),
+                                   .folder = input.source->folder});
+        if (auto fault = read(input, group.server, variables))
+            return in_source(*input.source, std::move(*fault));
+        current().is_by_default = current().is_by_default && !current().servers.empty();
+    }
     return std::nullopt;
 }
 
-std::optional<Error> Importer::read(Source const& source, std::string const& instance,
+std::optional<Error> Importer::read(InputFile& input, std::string const& instance,
                                     ScriptVariables& variables) {
-    auto recognised = recognise(source);
-    if (!recognised) return std::move(recognised.error());
-    if (recognised->is_taken_for_windows_1252)
-        result_.reported.push_back({{source.name}, Severity::warning, std::string(taken_for_windows_1252)});
-    if (auto const* json = std::get_if<Json>(&recognised->content))
-        return read_json(source.name, *json, instance);
-    if (auto const* tables = std::get_if<Tables>(&recognised->content))
-        return read_export(source.name, *tables, instance);
-    read_script({source.name, std::move(std::get<ScriptText>(recognised->content).text)}, instance,
-                variables);
-    return std::nullopt;
+    auto const& file = input.source->name;
+    if (auto const* skipped = std::get_if<Skipped>(&input.content)) {
+        current().read_as = skipped->reason;
+        current().part_of = skipped->part_of;
+        current().is_skipped = true;
+        return std::nullopt;
+    }
+    if (auto const* json = std::get_if<Json>(&input.content)) return read_json(file, *json, instance);
+    load_given_instances();
+    if (auto* rows = std::get_if<Export>(&input.content)) return read_export(*rows, input.servers);
+    auto const& server = input.servers.front();
+    servers_.take_used();
+    if (auto const* project = std::get_if<Project>(&input.content))
+        return add_script(read_project(*project, server), server);
+    current().read_as = "T-SQL";
+    ScriptStart const start{server, options_.database, options_.now, files_.as_sqlcmd()};
+    return add_script(
+        run_script({file, std::move(std::get<ScriptText>(input.content).text)}, start, servers_, variables),
+        server);
 }
 
 std::optional<Error> Importer::read_json(std::string const& file, Json const& json,
                                          std::string const& instance) {
-    result_.sources.push_back({file, "JSON of ssbroute"});
+    current().read_as = "JSON of ssbroute";
     if (json.contains("instances")) {
         auto import = read_import(json);
         if (!import) return std::move(import.error());
-        bool const is_renamed = import->instances.size() == 1 && !says_nothing(instance);
+        current().is_by_default = false;
+        bool const is_renamed = import->instances.size() == 1 && !instance.empty();
         if (is_renamed) import->instances.front().name = instance;
         for (auto& one : import->instances)
             if (auto fault = add(std::move(one))) return fault;
@@ -91,7 +135,7 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
             message.place = {file};
             result_.messages.push_back(std::move(message));
         }
-        std::move(import->reported.begin(), import->reported.end(), std::back_inserter(result_.reported));
+        report(std::move(import->reported));
         return std::nullopt;
     }
     auto const name = name_or_local(instance);
@@ -108,18 +152,17 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
 }
 
 std::optional<Error> Importer::add(ImportedInstance instance) {
-    if (has(instance.name))
-        return Error{"", fmt::format("expected an instance that nothing before this is of, found '{}'; "
-                                     "--instance NAME=FILE gives it another name",
-                                     instance.name)};
+    if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second)
+        return Error{"", fmt::format("an earlier file already describes the server '{}'; list this file "
+                                     "first, or rename its server with {}",
+                                     instance.name, options_.option_names.instance)};
+    current().servers.push_back(instance.name);
     given_.push_back(std::move(instance));
     return std::nullopt;
 }
 
-bool Importer::has(std::string const& instance) const {
-    return servers_.has(instance) || std::any_of(given_.begin(), given_.end(), [&](auto const& one) {
-               return ascii::equal_without_case(one.name, instance);
-           });
+void Importer::report(std::vector<Reported> reported) {
+    std::move(reported.begin(), reported.end(), std::back_inserter(result_.reported));
 }
 
 void Importer::load_given_instances() {
@@ -129,56 +172,82 @@ void Importer::load_given_instances() {
     given_.clear();
 }
 
-// Rows that are missing would make every answer wrong, and nobody would see it.
-std::optional<Error> Importer::read_export(std::string const& file, Tables const& tables,
-                                           std::string const& instance) {
-    load_given_instances();
-    auto& server = servers_.named(name_or_local(instance));
-    auto read = formats::read_export(file, tables, options_.database, server);
+std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string> const& servers) {
     std::vector<std::string_view> views;
-    for (auto const view : read.views) views.push_back(name(view));
-    result_.sources.push_back({file, fmt::format("rows of {}", fmt::join(views, ", "))});
-    auto const unreadable = std::find_if(read.reported.begin(), read.reported.end(),
-                                         [](Reported const& one) { return one.severity == Severity::error; });
-    if (unreadable != read.reported.end() && options_.strictness == Strictness::as_the_server)
-        return Error{"", fmt::format("line {}, column {}: {}; --lenient goes on without it",
-                                     unreadable->place.line, unreadable->place.column, unreadable->message)};
-    for (auto& one : read.messages) {
-        // An instance compares the names of databases exactly.
-        if (auto& origin = one.message.origin_database) origin = server.spelled(*origin);
-        result_.messages.push_back({server.name(), std::move(one.message), std::move(one.transmission_status),
-                                    std::move(one.place), std::move(one.from_service_name)});
+    views.reserve(rows.views.size());
+    for (auto const view : rows.views) views.push_back(name(view));
+    current().read_as = rows.servers.front().is_whole ? "a result of the collection query"
+                                                      : fmt::format("rows of {}", fmt::join(views, ", "));
+    if (!rows.servers.front().name().empty()) current().is_by_default = false;
+    useful_folders_.insert(current().folder);
+    report(std::move(rows.reported));
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+        if (servers[i].empty()) continue;
+        auto& server = servers_.named(servers[i]);
+        current().servers.push_back(server.name());
+        auto reported = apply_rows(rows.servers[i], server);
+        if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
+        report(std::move(reported));
+        for (auto& one : rows.servers[i].messages)
+            result_.messages.push_back({server.name(), std::move(one.message),
+                                        std::move(one.transmission_status), std::move(one.place),
+                                        std::move(one.from_service_name), std::move(one.dialog)});
+        rows.servers[i] = {};
     }
-    std::move(read.reported.begin(), read.reported.end(), std::back_inserter(result_.reported));
     return std::nullopt;
 }
 
-void Importer::read_script(Source const& source, std::string const& instance, ScriptVariables& variables) {
-    load_given_instances();
-    ScriptStart const start{name_or_local(instance), options_.database, options_.now, options_.read_included};
-    auto read = run_script(source, start, servers_, variables);
-    result_.sources.push_back({source.name, "T-SQL"});
-    for (auto& one : read.messages)
+ScriptResult Importer::read_project(Project const& project, std::string const& server) {
+    // The caller can rename the database of one project, but not of several.
+    auto const variables = initial_variables(options_);
+    auto const renamed = variables.find("DatabaseName");
+    auto const& database = projects_ == 1 && renamed != variables.end() ? renamed->second : project.database;
+    current().read_as = fmt::format("a database project (database {}, {} file{})", database,
+                                    project.members.size(), project.members.size() == 1 ? "" : "s");
+    return publish(project, {server, database, options_.now, files_.as_project()}, servers_);
+}
+
+std::optional<Error> Importer::add_script(ScriptResult script, std::string const& server) {
+    auto& source = current();
+    source.servers = servers_.take_used();
+    source.is_by_default =
+        source.is_by_default &&
+        std::any_of(source.servers.begin(), source.servers.end(),
+                    [&](std::string const& used) { return ascii::equal_without_case(used, server); });
+    if (source.is_by_default && assignment_.candidates.size() > 1)
+        return ambiguous_server("", assignment_.candidates, options_.option_names);
+    if (source.is_by_default && script.concerns_routing)
+        servers_.named(server).facts().unnamed_scripts.push_back(source.file);
+    if (script.concerns_routing)
+        useful_folders_.insert(source.folder);
+    else
+        idle_scripts_.push_back(source.folder.empty() ? source.file : source.folder);
+    for (auto& one : script.messages)
         result_.messages.push_back({std::move(one.server), std::move(one.message), std::nullopt,
                                     std::move(one.place), std::move(one.from_service_name),
                                     std::move(one.dialog)});
-    if (!read.concerns_routing)
-        result_.reported.push_back(
-            {{source.name}, Severity::warning, "found no statement that has to do with routing"});
-    std::move(read.reported.begin(), read.reported.end(), std::back_inserter(result_.reported));
+    report(std::move(script.reported));
+    return std::nullopt;
+}
+
+void Importer::report_idle_scripts() {
+    std::erase_if(idle_scripts_,
+                  [&](std::string const& path) { return !path.empty() && useful_folders_.contains(path); });
+    if (idle_scripts_.empty()) return;
+    std::string message = "found no statement that has to do with routing";
+    if (idle_scripts_.size() > 1)
+        message += fmt::format(" in {} scripts, starting here", idle_scripts_.size());
+    result_.reported.push_back({{idle_scripts_.front()}, Severity::warning, std::move(message)});
 }
 
 void Importer::leave_out_lost_messages() {
-    auto const instance_of = [&](ImportedMessage const& message) {
-        return std::find_if(result_.instances.begin(), result_.instances.end(), [&](auto const& one) {
-            return ascii::equal_without_case(one.name, message.instance);
-        });
-    };
+    std::unordered_map<std::string, Instance const*> instances;
+    for (auto const& one : result_.instances) instances.emplace(ascii::lower(one.name), &one.instance);
     auto const is_lost = [&](ImportedMessage const& message) {
-        auto const instance = instance_of(message);
+        auto const instance = instances.find(ascii::lower(message.instance));
         auto const& origin = message.message.origin_database;
-        bool const is_here = instance != result_.instances.end() &&
-                             (!origin || instance->instance.database(*origin) != nullptr);
+        bool const is_here =
+            instance != instances.end() && (!origin || instance->second->database(*origin) != nullptr);
         if (!is_here)
             result_.reported.push_back(
                 {message.place, Severity::note,
@@ -209,14 +278,11 @@ Expected<Import> Importer::take() {
 }  // namespace
 
 Expected<Source> no_included_files(std::string const& path, std::string const& /*including*/) {
-    return tl::unexpected(Error{path, "expected no other file: here none can be read"});
+    return tl::unexpected(Error{path, "this file was not given"});
 }
 
 Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptions const& options) {
-    Importer importer(options);
-    for (auto const& instance : sources)
-        if (auto fault = importer.read(instance)) return tl::unexpected(std::move(*fault));
-    auto result = importer.take();
+    auto result = Importer(sources, options).run();
     // Nothing was said of any instance: it is as it is when it is new.
     if (result && result->instances.empty()) {
         Server const server(name_or_local(sources.empty() ? "" : sources.front().name), options.strictness);

@@ -1,6 +1,7 @@
 // T-SQL scripts and exports of catalog views to instances (spec/schema/import.schema.json).
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 #include "files/source.hpp"
 #include "import/catalog/reported.hpp"
 #include "import/catalog/server.hpp"
+#include "import/option_names.hpp"
 #include "json/json_text.hpp"
 #include "model/background.hpp"
 #include "model/instance.hpp"
@@ -41,8 +43,18 @@ struct ImportedMessage {
 /// What a source was taken for.
 struct ImportedSource {
     std::string file;
-    /// `T-SQL`, `rows of sys.routes and sys.services`.
+    /// `T-SQL`, `rows of sys.routes, sys.services`; or why it was skipped.
     std::string read_as;
+    /// The instances that it was read into.
+    std::vector<std::string> servers = {};
+    /// Neither the file nor the caller named the server.
+    bool is_by_default = false;
+    /// The file was not applied by itself.
+    bool is_skipped = false;
+    /// The project or including script that decides whether and when a skipped file is read.
+    std::string part_of = {};
+    /// As in Source.
+    std::string folder = {};
 };
 
 /// What was read. The names of instances differ even without regard to case (ASCII), and each message is in
@@ -67,19 +79,24 @@ struct ImportOptions {
     /// What LIFETIME counts from.
     UtcTime now;
     Strictness strictness = Strictness::as_the_server;
-    /// What gives the files that scripts name by `:r`.
+    /// Reads files that `:r` or a project refers to. The given sources are available without it.
     ReadIncluded read_included = no_included_files;
+    /// Expands a wildcard of a project. If unset, wildcards match the given sources.
+    std::function<Expected<std::vector<std::string>>(std::string const& pattern)> find_files = {};
+    OptionNames option_names = {};
 };
 
 /// Files of one instance, in their order.
 struct InstanceSources {
-    /// `(local)`, or empty, says nothing: JSON that has names of its own keeps them.
+    /// `(local)`, or empty, names no server: exports and imports go to the servers that they name.
     std::string name;
     std::vector<Source> sources;
+    /// The sources were just collected from the server. Files without a server name can apply to it.
+    bool is_live = false;
 };
 
-/// Reads scripts, exports, an import's own output, or the JSON of an instance or a scenario; recogniser.hpp
-/// tells which of them a source is.
+/// Reads scripts, exports, database projects, an import's own output, or the JSON of an instance or a
+/// scenario. docs/guide/sources.md describes which files count and which server each one goes to.
 ///
 /// Files of one instance build on each other: a script changes what the files before it have said. An
 /// instance in JSON comes first.

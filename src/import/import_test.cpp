@@ -275,8 +275,8 @@ TEST(Import, TwoEnabledBrokersOfOneIdentifierAreAnError) {
 
 TEST(Import, TellsOfAFileThatCannotBeReadForThereAreNone) {
     auto const result = import_all({{"main.sql", ":r other.sql\nUSE Sales\n"}}).value();
-    EXPECT_THAT(said(result), Contains(AllOf(HasSubstr("main.sql:1: error: other.sql: "),
-                                             HasSubstr("here none can be read"))));
+    EXPECT_THAT(said(result),
+                Contains(AllOf(HasSubstr("main.sql:1: error: other.sql: "), HasSubstr("was not given"))));
 }
 
 }  // namespace

@@ -5,17 +5,24 @@ import_sources = files(
     'foreign_files.cpp',
     'import.cpp',
     'import_json.cpp',
+    'project/project.cpp',
+    'project/project_file.cpp',
+    'project/publish.cpp',
     'quotation.cpp',
     'recogniser.cpp',
+    'sets/assignment.cpp',
+    'sets/file_set.cpp',
+    'sets/inputs.cpp',
+    'sets/paths.cpp',
     'sqlcmd_text.cpp',
 )
 if not for_browsers
-    import_sources += files('included_files.cpp')
+    import_sources += files('sets/disk.cpp')
 endif
 import_library = static_library(
     'ssbroute-import',
     import_sources,
-    dependencies: [sql_dep, tsql_dep, exports_dep],
+    dependencies: [sql_dep, tsql_dep, exports_dep, pugixml],
 )
 import_dep = declare_dependency(link_with: import_library, dependencies: [sql_dep, tsql_dep, exports_dep])
 
@@ -25,7 +32,7 @@ import_tests = executable(
         'emit_tsql_test.cpp',
         'import_json_test.cpp',
         'import_test.cpp',
-        'included_files_test.cpp',
+        'sets/disk_test.cpp',
         'recogniser_test.cpp',
         'scripts_test.cpp',
     ),

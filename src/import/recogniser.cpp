@@ -16,7 +16,12 @@
 namespace ssbroute::formats {
 namespace {
 
-tl::unexpected<Error> refusal(std::string message) { return tl::unexpected(Error{"", std::move(message)}); }
+tl::unexpected<Unrecognised> refusal(std::string message,
+                                     Unrecognised::Kind kind = Unrecognised::Kind::damaged) {
+    return tl::unexpected(Unrecognised{{"", std::move(message)}, kind});
+}
+
+Unrecognised as_damaged(Error error) { return {std::move(error)}; }
 
 std::string at(Position position, std::string_view message) {
     return fmt::format("line {}, column {}: {}", position.line, position.column, message);
@@ -75,20 +80,26 @@ Tables tables_in(std::string const& text) {
 
 }  // namespace
 
-Expected<Recognised> recognise(Source const& source) {
+tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
     if (source.text.size() > largest_source) return refusal(too_large());
+    if (ends_without_case(source.name, ".dacpac") || ends_without_case(source.name, ".bacpac"))
+        return refusal(
+            "a .dacpac or .bacpac cannot be read; give the project's .sqlproj file, or the script from "
+            "SqlPackage /Action:Script");
     if (auto const format = binary_format(source.text))
         return refusal(fmt::format("expected a text, found {}", *format));
     auto decoded = decode(source.text);
-    if (!decoded) return tl::unexpected(std::move(decoded.error()));
+    if (!decoded) return tl::unexpected(as_damaged(std::move(decoded.error())));
     auto text = without_quotation(std::move(decoded->text));
-    if (is_blank(text)) return refusal("expected T-SQL or an export, found an empty file");
+    if (is_blank(text))
+        return refusal("expected T-SQL or an export, found an empty file", Unrecognised::Kind::empty);
 
     auto const recognised = [&](auto content) {
         return Recognised{std::move(content), decoded->is_taken_for_windows_1252};
     };
     auto tables = tables_in(text);
-    if (tables.has_own_json && trimmed(text).front() == '{') return parse_json(text).map(recognised);
+    if (tables.has_own_json && trimmed(text).front() == '{')
+        return parse_json(text).map(recognised).map_error(as_damaged);
     if (tables.end) return refusal(at(tables.end->position, tables.end->message));
     if (!tables.of_views.empty() && tables.changed_at)
         return refusal(at(*tables.changed_at,
@@ -100,8 +111,10 @@ Expected<Recognised> recognise(Source const& source) {
     bool const is_markup = trimmed(text).front() == '<';
     if (!is_markup && !is_blank(script) && is_script(source.name, script))
         return recognised(ScriptText{std::move(script)});
-    return refusal(
-        fmt::format("expected T-SQL or an export of a catalog view, found {}", look_of(text, tables)));
+    auto const damaged = damaged_export(text, tables);
+    return refusal(fmt::format("expected T-SQL or an export of a catalog view, found {}",
+                               damaged ? *damaged : look_of(text, tables)),
+                   damaged ? Unrecognised::Kind::damaged : Unrecognised::Kind::unrelated);
 }
 
 }  // namespace ssbroute::formats

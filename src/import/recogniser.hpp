@@ -1,7 +1,7 @@
 // What a source is. Every command and every binding asks here, before anything is read.
 #pragma once
 
-#include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -25,8 +25,17 @@ struct Recognised {
     bool is_taken_for_windows_1252 = false;
 };
 
+struct Unrecognised : Error {
+    enum class Kind : std::uint8_t {
+        empty,
+        unrelated,  ///< nothing suggests that it was meant as input
+        damaged,
+    };
+    Kind kind = Kind::damaged;
+};
+
 /// Tells what a source is by its content; of its name only the ending counts, and only where the content says
 /// nothing. An Error says what a text looks like that is none of these, and how to get one that is.
-Expected<Recognised> recognise(Source const& source);
+tl::expected<Recognised, Unrecognised> recognise(Source const& source);
 
 }  // namespace ssbroute::formats

@@ -3,29 +3,36 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <iterator>
+#include <unordered_map>
 #include <utility>
 
 #include "api/system_clock.hpp"
 #include "cli/text/output.hpp"
-#include "files/files.hpp"
-#include "import/included_files.hpp"
+#include "import/sets/disk.hpp"
+#include "model/ascii.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
-// The files of a command line under the name of their instance.
-struct NamedPaths {
-    std::string name;
-    std::vector<std::string> paths;
-};
+// Collects sources under the names of their servers, in the order in which those are first named.
+class SourceGroups {
+public:
+    std::optional<Error> add(std::string const& server, std::string const& path) {
+        auto read = reader_.read(path);
+        if (!read) return std::move(read.error());
+        auto const [entry, is_new] = indexes_.emplace(ascii::lower(server), groups_.size());
+        if (is_new) groups_.push_back({server, {}});
+        std::move(read->begin(), read->end(), std::back_inserter(groups_[entry->second].sources));
+        return std::nullopt;
+    }
 
-std::vector<std::string>& paths_of(std::string const& name, std::vector<NamedPaths>& instances) {
-    auto const found = std::find_if(instances.begin(), instances.end(),
-                                    [&](NamedPaths const& one) { return one.name == name; });
-    if (found != instances.end()) return found->paths;
-    instances.push_back({name, {}});
-    return instances.back().paths;
-}
+    std::vector<formats::InstanceSources> take() { return std::move(groups_); }
+
+private:
+    formats::InputReader reader_;
+    std::vector<formats::InstanceSources> groups_;
+    std::unordered_map<std::string, std::size_t> indexes_;
+};
 
 }  // namespace
 
@@ -69,6 +76,7 @@ Expected<formats::ImportOptions> ImportOptions::reading() const {
     options.database = database;
     options.strictness = lenient ? formats::Strictness::lenient : formats::Strictness::as_the_server;
     options.read_included = formats::read_included_file;
+    options.find_files = formats::find_matching_files;
     for (auto const& text : variables) {
         auto variable = name_and_value("-v", text);
         if (!variable) return tl::unexpected(std::move(variable.error()));
@@ -81,23 +89,18 @@ Expected<formats::ImportOptions> ImportOptions::reading() const {
 }
 
 Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
-    std::vector<NamedPaths> instances;
-    if (!files.empty()) instances.push_back({std::string(local_instance), files});
+    if (files.empty() && files_of_instances.empty())
+        return tl::unexpected(Error{"FILE", "no input; give a file or folder, or --instance NAME=FILE"});
+    SourceGroups groups;
+    for (auto const& path : files)
+        if (auto fault = groups.add(std::string(local_instance), path))
+            return tl::unexpected(std::move(*fault));
     for (auto const& text : files_of_instances) {
-        auto named = name_and_value("--instance", text);
-        if (!named) return tl::unexpected(std::move(named.error()));
-        paths_of(named->name, instances).push_back(std::move(named->value));
+        auto const named = name_and_value("--instance", text);
+        if (!named) return tl::unexpected(named.error());
+        if (auto fault = groups.add(named->name, named->value)) return tl::unexpected(std::move(*fault));
     }
-    if (instances.empty())
-        return tl::unexpected(Error{"FILE", "expected at least one file, here or by --instance NAME=FILE"});
-
-    std::vector<formats::InstanceSources> result;
-    for (auto& instance : instances) {
-        auto sources = formats::read_sources(instance.paths, formats::largest_source);
-        if (!sources) return tl::unexpected(std::move(sources.error()));
-        result.push_back({std::move(instance.name), std::move(*sources)});
-    }
-    return result;
+    return groups.take();
 }
 
 void tell(std::vector<formats::Reported> const& reported, Severity least) {

@@ -120,6 +120,11 @@ bool Server::has_route(std::string_view database, std::string_view route) const 
     return this->route(database, route) != nullptr;
 }
 
+bool Server::is_route_dropped(std::string_view database, std::string_view route) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->routes.was_removed(route);
+}
+
 bool Server::has_service(std::string_view database, std::string_view service) const {
     auto const* entry = databases_.find(database);
     return entry != nullptr && entry->services.find(service) != nullptr;
@@ -399,6 +404,11 @@ void Server::set_database(std::string_view database, std::optional<BrokerIdentif
     entry.is_known = true;
     knows_databases_ = true;
     set_state(entry, std::move(service_broker_guid), broker);
+}
+
+void Server::mark_incomplete(std::string_view database) {
+    auto& entry = database_or_new(database);
+    entry.knows_routes = entry.knows_services = knows_databases_ = false;
 }
 
 void Server::set_identifier(std::string_view database, BrokerIdentifier identifier) {

@@ -78,6 +78,7 @@ public:
     /// Whether there was such a database until it was dropped.
     [[nodiscard]] bool is_dropped(std::string_view database) const;
     [[nodiscard]] bool has_route(std::string_view database, std::string_view route) const;
+    [[nodiscard]] bool is_route_dropped(std::string_view database, std::string_view route) const;
     [[nodiscard]] bool has_service(std::string_view database, std::string_view service) const;
 
     /// The databases in the order in which they came, as they are spelled: first master and msdb.
@@ -174,6 +175,9 @@ public:
     /// are missing are added.
     void set_services(std::string_view database, std::vector<ServiceName> services,
                       std::vector<ServiceName> const& without_contract = {});
+
+    /// The database may have routes and services that the export could not see.
+    void mark_incomplete(std::string_view database);
 
     /// A whole instance in place of what a new one has, with no other services than it has. Of databases, or
     /// routes of one, whose names differ in nothing but case, the first is kept.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <utility>
 
 namespace ssbroute::formats {
 namespace {
@@ -31,6 +32,7 @@ bool is_this_computer(std::string_view host) {
 }
 
 Server& Servers::named(std::string_view name) {
+    if (auto const alias = aliases_.find(server_key(name)); alias != aliases_.end()) name = alias->second;
     auto const [place, is_new] = places_.emplace(server_key(name), servers_.size());
     if (is_new) {
         servers_.emplace_back(std::string(name), strictness_);
@@ -38,6 +40,7 @@ Server& Servers::named(std::string_view name) {
         auto const host = server.substr(0, server.find_first_of("\\,"));
         if (!is_this_computer(host)) servers_.back().add_host(host);
     }
+    used_.insert(place->second);
     return servers_[place->second];
 }
 
@@ -55,6 +58,16 @@ void Servers::assume_ports() {
         });
         if (is_alone) server.assume_port(conventional_port);
     }
+}
+
+void Servers::add_alias(std::string_view alias, std::string_view name) {
+    aliases_.emplace(server_key(alias), name);
+}
+
+std::vector<std::string> Servers::take_used() {
+    std::vector<std::string> names;
+    for (auto const index : std::exchange(used_, {})) names.push_back(servers_[index].name());
+    return names;
 }
 
 BrokerIdentifier Servers::stand_in() {

@@ -3,9 +3,11 @@
 
 #include <cstddef>
 #include <deque>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <vector>
 
 #include "import/catalog/server.hpp"
 #include "model/broker_identifier.hpp"
@@ -35,6 +37,11 @@ public:
     /// are on one computer.
     void assume_ports();
 
+    /// From now on `named(alias)` is `named(name)`.
+    void add_alias(std::string_view alias, std::string_view name);
+    /// The servers that `named` has returned since the last call.
+    std::vector<std::string> take_used();
+
     /// An identifier for a database whose own is not known, where a message has to carry it. No two are the
     /// same: 00000000-0000-0000-0000-000000000001 and so on.
     BrokerIdentifier stand_in();
@@ -43,6 +50,8 @@ private:
     Strictness strictness_;
     std::deque<Server> servers_;
     std::unordered_map<std::string, std::size_t> places_;  // into servers_, by names in lower case
+    std::unordered_map<std::string, std::string> aliases_;
+    std::set<std::size_t> used_;
     unsigned stand_ins_ = 0;
 };
 

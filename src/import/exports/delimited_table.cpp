@@ -145,6 +145,7 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
     bool after_gap = false;
     for (lines.advance(); !lines.at_end();) {
         auto const line = lines.here();
+        if (is_server_error(line.text)) break;
         if (is_blank(line.text) || is_remark(line.text)) {
             after_gap = true;
             lines.advance();
@@ -164,7 +165,10 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
         lines.go_to(reader.next_line());
         if (is_empty(record)) continue;
         bool const may_end_early = length > 1 || columns == 1;
-        if (record.fault)
+        if (!record.fault && columns > 1 && length_of(record, 1) == 1 &&
+            reads_like_footer(record.values.front().text))
+            after_gap = true;
+        else if (record.fault)
             faults.push_back(std::move(*record.fault));
         else if (length > columns || !may_end_early)
             faults.push_back({line.position(), fmt::format("expected {} values, as the header has, found {}",

@@ -1,14 +1,15 @@
 #include "import/exports/exports.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
+#include "import/exports/text_lines.hpp"
 #include "import/exports/view_rows.hpp"
-#include "json/json_text.hpp"
 #include "model/ascii.hpp"
 #include "model/utf_8.hpp"
 
@@ -18,7 +19,11 @@ namespace {
 // Without these, no row of the view can be read rightly.
 std::vector<Column> required_columns(CatalogueView view, Nulls nulls) {
     switch (view) {
-        case CatalogueView::databases: return {};
+        case CatalogueView::databases:
+        case CatalogueView::service_contract_usages:
+        case CatalogueView::remote_service_bindings:
+        case CatalogueView::availability_group_listeners:
+        case CatalogueView::server_properties: return {};
         case CatalogueView::routes:
             if (nulls == Nulls::left_out) return {Column::name, Column::address};
             return {Column::name, Column::address, Column::remote_service_name, Column::broker_instance};
@@ -36,43 +41,72 @@ std::string_view why_required(Column column) {
     return "";
 }
 
-// What a database has of one view.
-template <typename Element>
-struct Contents {
-    std::string database;
-    std::vector<Element> elements;
-    std::vector<Position> positions;
-};
+// `HOST` or `HOST\INSTANCE`; nothing if the row names no more than a machine.
+std::optional<std::string> server_name_in(RowValues const& row) {
+    if (auto server = row.text(Column::server_name)) return server;
+    auto instance = row.text(Column::instance_name);
+    auto machine = row.text(Column::machine_name);
+    if (!instance || !machine || instance->find('\\') != std::string::npos) return instance;
+    if (ascii::equal_without_case(*instance, "MSSQLSERVER")) return machine;
+    return *machine + "\\" + *instance;
+}
 
-// By database, in the order in which they are met; without regard to case (ASCII), as the server finds them.
-template <typename Element>
-class ByDatabase {
-public:
-    Contents<Element>& of(std::string const& database) {
-        auto const [known, is_new] = numbers_.emplace(ascii::lower(database), all_.size());
-        if (is_new) all_.push_back({database, {}, {}});
-        return all_[known->second];
+bool has_several_servers(std::vector<Table> const& tables) {
+    std::unordered_set<std::string> servers;
+    std::unordered_set<std::string> machines;
+    for (auto const& table : tables) {
+        KnownColumns const columns(table.columns);
+        if (!columns.has_any({Column::server_name, Column::machine_name, Column::instance_name})) continue;
+        for (auto const& row : table.rows) {
+            RowValues const values(CatalogueView::server_properties, row, columns);
+            if (auto const server = server_name_in(values)) servers.insert(ascii::lower(*server));
+            if (auto const machine = values.text(Column::machine_name))
+                machines.insert(ascii::lower(*machine));
+        }
     }
+    return servers.size() > 1 || machines.size() > 1;
+}
 
-    [[nodiscard]] std::vector<Contents<Element>>& all() { return all_; }
+// Every release of the collection query writes these members.
+bool is_collection_result(std::vector<Table> const& tables) {
+    auto const has = [&](CatalogueView view) {
+        return std::any_of(tables.begin(), tables.end(),
+                           [&](Table const& table) { return table.name == name(view); });
+    };
+    return has(CatalogueView::databases) && has(CatalogueView::routes) && has(CatalogueView::services);
+}
 
-private:
-    std::vector<Contents<Element>> all_;
-    std::unordered_map<std::string, std::size_t> numbers_;
-};
+// `SourceDb`, `Datenbank`, or the header that clients give to a bare DB_NAME().
+bool may_name_database(std::string_view header) {
+    constexpr std::array parts = {"db", "base", "datenbank", "catalog", "parent", "column", "("};
+    auto const lower = ascii::lower(header);
+    return lower.empty() || std::any_of(parts.begin(), parts.end(), [&](char const* part) {
+               return lower.find(part) != std::string::npos;
+           });
+}
 
-// Collects everything first, because a later table may say which databases there are.
 class ExportReader {
 public:
-    ExportReader(std::string const& file, std::optional<std::string> const& database)
-        : file_(file), database_(database) {}
+    ExportReader(std::string const& file, std::optional<std::string> const& database,
+                 OptionNames const& option_names)
+        : file_(file), database_(database), option_names_(option_names) {}
 
-    Export read_into(Tables const& tables, Server& server) {
+    Export read(Tables const& tables) {
+        has_several_servers_ = has_several_servers(tables.of_views);
+        if (!has_several_servers_) result_.servers.emplace_back();
+        if (tables.server_error)
+            report(tables.server_error->position, Severity::warning,
+                   "rows may be missing after " + tables.server_error->message);
         for (auto const& fault : tables.faults) report(fault);
         if (tables.warning) report(tables.warning->position, Severity::warning, tables.warning->message);
         for (auto const& table : tables.others) report_other(table);
         for (auto const& table : tables.of_views) read(table);
-        apply_to(server);
+        if (result_.servers.empty()) result_.servers.emplace_back();
+        if (!has_several_servers_ && is_collection_result(tables.of_views)) {
+            result_.servers.front().is_whole = true;
+            // FOR JSON omits the member of a view without rows.
+            if (!has_met(CatalogueView::service_broker_endpoints)) read_no_endpoint(tables.of_views.front());
+        }
         std::stable_sort(result_.reported.begin(), result_.reported.end(), [](auto const& a, auto const& b) {
             return std::pair(a.place.line, a.place.column) < std::pair(b.place.line, b.place.column);
         });
@@ -90,9 +124,11 @@ private:
     void report(Fault const& fault) { report(fault.position, Severity::error, fault.message); }
 
     void report_other(Table const& table) {
-        report(table.position, Severity::note,
-               fmt::format("passed over a table of another view; its columns: {}",
-                           shortened(fmt::format("{}", fmt::join(table.columns, ", ")))));
+        auto const missing = missing_column(table.columns);
+        report(table.position, missing ? Severity::warning : Severity::note,
+               fmt::format("skipped a table with the columns {}{}",
+                           shortened(fmt::format("{}", fmt::join(table.columns, ", "))),
+                           missing ? "; " + *missing : ""));
     }
 
     void read(Table const& table) {
@@ -101,9 +137,10 @@ private:
         if (!view && !columns.has(Column::view_name)) view = view_of(columns);
         if (view && !has_required(table, *view, columns)) return;
         report_repeated(table, columns);
-        is_missing_database_reported_ = false;
-        is_missing_service_reported_ = false;
-        if (table.rows.empty() && view) return read_empty(*view, columns);
+        reported_in_table_.clear();
+        if (table.rows.empty() && view) return read_empty(table, *view, columns);
+        if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints)
+            report_other_databases(table, columns);
         for (auto const& row : table.rows)
             if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view)
                 read(*of_row, RowValues(*of_row, row, columns));
@@ -118,7 +155,8 @@ private:
                                           [&](Column column) { return !columns.has(column); });
         if (missing == required.end()) return true;
         report(table.position, Severity::error,
-               fmt::format("{}: expected a column {}{}", name(view), name(*missing), why_required(*missing)));
+               fmt::format("{}: missing column {}{}{}", name(view), name(*missing), why_required(*missing),
+                           table.is_ruled ? console_advice : ""));
         return false;
     }
 
@@ -129,12 +167,40 @@ private:
                        fmt::format("column {} is repeated; the first is read", name(column)));
     }
 
-    // A header without rows: the database has none.
-    void read_empty(CatalogueView view, KnownColumns const& columns) {
+    // Rows are about to go to the default database, although an unknown column seems to name another one.
+    void report_other_databases(Table const& table, KnownColumns const& columns) {
+        if (!database_ || columns.has(Column::database_name)) return;
+        std::vector<bool> is_suspect(columns.size());
+        for (std::size_t i = 0; i < columns.size(); ++i)
+            is_suspect[i] = !columns.at(i) && may_name_database(table.columns[i]);
+        for (auto const& row : table.rows)
+            for (auto const& cell : row.cells) {
+                if (!is_suspect[cell.column] || cell.text.empty() || is_digit(cell.text.front())) continue;
+                if (ascii::equal_without_case(cell.text, *database_) || cell.text == "[" + *database_ + "]")
+                    continue;
+                return report(
+                    cell.position, Severity::warning,
+                    fmt::format("all rows are read into '{}', but column '{}' has '{}'; if that is a "
+                                "database, rename the column to database_name",
+                                *database_, shortened(table.columns[cell.column]), shortened(cell.text)));
+            }
+    }
+
+    // A header without rows: the database, or the server, has none.
+    void read_empty(Table const& table, CatalogueView view, KnownColumns const& columns) {
         met(view);
+        if (has_several_servers_) return;
+        if (view == CatalogueView::service_broker_endpoints) return read_no_endpoint(table);
         if (columns.has(Column::database_name) || !database_) return;
-        if (view == CatalogueView::routes) routes_.of(*database_);
-        if (view == CatalogueView::services) services_.of(*database_);
+        if (view == CatalogueView::routes)
+            rows_in(*database_, result_.servers.front().routes, table.position);
+        if (view == CatalogueView::services)
+            rows_in(*database_, result_.servers.front().services, table.position);
+    }
+
+    void read_no_endpoint(Table const& table) {
+        auto& exists = result_.servers.front().endpoint.exists;
+        if (!exists) exists = {false, place_in_file(table.position)};
     }
 
     std::optional<CatalogueView> view_of_row(Row const& row, KnownColumns const& columns) {
@@ -149,153 +215,157 @@ private:
         return std::nullopt;
     }
 
+    [[nodiscard]] bool has_met(CatalogueView view) const {
+        return std::find(result_.views.begin(), result_.views.end(), view) != result_.views.end();
+    }
+
     void met(CatalogueView view) {
-        if (std::find(result_.views.begin(), result_.views.end(), view) == result_.views.end())
-            result_.views.push_back(view);
+        if (!has_met(view)) result_.views.push_back(view);
     }
 
     void read(CatalogueView view, RowValues const& row) {
         met(view);
         if (auto const fault = row.fault_of_row()) return report(*fault);
+        auto* server = server_of(row);
+        if (server == nullptr) return;
         switch (view) {
-            case CatalogueView::databases: return read_database(row);
-            case CatalogueView::service_broker_endpoints: return read_endpoint(row);
-            case CatalogueView::routes: return read_element(row, routes_, route_row);
-            case CatalogueView::services: return read_element(row, services_, service_row);
-            case CatalogueView::transmission_queue: return read_message(row);
+            case CatalogueView::databases: return read_database(row, *server);
+            case CatalogueView::service_broker_endpoints: return read_endpoint(row, *server);
+            case CatalogueView::routes: return read_element(row, server->routes, route_row);
+            case CatalogueView::services: return read_element(row, server->services, service_row);
+            case CatalogueView::transmission_queue: return read_message(row, *server);
+            case CatalogueView::service_contract_usages:
+                return read_element(row, server->contracts, contract_row);
+            case CatalogueView::remote_service_bindings:
+                return read_element(row, server->bindings, binding_row);
+            case CatalogueView::availability_group_listeners: return read_listener(row, *server);
+            case CatalogueView::server_properties:
+                if (auto properties = parsed(row, properties_row))
+                    server->properties = std::move(*properties);
         }
     }
 
     template <typename Value>
-    void keep(Read<Value> value, std::vector<Value>& values) {
-        if (value)
-            values.push_back(std::move(*value));
-        else
-            report(value.error());
-    }
+    using RowParser = Read<Value> (*)(RowValues const&, Place const&);
 
-    void read_database(RowValues const& row) {
-        // A snapshot has the identifier of its source, and no broker that runs.
-        if (!row.text(Column::source_database_id)) keep(database_row(row), databases_);
-    }
-
-    void read_endpoint(RowValues const& row) {
-        auto const state = row.text(Column::state_desc);
-        if (state && *state != "STARTED")
-            report(
-                row.position(Column::state_desc), Severity::warning,
-                fmt::format(
-                    "the Service Broker endpoint is {}: no message comes from other instances or goes there",
-                    shortened(*state)));
-        keep(endpoint_row(row), endpoints_);
-    }
-
-    // Told once a table where it is unknown.
-    std::optional<std::string> database_of(RowValues const& row) {
-        if (auto named = row.text(Column::database_name)) return named;
-        if (database_) return database_;
-        if (!is_missing_database_reported_)
-            report(
-                row.position(), Severity::error,
-                "expected a column database_name, or the database of these rows (--database), found neither");
-        is_missing_database_reported_ = true;
+    template <typename Value>
+    std::optional<Value> parsed(RowValues const& row, RowParser<Value> parse) {
+        auto value = parse(row, place_in_file(row.position()));
+        if (value) return std::move(*value);
+        report(value.error());
         return std::nullopt;
     }
 
-    template <typename Element>
-    void read_element(RowValues const& row, ByDatabase<Element>& all,
-                      Read<Element> (*make)(RowValues const&)) {
-        auto const database = database_of(row);
-        if (!database) return;
-        auto& contents = all.of(*database);
-        if (row.has_only_its_database()) return;
-        keep(make(row), contents.elements);
-        if (contents.positions.size() < contents.elements.size())
-            contents.positions.push_back(row.position(Column::name));
+    void report_once(RowValues const& row, Severity severity, std::string const& message) {
+        if (reported_in_table_.insert(message).second) report(row.position(), severity, message);
     }
 
-    void read_message(RowValues const& row) {
-        auto const database = database_of(row);
-        if (!database) return;
-        if (!row.text(Column::to_service_name)) {
-            if (!is_missing_service_reported_)
-                report(row.position(), Severity::warning,
-                       "sys.transmission_queue: messages without to_service_name cannot be routed and are "
-                       "left out");
-            is_missing_service_reported_ = true;
-            return;
-        }
-        auto message = message_row(row);
-        if (!message) return report(message.error());
-        message->origin_database = *database;
-        auto const from = row.text(Column::from_service_name);
-        result_.messages.push_back({std::move(*message), row.text(Column::transmission_status),
-                                    place_in_file(row.position()),
-                                    from ? std::optional(ServiceName(*from)) : std::nullopt});
-    }
-
-    // sys.routes holds no name twice, so two exports are mixed here.
-    void leave_out_repeated(Contents<Route>& contents) {
-        std::unordered_set<std::string> names;
-        std::vector<Route> routes;
-        for (std::size_t i = 0; i < contents.elements.size(); ++i) {
-            auto& route = contents.elements[i];
-            if (names.insert(ascii::lower(route.name)).second)
-                routes.push_back(std::move(route));
-            else
-                report(
-                    contents.positions[i], Severity::error,
-                    fmt::format("sys.routes, name: expected each name once in a database (DEFINE-11), found "
-                                "'{}' again in {}",
-                                shortened(route.name), contents.database));
-        }
-        contents.elements = std::move(routes);
-    }
-
-    void apply_to(Server& server) {
-        for (auto& database : databases_)
-            server.set_database(database.name, std::move(database.service_broker_guid), database.broker);
-        for (auto const& endpoint : endpoints_) {
-            server.set_endpoint(endpoint.port, endpoint.forwarding);
-            if (endpoint.machine_name) server.add_host(*endpoint.machine_name);
-        }
-        for (auto& contents : services_.all()) {
-            std::vector<ServiceName> names;
-            std::vector<ServiceName> without_contract;
-            for (auto& service : contents.elements) {
-                if (!service.has_contract) without_contract.push_back(service.name);
-                names.push_back(std::move(service.name));
+    ServerRows* server_of(RowValues const& row) {
+        auto const server_name = server_name_in(row);
+        auto const machine_name = row.text(Column::machine_name);
+        std::size_t index = 0;
+        if (has_several_servers_) {
+            if (!server_name && !machine_name) {
+                report_once(row, Severity::error,
+                            "the file has rows from several servers, and this row names none; add a "
+                            "server_name column, or save one file per server");
+                return nullptr;
             }
-            server.set_services(contents.database, std::move(names), without_contract);
+            index =
+                indexes_.emplace(ascii::lower(server_name ? *server_name : *machine_name), indexes_.size())
+                    .first->second;
+            result_.servers.resize(indexes_.size());
         }
-        for (auto& contents : routes_.all()) {
-            leave_out_repeated(contents);
-            for (auto& complaint : server.set_routes(contents.database, std::move(contents.elements)))
-                report(contents.positions.front(), complaint.severity, std::move(complaint.message));
-        }
-        for (auto& one : result_.messages) {
-            server.assume_database(*one.message.origin_database);
-            one.message.origin_database = server.spelled(*one.message.origin_database);
-        }
+        auto& server = result_.servers[index];
+        if (server_name && !server.server_name)
+            server.server_name = {*server_name, place_in_file(row.position())};
+        if (machine_name) server.machine_name = machine_name;
+        return &server;
+    }
+
+    std::optional<std::string> database_of(RowValues const& row) {
+        if (auto named = row.text(Column::database_name)) return named;
+        if (!database_)
+            report_once(
+                row, Severity::error,
+                "missing column database_name; add it, or name the database with " + option_names_.database);
+        return database_;
+    }
+
+    void read_database(RowValues const& row, ServerRows& server) {
+        // A snapshot has the identifier of its source, and no broker that runs.
+        if (row.text(Column::source_database_id)) return;
+        if (auto database = parsed(row, database_row)) server.databases.push_back(std::move(*database));
+    }
+
+    void read_endpoint(RowValues const& row, ServerRows& server) {
+        auto const state = row.text(Column::state_desc);
+        if (state && !ascii::equal_without_case(*state, "STARTED"))
+            report(
+                row.position(Column::state_desc), Severity::warning,
+                fmt::format(
+                    "the Service Broker endpoint is {}, so this server cannot exchange messages with others",
+                    shortened(*state)));
+        if (auto endpoint = parsed(row, endpoint_row)) server.endpoint = std::move(*endpoint);
+    }
+
+    static void read_listener(RowValues const& row, ServerRows& server) {
+        for (auto const column : {Column::dns_name, Column::ip_address})
+            if (auto host = row.text(column)) server.listeners.push_back(std::move(*host));
+    }
+
+    template <typename Element>
+    std::vector<Element>& rows_in(std::string const& database, ByDatabase<Element>& all, Position position) {
+        auto* rows = all.find(database);
+        if (rows == nullptr) rows = all.add(database, {database, place_in_file(position)});
+        return rows->elements;
+    }
+
+    template <typename Element>
+    void read_element(RowValues const& row, ByDatabase<Element>& all, RowParser<Element> parse) {
+        auto const database = database_of(row);
+        if (!database) return;
+        auto& elements = rows_in(*database, all, row.position());
+        if (row.has_only_its_database()) return;
+        if (auto element = parsed(row, parse)) elements.push_back(std::move(*element));
+    }
+
+    void read_message(RowValues const& row, ServerRows& server) {
+        auto database = database_of(row);
+        if (!database) return;
+        if (!row.text(Column::to_service_name))
+            return report_once(
+                row, Severity::warning,
+                "sys.transmission_queue: messages without to_service_name cannot be routed and are skipped");
+        auto waiting = parsed(row, message_row);
+        if (!waiting) return;
+        waiting->message.origin_database = std::move(database);
+        server.messages.push_back(std::move(*waiting));
     }
 
     std::string const& file_;
     std::optional<std::string> const& database_;
+    OptionNames const& option_names_;
     Export result_;
-    std::vector<DatabaseRow> databases_;
-    std::vector<EndpointRow> endpoints_;
-    ByDatabase<Route> routes_;
-    ByDatabase<ServiceRow> services_;
-    // Of the table that is being read.
-    bool is_missing_database_reported_ = false;
-    bool is_missing_service_reported_ = false;
+    bool has_several_servers_ = false;
+    std::unordered_map<std::string, std::size_t> indexes_;  // of servers, by lower-case name
+    std::unordered_set<std::string> reported_in_table_;
 };
 
 }  // namespace
 
 Export read_export(std::string const& file, Tables const& tables, std::optional<std::string> const& database,
-                   Server& server) {
-    return ExportReader(file, database).read_into(tables, server);
+                   OptionNames const& option_names) {
+    return ExportReader(file, database, option_names).read(tables);
+}
+
+std::optional<Error> unreadable_row(std::vector<Reported> const& reported, Strictness strictness,
+                                    OptionNames const& option_names) {
+    auto const error = std::find_if(reported.begin(), reported.end(),
+                                    [](Reported const& one) { return one.severity == Severity::error; });
+    if (error == reported.end() || strictness == Strictness::lenient) return std::nullopt;
+    return Error{"", fmt::format("line {}, column {}: {} ({} skips such rows)", error->place.line,
+                                 error->place.column, error->message, option_names.lenient)};
 }
 
 }  // namespace ssbroute::formats

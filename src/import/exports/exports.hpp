@@ -1,4 +1,4 @@
-// Saved rows of catalog views to an instance.
+// Saved rows of catalog views, sorted by server and database.
 #pragma once
 
 #include <optional>
@@ -6,46 +6,32 @@
 #include <vector>
 
 #include "import/catalog/reported.hpp"
-#include "import/catalog/server.hpp"
+#include "import/exports/server_rows.hpp"
 #include "import/exports/tables.hpp"
 #include "import/exports/views.hpp"
-#include "model/message.hpp"
+#include "import/option_names.hpp"
 
 namespace ssbroute::formats {
 
-/// A row of sys.transmission_queue.
-struct ExportedMessage {
-    Message message;
-    /// Nothing: NULL, or no such column. Empty: blank.
-    std::optional<std::string> transmission_status;
-    Place place;
-    std::optional<ServiceName> from_service_name;
-};
-
 struct Export {
-    std::vector<ExportedMessage> messages;
+    /// At least one. If there are several, each has a name.
+    std::vector<ServerRows> servers;
     std::vector<Reported> reported;
     /// Those that rows were of, each once.
     std::vector<CatalogueView> views;
 };
 
-/// Puts rows of catalog views into `server`. Which view they are of is told by a column `view_name` or
-/// `catalog_view`, by the member or element that holds them, or by their columns; columns that do not matter
-/// are passed over. Read are
+/// Reads the views and columns that docs/guide/sources.md lists. A table's view is identified by a
+/// `view_name` column, by the member or element that holds the rows, or by its columns.
 ///
-/// - sys.databases: name, service_broker_guid, is_broker_enabled; snapshots (source_database_id) are left
-/// out;
-/// - sys.routes: name, remote_service_name, broker_instance, lifetime, address, mirror_address;
-/// - sys.services: name; the number of its contracts;
-/// - sys.service_broker_endpoints: is_message_forwarding_enabled, state_desc; port, as sys.tcp_endpoints has
-/// it;
-///   machine_name, another name of the computer;
-/// - sys.transmission_queue: to_service_name, to_broker_instance, from_service_name, transmission_status;
-///   is_initiator, as sys.conversation_endpoints has it, without which the sender is the initiator.
-///
-/// A column `database_name` says which database a row is of; without one, it is of `database`. A row of
-/// sys.routes or sys.services that has nothing else says that the database has none.
+/// A row without `database_name` belongs to `database`. A row that has nothing but its database says that the
+/// view is empty there.
 Export read_export(std::string const& file, Tables const& tables, std::optional<std::string> const& database,
-                   Server& server);
+                   OptionNames const& option_names = {});
+
+/// The first error among the remarks on an export, unless lenient. A missing row would silently change
+/// answers.
+std::optional<Error> unreadable_row(std::vector<Reported> const& reported, Strictness strictness,
+                                    OptionNames const& option_names);
 
 }  // namespace ssbroute::formats

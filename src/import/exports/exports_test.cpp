@@ -28,7 +28,9 @@ struct Read {
 
 Read read(std::string const& text, std::optional<std::string> const& database = std::nullopt) {
     Server server("S");
-    auto exported = read_export("views.txt", find_tables(text), database, server);
+    auto exported = read_export("views.txt", find_tables(text), database);
+    for (auto& remark : apply_rows(exported.servers.front(), server))
+        exported.reported.push_back(std::move(remark));
     return {std::move(exported), server.instance().value()};
 }
 
@@ -77,7 +79,7 @@ std::vector<std::string> addresses(Read const& read) {
 // `A -> Svc (NULL) by initiator: status`.
 std::vector<std::string> messages(Read const& read) {
     std::vector<std::string> result;
-    for (auto const& one : read.exported.messages)
+    for (auto const& one : read.exported.servers[0].messages)
         result.push_back(fmt::format("{} -> {} ({}) by {}: {}", *one.message.origin_database,
                                      one.message.to_service_name.text(),
                                      or_null(one.message.to_broker_instance),
@@ -143,10 +145,10 @@ TEST(ExportedRoutes, AreOfTheDatabaseThatTheRowNames) {
 }
 
 TEST(ExportedRoutes, WithoutADatabaseAreReportedOnce) {
-    EXPECT_THAT(faults_of_export("name,address,remote_service_name,broker_instance\nR,LOCAL\nS,LOCAL\n",
-                                 std::nullopt),
-                ElementsAre("2:1 error: expected a column database_name, or the database of these rows "
-                            "(--database), found neither"));
+    EXPECT_THAT(
+        faults_of_export("name,address,remote_service_name,broker_instance\nR,LOCAL\nS,LOCAL\n",
+                         std::nullopt),
+        ElementsAre("2:1 error: missing column database_name; add it, or name the database with --database"));
 }
 
 TEST(ExportedRoutes, MayBeNone) {
@@ -190,14 +192,14 @@ TEST(ExportedRoutes, ThatCannotBeAreReportedAndLeftOut) {
 
 TEST(ExportedRoutes, NeedTheirColumns) {
     EXPECT_THAT(faults_of_export("name,route_id\nR,65537\nS,65538\n"),
-                ElementsAre("1:1 error: sys.routes: expected a column address"));
+                ElementsAre("1:1 error: sys.routes: missing column address"));
     EXPECT_THAT(faults_of_export(R"([{"name":"R","route_id":1}])"),
-                ElementsAre("1:1 error: sys.routes: expected a column address"));
+                ElementsAre("1:1 error: sys.routes: missing column address"));
     EXPECT_THAT(faults_of_export("name,broker_instance,address\nR,NULL,LOCAL\n"),
-                ElementsAre("1:1 error: sys.routes: expected a column remote_service_name, without which "
+                ElementsAre("1:1 error: sys.routes: missing column remote_service_name, without which "
                             "each route would match any service"));
     EXPECT_THAT(faults_of_export("name,remote_service_name,address\nR,NULL,LOCAL\n"),
-                ElementsAre(HasSubstr("expected a column broker_instance")));
+                ElementsAre(HasSubstr("missing column broker_instance")));
 }
 
 TEST(ExportedRoutes, ThatAreCutOffAreNotTaken) {
@@ -214,10 +216,8 @@ TEST(ExportedRoutes, ThatAreCutOffAreNotTaken) {
 TEST(ExportedRoutes, HaveNamesThatDifferInADatabase) {
     auto const found =
         read("name,address,remote_service_name,broker_instance\nR,LOCAL\nS,LOCAL\nr,TRANSPORT\n", "A");
-    EXPECT_THAT(
-        reported(found.exported),
-        ElementsAre("4:1 error: sys.routes, name: expected each name once in a database (DEFINE-11), found "
-                    "'r' again in A"));
+    EXPECT_THAT(reported(found.exported),
+                ElementsAre(HasSubstr("4:1 error: sys.routes: route 'r' appears twice in A (DEFINE-11)")));
     EXPECT_THAT(routes(found, "A"),
                 ElementsAre("R: NULL NULL NULL LOCAL NULL", "S: NULL NULL NULL LOCAL NULL"));
 }
@@ -368,7 +368,7 @@ TEST(ExportedMessages, AreRowsOfTheTransmissionQueue) {
     EXPECT_THAT(messages(found),
                 ElementsAre("A -> Svc (NULL) by initiator: No route",
                             "A -> Svc (x) by initiator: ", "A -> Svc (NULL) by initiator: NULL"));
-    EXPECT_EQ(found.exported.messages[1].place, (Place{"views.txt", 3, 1}));
+    EXPECT_EQ(found.exported.servers[0].messages[1].place, (Place{"views.txt", 3, 1}));
     EXPECT_NE(found.instance.database("A"), nullptr);
 }
 
@@ -428,7 +428,7 @@ TEST(Exports, PassOverOtherResultSets) {
         R"([{"name":"R","address":"LOCAL"}])",
         "A");
     EXPECT_THAT(reported(found.exported),
-                ElementsAre("1:1 note: passed over a table of another view; its columns: name, object_id"));
+                ElementsAre("1:1 note: skipped a table with the columns name, object_id"));
     EXPECT_THAT(found.exported.views, ElementsAre(CatalogueView::routes));
     EXPECT_THAT(routes(found, "A"), ElementsAre("R: NULL NULL NULL LOCAL NULL"));
 }

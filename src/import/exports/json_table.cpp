@@ -40,7 +40,9 @@ public:
 
     bool parse_error(std::size_t /*position*/, std::string const& found, Json::exception const& /*error*/) {
         ends_with_bracket_ = !found.empty() && (found.back() == ']' || found.back() == '}');
-        return fail(fmt::format("no valid JSON: '{}' cannot stand here", shortened(found)));
+        return fail(
+            fmt::format("invalid JSON near '{}'; if sqlcmd wrote this file, run it with -y 0 -w 65535",
+                        shortened(found)));
     }
 
     JsonValue take() { return std::move(value_); }
@@ -55,13 +57,18 @@ private:
         return false;
     }
 
+    bool is_within_limits() {
+        auto const limit = rows_.exceeded_limit();
+        return !limit || fail(*limit);
+    }
+
     bool add(std::string text, Quoted quoted) {
         if (open_.empty() || open_.back() == Is::array) return true;
         if (is_document(key_))
             value_.document += text;
         else
             rows_.add(key_, std::move(text), quoted);
-        return !rows_.is_too_much() || fail(too_many_rows);
+        return is_within_limits();
     }
 
     bool open(Is is) {
@@ -76,7 +83,7 @@ private:
     bool close() {
         rows_.close();
         open_.pop_back();
-        return !rows_.is_too_much() || fail(too_many_rows);
+        return is_within_limits();
     }
 
     UnbrokenText const& text_;
@@ -108,8 +115,8 @@ JsonValue read_json(TextLines& lines, NestedRows& rows) {
     bool const is_at_end = text.at_end() && !builder.ends_with_bracket();
     if (value.fault && (is_at_end || is_remark_at(lines.text(), text.offset())))
         value.fault->message =
-            "the JSON is cut off here; sqlcmd prints it whole with -y 0 -w 65535, SSMS in a grid: "
-            "as text it cuts off after 256 characters, in a cell after 65,535";
+            "the JSON is cut off here; run sqlcmd with -y 0 -w 65535, or save the whole grid in SSMS, which "
+            "truncates text results at 256 characters and cells at 65,535";
     // Without the array around them, objects have commas between them.
     if (text.peek() == ',') text.take();
     lines.go_to(text.behind());

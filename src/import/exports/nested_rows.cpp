@@ -12,7 +12,7 @@ void NestedRows::open(std::string const& name, Position position) {
         tables_.emplace_back(position, Nulls::left_out, path);
         names_.push_back(std::move(path));
         has_names_below_.push_back(false);
-        if (names_.size() > most_columns) is_too_much_ = true;
+        if (names_.size() > most_columns) exceeded_limit_ = too_many_columns;
     }
     if (!open_.empty()) {
         open_.back().is_empty = false;
@@ -25,14 +25,14 @@ void NestedRows::add(std::string const& column, std::string text, Quoted quoted)
     auto& [table, row, is_empty] = open_.back();
     is_empty = false;
     row.cells.push_back({tables_[table].number_of(column), std::move(text), quoted, row.position});
-    if (row.cells.back().column >= most_columns) is_too_much_ = true;
+    if (row.cells.back().column >= most_columns) exceeded_limit_ = too_many_columns;
 }
 
 void NestedRows::close() {
     auto& [table, row, is_empty] = open_.back();
     if (!row.cells.empty()) {
         tables_[table].add(std::move(row));
-        if (++rows_ > most_rows) is_too_much_ = true;
+        if (++rows_ > most_rows) exceeded_limit_ = too_many_rows;
     }
     open_.pop_back();
 }

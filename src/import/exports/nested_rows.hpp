@@ -1,6 +1,7 @@
 // Rows out of JSON and XML: each object or element with values of its own is a row.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -24,8 +25,8 @@ public:
     [[nodiscard]] bool is_empty() const { return open_.back().is_empty; }
     void close();
 
-    /// Whether there are more rows, or names, than any server has.
-    [[nodiscard]] bool is_too_much() const { return is_too_much_; }
+    /// The message for a limit on rows, columns or tables that was exceeded.
+    [[nodiscard]] std::optional<char const*> exceeded_limit() const { return exceeded_limit_; }
     std::vector<Table> take();
 
 private:
@@ -42,7 +43,7 @@ private:
     std::unordered_map<std::string, std::size_t> numbers_;
     std::vector<Open> open_;
     std::size_t rows_ = 0;
-    bool is_too_much_ = false;
+    std::optional<char const*> exceeded_limit_;
 };
 
 }  // namespace ssbroute::formats

@@ -45,8 +45,10 @@ std::string const output =
 
 void expect_all_of_it(std::string const& text) {
     Server server("S");
-    auto const exported = read_export("export.json", find_tables(text), std::nullopt, server);
-    EXPECT_THAT(exported.reported, IsEmpty());
+    auto read = read_export("export.json", find_tables(text), std::nullopt);
+    EXPECT_THAT(read.reported, IsEmpty());
+    auto& exported = read.servers.front();
+    EXPECT_THAT(apply_rows(exported, server), IsEmpty());
 
     auto const instance = server.instance().value();
     EXPECT_EQ(instance.message_forwarding(), MessageForwarding::enabled);

@@ -222,6 +222,16 @@ public:
         return pieces && pieces->size() == divider_.columns();
     }
 
+    [[nodiscard]] bool is_footer(std::string_view line) const {
+        auto const& rule = divider_.rule();
+        if (rule.separator != ' ')
+            return line.find(rule.separator) == std::string_view::npos && reads_like_footer(line);
+        if (!is_padded_ || divider_.columns() == 1 || !reads_like_footer(line)) return false;
+        auto const pieces =
+            divider_.by_place(line.substr(0, line.find_last_not_of(' ') + 1), Measure::characters);
+        return !pieces || pieces->size() == 1;
+    }
+
     void read(std::vector<TextLine> const& lines, Table& table, std::vector<Fault>& faults) const {
         auto const divide = way_to_divide(lines);
         for (auto const& line : lines) {
@@ -313,14 +323,15 @@ std::optional<std::vector<std::string>> header_over_rule(TextLines const& lines)
 
 Table read_ruled(TextLines& lines, std::vector<Fault>& faults) {
     auto const head = *head_at(lines);
-    Table table{lines.here().position(), head.names};
+    Table table{.position = lines.here().position(), .columns = head.names, .is_ruled = true};
     RowReader const reader(head);
     std::vector<TextLine> rows;
     bool after_gap = false;
     // Over the rule, too.
     for (lines = lines.behind(), lines.advance(); !lines.at_end(); lines.advance()) {
         auto const line = lines.here();
-        if (is_blank(line.text) || is_remark(line.text)) {
+        if (is_server_error(line.text)) break;
+        if (is_blank(line.text) || is_remark(line.text) || (!after_gap && reader.is_footer(line.text))) {
             after_gap = true;
             continue;
         }

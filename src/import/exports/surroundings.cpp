@@ -86,10 +86,32 @@ bool is_beginning(std::string_view word, std::string_view rest) {
 
 bool is_row_count(std::string_view line) {
     auto const text = trimmed(line);
-    constexpr std::string_view wide_parenthesis = "\xEF\xBC\x88";
-    if (text.substr(0, wide_parenthesis.size()) == wide_parenthesis)
-        return text.size() > wide_parenthesis.size() && is_digit(text[wide_parenthesis.size()]);
-    return text.size() > 2 && text.front() == '(' && text.back() == ')' && is_digit(text[1]);
+    if (text.empty()) return false;
+    if (is_digit(text.front())) {
+        auto const words = text.substr(std::min(text.find_first_not_of("0123456789"), text.size()));
+        return words.starts_with(" rows ") || words.starts_with(" row ") || words.starts_with(" row(s) ");
+    }
+    bool const is_parenthesized =
+        text.starts_with("\uFF08") || (text.front() == '(' && text.back() == ')' &&
+                                       (is_digit(text[1]) || text.find(')') == text.size() - 1));
+    return (is_parenthesized || text.starts_with("SQLRowCount ")) &&
+           std::any_of(text.begin(), text.end(), is_digit);
+}
+
+bool reads_like_footer(std::string_view text) {
+    text = trimmed(text);
+    auto const has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    if (text.empty() || has("   ") || has("\t") || has("//") || has("NULL")) return false;
+    if (text.back() == '>' || text.starts_with("PS ") ||
+        (has(" ") && text.back() == '.' && !text.ends_with("...")))
+        return true;
+    bool const is_phrase = has(":") || has("\uFF1A") || has("\u884C") ||  // a full-width colon; "rows" in CJK
+                           std::count(text.begin(), text.end(), ' ') >= (is_digit(text.front()) ? 1 : 2);
+    return is_phrase && std::any_of(text.begin(), text.end(), is_digit);
+}
+
+bool is_server_error(std::string_view line) {
+    return line.starts_with("Msg ") && line.find(", Level ") != std::string_view::npos;
 }
 
 bool is_remark(std::string_view line) {

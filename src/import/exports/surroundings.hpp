@@ -14,7 +14,14 @@ bool is_row_count(std::string_view line);
 /// fence, a comment.
 bool is_remark(std::string_view line);
 
-/// Whether that is so of the line in which a byte stands.
+/// Whether text that does not fit the columns of a table reads like a client's footer, in any language: a row
+/// count, a time, a sentence or a prompt.
+bool reads_like_footer(std::string_view text);
+
+/// `Msg 1222, Level 16, State 1`.
+bool is_server_error(std::string_view line);
+
+/// Whether the line that contains this byte is a remark.
 bool is_remark_at(std::string_view text, std::size_t offset);
 
 /// Whether a line begins a statement in T-SQL, or is a command of sqlcmd. People's sentences may begin with

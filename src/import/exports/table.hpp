@@ -12,6 +12,12 @@ inline constexpr std::size_t most_columns = 4096;
 inline constexpr std::size_t most_rows = 500'000;
 inline constexpr auto too_many_rows =
     "expected at most 500,000 rows; leave out what has nothing to do with Service Broker";
+inline constexpr auto too_many_columns =
+    "expected at most 4,096 columns; export only the Service Broker views";
+inline constexpr auto too_many_tables = "expected at most 4,096 tables in one file; split the file";
+/// Added to a complaint about the columns of a table that was printed on a console.
+inline constexpr auto console_advice =
+    "; if the console cut off the table, as PowerShell's Format-Table does, use Export-Csv";
 
 /// Where in a text; lines and columns count from 1, columns in characters.
 struct Position {
@@ -59,6 +65,8 @@ struct Table {
     Nulls nulls = Nulls::shown;
     /// In JSON and XML, where the rows are: `sys.routes`. Empty: at the top.
     std::string name = {};
+    /// Printed with a line of dashes under the header, so limited by the width of a console.
+    bool is_ruled = false;
 };
 
 }  // namespace ssbroute::formats

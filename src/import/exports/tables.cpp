@@ -57,7 +57,8 @@ public:
             if (!has_only_words(line.text) && !is_rule(line.text))
                 words_begin_ = line.offset + line.text.size();
             if (!read_something()) lines_.advance();
-            if (found_.of_views.size() > most_columns) found_.end = {lines_.here().position(), too_many_rows};
+            if (found_.of_views.size() > most_columns)
+                found_.end = {lines_.here().position(), too_many_tables};
         }
         add(single_objects_.take());
         return std::move(found_);
@@ -68,6 +69,12 @@ private:
     bool read_something() {
         auto const line = trimmed(lines_.here().text);
         if (line.empty()) return false;
+        if (is_server_error(line)) {
+            found_.server_error = {
+                lines_.here().position(),
+                fmt::format("an error from the server: {} {}", line, trimmed(lines_.behind().here().text))};
+            return false;
+        }
         if (begins_json(lines_)) return read_json();
         if (begins_xml(lines_)) return read_xml();
         if (line.substr(0, 2) == "\"{" || line.substr(0, 3) == "\"[{" || line.substr(0, 2) == "\"<")
@@ -137,7 +144,9 @@ private:
             found_.of_views.push_back(read_ruled(lines_, found_.faults));
             return true;
         }
-        if (header.size() > 1) found_.others.push_back({lines_.here().position(), header});
+        if (header.size() > 1)
+            found_.others.push_back(
+                {.position = lines_.here().position(), .columns = header, .is_ruled = true});
         lines_ = rule;
         return true;
     }

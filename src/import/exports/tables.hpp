@@ -20,6 +20,8 @@ struct Tables {
     std::optional<Fault> end = std::nullopt;
     /// A line that broken JSON may have lost spaces from.
     std::optional<Fault> warning = std::nullopt;
+    /// An error message that the client printed instead of rows.
+    std::optional<Fault> server_error = std::nullopt;
     /// Where a statement outside the tables changes where messages go: CREATE ROUTE and the like.
     std::optional<Position> changed_at = std::nullopt;
     /// An object in JSON as this program writes it: an import, an instance, a scenario.

@@ -15,13 +15,13 @@ namespace ssbroute::formats {
 namespace {
 
 bool can_be_null(Column column) {
-    constexpr std::array nullable = {
-        Column::remote_service_name, Column::broker_instance,     Column::lifetime,
-        Column::mirror_address,      Column::to_service_name,     Column::to_broker_instance,
-        Column::transmission_status, Column::service_broker_guid, Column::source_database_id,
-        Column::is_initiator,        Column::from_service_name,   Column::port,
-        Column::machine_name};
-    return std::find(nullable.begin(), nullable.end(), column) != nullable.end();
+    constexpr std::array never_null = {Column::view_name,         Column::server_name,
+                                       Column::database_name,     Column::name,
+                                       Column::is_broker_enabled, Column::address,
+                                       Column::contracts,         Column::is_message_forwarding_enabled,
+                                       Column::state_desc,        Column::route_id,
+                                       Column::service_id,        Column::service_queue_id};
+    return std::find(never_null.begin(), never_null.end(), column) == never_null.end();
 }
 
 // `NULL`, `(null)`, `<null>`, `[NULL]`, `\N`.
@@ -90,6 +90,22 @@ Read<std::optional<bool>> RowValues::bit(Column column) const {
     });
 }
 
+Read<std::optional<std::uint32_t>> RowValues::count(Column column) const {
+    return parsed<std::uint32_t>(
+        column, "a whole number", [](std::string_view word) -> std::optional<std::uint32_t> {
+            // Spreadsheets add thousands separators.
+            std::string digits;
+            for (std::size_t i = 0; i < word.size(); ++i)
+                if ((word.size() - i) % 4 != 0 ||
+                    std::string_view(",. '").find(word[i]) == std::string_view::npos)
+                    digits += word[i];
+            std::uint32_t number = 0;
+            auto const* const end = digits.data() + digits.size();
+            auto const result = std::from_chars(digits.data(), end, number);
+            return result.ec == std::errc() && result.ptr == end ? std::optional(number) : std::nullopt;
+        });
+}
+
 Read<std::optional<int>> RowValues::port(Column column) const {
     return parsed<int>(column, "a port from 1 to 65535", [](std::string_view word) -> std::optional<int> {
         constexpr int highest = 65535;
@@ -125,14 +141,17 @@ bool RowValues::has_only_its_database() const {
 std::optional<Fault> RowValues::fault_of_row() const {
     if (missing_) return fault(*missing_, "the row ends before this column");
     for (auto const column :
-         {Column::database_name, Column::name, Column::remote_service_name, Column::broker_instance,
-          Column::address, Column::mirror_address, Column::to_service_name, Column::to_broker_instance}) {
+         {Column::server_name, Column::from_service_name, Column::service_broker_guid, Column::database_name,
+          Column::name, Column::remote_service_name, Column::broker_instance, Column::address,
+          Column::mirror_address, Column::to_service_name, Column::to_broker_instance}) {
         auto const* cell = cells_[place(column)];
         if (cell != nullptr && cell->quoted == Quoted::no &&
             (ends_with(cell->text, "...") || ends_with(cell->text, "\u2026")))
             return fault(
-                column, fmt::format("'{}' is cut off; Format-List and Export-Csv of PowerShell keep it whole",
-                                    shortened(cell->text)));
+                column,
+                fmt::format(
+                    "'{}' is cut off by the console; in PowerShell, use Export-Csv instead of Format-Table",
+                    shortened(cell->text)));
     }
     return std::nullopt;
 }

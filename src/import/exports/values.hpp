@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,6 +30,7 @@ public:
     [[nodiscard]] std::optional<std::string> text(Column column) const;
     [[nodiscard]] Read<std::string> required(Column column) const;
     [[nodiscard]] Read<std::optional<bool>> bit(Column column) const;
+    [[nodiscard]] Read<std::optional<std::uint32_t>> count(Column column) const;
     [[nodiscard]] Read<std::optional<int>> port(Column column) const;
     [[nodiscard]] Read<std::optional<BrokerIdentifier>> guid(Column column) const;
     /// Year 1 is how .NET writes that there is none.

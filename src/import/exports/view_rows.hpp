@@ -3,36 +3,65 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "import/exports/values.hpp"
+#include "model/facts.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
 #include "model/route.hpp"
 
 namespace ssbroute::formats {
 
+struct PropertiesRow {
+    Fact<std::string> version = {};
+    Fact<bool> is_managed_instance = {};
+    Fact<bool> is_sysadmin = {};
+};
+
 struct DatabaseRow {
     std::string name;
     std::optional<BrokerIdentifier> service_broker_guid;
-    Broker broker;
+    DatabaseFacts facts;
+    /// Why the collection query could not read the database, or only its transmission queue.
+    std::optional<std::string> read_error;
+    std::optional<std::string> queue_error;
+};
+
+struct RouteRow {
+    Route route;
+    Place place;
 };
 
 struct ServiceRow {
     ServiceName name;
-    bool has_contract;
+    ServiceFacts facts;
 };
 
-struct EndpointRow {
-    std::optional<int> port;
-    std::optional<MessageForwarding> forwarding;
-    std::optional<std::string> machine_name;
+struct ContractRow {
+    std::string service;
+    std::string contract;
 };
 
-Read<DatabaseRow> database_row(RowValues const& row);
-Read<Route> route_row(RowValues const& row);
-Read<ServiceRow> service_row(RowValues const& row);
-Read<EndpointRow> endpoint_row(RowValues const& row);
+/// A row of sys.transmission_queue.
+struct ExportedMessage {
+    Message message;
+    /// Nothing: NULL, or no such column. Empty: blank.
+    std::optional<std::string> transmission_status;
+    Place place;
+    std::optional<ServiceName> from_service_name;
+    DialogFacts dialog;
+};
+
+Read<PropertiesRow> properties_row(RowValues const& row, Place const& place);
+Read<DatabaseRow> database_row(RowValues const& row, Place const& place);
+Read<RouteRow> route_row(RowValues const& row, Place const& place);
+Read<ServiceRow> service_row(RowValues const& row, Place const& place);
+Read<ContractRow> contract_row(RowValues const& row, Place const& place);
+/// The remote service that is bound.
+Read<std::string> binding_row(RowValues const& row, Place const& place);
+Read<EndpointFacts> endpoint_row(RowValues const& row, Place const& place);
 /// Without its origin database.
-Read<Message> message_row(RowValues const& row);
+Read<ExportedMessage> message_row(RowValues const& row, Place const& place);
 
 }  // namespace ssbroute::formats

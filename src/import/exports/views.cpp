@@ -1,6 +1,8 @@
 #include "import/exports/views.hpp"
 
 #include <algorithm>
+#include <array>
+#include <fmt/format.h>
 
 #include "import/exports/delimited_table.hpp"
 #include "import/exports/text_lines.hpp"
@@ -8,6 +10,17 @@
 
 namespace ssbroute::formats {
 namespace {
+
+// In the order of CatalogueView.
+constexpr std::array<std::string_view, 9> view_names = {"sys.databases",
+                                                        "sys.routes",
+                                                        "sys.services",
+                                                        "sys.service_broker_endpoints",
+                                                        "sys.transmission_queue",
+                                                        "sys.service_contract_usages",
+                                                        "sys.remote_service_bindings",
+                                                        "sys.availability_group_listeners",
+                                                        "server_properties"};
 
 struct ColumnEntry {
     Column column;
@@ -37,6 +50,26 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::transmission_status, "transmission_status"},
     ColumnEntry{Column::is_initiator, "is_initiator"},
     ColumnEntry{Column::from_service_name, "from_service_name"},
+    ColumnEntry{Column::server_name, "server_name"},
+    ColumnEntry{Column::instance_name, "instance_name"},
+    ColumnEntry{Column::product_version, "product_version"},
+    ColumnEntry{Column::engine_edition, "engine_edition"},
+    ColumnEntry{Column::is_sysadmin, "is_sysadmin"},
+    ColumnEntry{Column::is_trustworthy_on, "is_trustworthy_on"},
+    ColumnEntry{Column::has_master_key, "has_master_key"},
+    ColumnEntry{Column::is_master_key_encrypted_by_server, "is_master_key_encrypted_by_server"},
+    ColumnEntry{Column::has_valid_owner, "has_valid_owner"},
+    ColumnEntry{Column::role_desc, "role_desc"},
+    ColumnEntry{Column::read_error, "read_error"},
+    ColumnEntry{Column::queue_error, "queue_error"},
+    ColumnEntry{Column::queue_schema, "queue_schema"},
+    ColumnEntry{Column::queue_name, "queue_name"},
+    ColumnEntry{Column::is_enqueue_enabled, "is_enqueue_enabled"},
+    ColumnEntry{Column::service_name, "service_name"},
+    ColumnEntry{Column::service_contract_name, "service_contract_name"},
+    ColumnEntry{Column::message_count, "message_count"},
+    ColumnEntry{Column::dns_name, "dns_name"},
+    ColumnEntry{Column::ip_address, "ip_address"},
     ColumnEntry{Column::route_id, "route_id"},
     ColumnEntry{Column::service_id, "service_id"},
     ColumnEntry{Column::service_queue_id, "service_queue_id"},
@@ -44,12 +77,27 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::view_name, "catalog_view"},
     ColumnEntry{Column::database_name, "database"},
     ColumnEntry{Column::name, "route_name"},
+    ColumnEntry{Column::database_name, "db"},
+    ColumnEntry{Column::database_name, "db_name"},
+    ColumnEntry{Column::database_name, "current_database"},
+    ColumnEntry{Column::database_name, "current_db"},
+    ColumnEntry{Column::database_name, "catalog_name"},
+    ColumnEntry{Column::server_name, "server"},
+    ColumnEntry{Column::server_name, "sql_instance"},
+    ColumnEntry{Column::server_name, "server_instance"},
+    ColumnEntry{Column::server_name, "@@servername"},
+    ColumnEntry{Column::machine_name, "computer_name"},
+    ColumnEntry{Column::instance_name, "instance"},
+    ColumnEntry{Column::role_desc, "mirroring_role_desc"},
+    ColumnEntry{Column::message_count, "count"},
+    ColumnEntry{Column::message_count, "messages"},
+    ColumnEntry{Column::message_count, "cnt"},
+    ColumnEntry{Column::service_contract_name, "contract_name"},
     // SMO
     ColumnEntry{Column::is_broker_enabled, "broker_enabled"},
     ColumnEntry{Column::remote_service_name, "remote_service"},
     ColumnEntry{Column::lifetime, "expiration_date"},
     ColumnEntry{Column::port, "listener_port"},
-    ColumnEntry{Column::service_queue_id, "queue_name"},
 };
 
 // Whether a header has the letters of a name. What people and tools put between or around them is passed
@@ -73,30 +121,20 @@ bool may_be_header(std::string_view line) {
         return std::search(line.begin(), line.end(), word.begin(), word.end(),
                            [](char a, char b) { return ascii::lower(a) == b; }) != line.end();
     };
-    return has("name") || has("forwarding");
+    return has("name") || has("forwarding") || has("broker");
 }
 
 }  // namespace
 
-std::string_view name(CatalogueView view) {
-    switch (view) {
-        case CatalogueView::databases: return "sys.databases";
-        case CatalogueView::routes: return "sys.routes";
-        case CatalogueView::services: return "sys.services";
-        case CatalogueView::service_broker_endpoints: return "sys.service_broker_endpoints";
-        case CatalogueView::transmission_queue: return "sys.transmission_queue";
-    }
-    return "";
-}
+std::string_view name(CatalogueView view) { return view_names[static_cast<std::size_t>(view)]; }
 
 std::optional<CatalogueView> view_named(std::string_view wanted) {
     wanted = trimmed(wanted);
-    constexpr std::string_view schema = "sys.";
-    for (auto const view : all_views) {
-        auto const known = formats::name(view);
+    for (std::size_t i = 0; i < view_names.size(); ++i) {
+        auto const known = view_names[i];
         if (ascii::equal_without_case(known, wanted) ||
-            ascii::equal_without_case(known.substr(schema.size()), wanted))
-            return view;
+            ascii::equal_without_case(known.substr(known.find('.') + 1), wanted))
+            return static_cast<CatalogueView>(i);
     }
     return std::nullopt;
 }
@@ -141,8 +179,30 @@ std::optional<CatalogueView> view_of(KnownColumns const& columns) {
     if (has_name &&
         columns.has_any({Column::address, Column::mirror_address, Column::route_id, Column::broker_instance}))
         return CatalogueView::routes;
-    if (has_name && columns.has_any({Column::service_id, Column::service_queue_id}))
+    if (has_name && columns.has_any({Column::service_id, Column::service_queue_id, Column::queue_name}))
         return CatalogueView::services;
+    return std::nullopt;
+}
+
+std::optional<std::string> missing_column(std::vector<std::string> const& headers) {
+    KnownColumns const columns(headers);
+    auto const lacks = [&](CatalogueView view, Column column) {
+        return fmt::format("as {}, it lacks the column {}", name(view), name(column));
+    };
+    if (columns.has(Column::hops_remaining)) return std::nullopt;
+    if (columns.has_any({Column::transmission_status, Column::to_broker_instance, Column::from_service_name}))
+        return lacks(CatalogueView::transmission_queue, Column::to_service_name);
+    if (columns.has_any(
+            {Column::remote_service_name, Column::broker_instance, Column::route_id, Column::mirror_address}))
+        return lacks(CatalogueView::routes, columns.has(Column::name) ? Column::address : Column::name);
+    if (columns.has_any({Column::service_broker_guid, Column::is_broker_enabled}))
+        return lacks(CatalogueView::databases, Column::name);
+    if (columns.has_any({Column::service_id, Column::service_queue_id, Column::service_name}))
+        return lacks(CatalogueView::services, columns.has(Column::name) ? Column::service_id : Column::name);
+    if (columns.has(Column::port) || (columns.has(Column::state_desc) && columns.has(Column::name)))
+        return lacks(CatalogueView::service_broker_endpoints, Column::is_message_forwarding_enabled);
+    if (columns.has(Column::name) && columns.count() == columns.size())
+        return lacks(CatalogueView::services, Column::service_id);
     return std::nullopt;
 }
 

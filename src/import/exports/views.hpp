@@ -1,7 +1,6 @@
 // Which catalog view a table is of, by what its headers mean.
 #pragma once
 
-#include <array>
 #include <bitset>
 #include <cstdint>
 #include <initializer_list>
@@ -18,12 +17,12 @@ enum class CatalogueView : std::uint8_t {
     routes,
     services,
     service_broker_endpoints,
-    transmission_queue
+    transmission_queue,
+    service_contract_usages,
+    remote_service_bindings,
+    availability_group_listeners,
+    server_properties,  ///< not a view: values of SERVERPROPERTY
 };
-
-inline constexpr std::array all_views = {CatalogueView::databases, CatalogueView::routes,
-                                         CatalogueView::services, CatalogueView::service_broker_endpoints,
-                                         CatalogueView::transmission_queue};
 
 /// `sys.routes`.
 std::string_view name(CatalogueView view);
@@ -34,6 +33,9 @@ std::optional<CatalogueView> view_named(std::string_view wanted);
 /// The columns that are read, and after them those that only tell a view.
 enum class Column : std::uint8_t {
     view_name,
+    server_name,
+    machine_name,
+    instance_name,
     database_name,
     name,
     service_broker_guid,
@@ -47,13 +49,30 @@ enum class Column : std::uint8_t {
     contracts,
     is_message_forwarding_enabled,
     port,
-    machine_name,
     state_desc,
     to_service_name,
     to_broker_instance,
     transmission_status,
     is_initiator,
     from_service_name,
+    product_version,
+    engine_edition,
+    is_sysadmin,
+    is_trustworthy_on,
+    has_master_key,
+    is_master_key_encrypted_by_server,
+    has_valid_owner,
+    role_desc,
+    read_error,
+    queue_error,
+    queue_schema,
+    queue_name,
+    is_enqueue_enabled,
+    service_name,
+    service_contract_name,
+    message_count,
+    dns_name,
+    ip_address,
     route_id,
     service_id,
     service_queue_id,
@@ -93,6 +112,9 @@ private:
 
 /// The view that has these columns.
 std::optional<CatalogueView> view_of(KnownColumns const& columns);
+
+/// For a table that is not recognized but resembles a view: `as sys.routes, it lacks the column name`.
+std::optional<std::string> missing_column(std::vector<std::string> const& headers);
 
 /// Whether a table is of one of the views, or says in each row of which one it is.
 bool is_of_a_view(std::string const& table_name, std::vector<std::string> const& headers);

@@ -1,4 +1,4 @@
-#include "import/included_files.hpp"
+#include "import/sets/disk.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

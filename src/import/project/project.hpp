@@ -1,0 +1,35 @@
+// SSDT database projects: loading their files, and publishing them to a server.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "files/source.hpp"
+#include "import/sets/file_set.hpp"
+#include "import/tsql/interpreter.hpp"
+#include "model/facts.hpp"
+
+namespace ssbroute::formats {
+
+struct Project {
+    std::string file;
+    std::string database = {};
+    Fact<BrokerChange> broker_option = {};
+    Fact<bool> is_trustworthy = {};
+    ScriptVariables variables = {};
+    std::vector<Source> pre_deployment = {};
+    std::vector<Source> objects = {};
+    std::vector<Source> post_deployment = {};
+    /// Every file that publishing reads, including referenced projects and the targets of `:r`.
+    std::vector<std::string> members = {};
+    std::vector<Reported> reported = {};
+};
+
+/// Loads a .sqlproj and the files that it lists. `variables` override the project's own.
+Expected<Project> load_project(Source const& source, FileSet const& files, ScriptVariables const& variables);
+
+/// Publishes the project to `start.server`, as `start.database`. The database is created if the
+/// server lacks it, and objects replace those of the same name.
+ScriptResult publish(Project const& project, ScriptStart const& start, Servers& servers);
+
+}  // namespace ssbroute::formats

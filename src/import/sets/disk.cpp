@@ -1,0 +1,152 @@
+#include "import/sets/disk.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fmt/format.h>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "files/files.hpp"
+#include "import/sets/file_set.hpp"
+#include "import/sets/folders.hpp"
+#include "import/sets/paths.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path or_current(fs::path const& folder) { return folder.empty() ? fs::path(".") : folder; }
+
+// Paths that were written on Windows often differ in case from the files.
+fs::path with_actual_case(fs::path const& path) {
+    std::error_code fault;
+    fs::path actual;
+    for (auto name : path) {
+        if (!fs::exists(actual / name, fault))
+            for (fs::directory_iterator entry(or_current(actual), fault), end; !fault && entry != end;
+                 entry.increment(fault))
+                if (ascii::equal_without_case(entry->path().filename().string(), name.string()))
+                    name = entry->path().filename();
+        actual /= name;
+    }
+    return actual;
+}
+
+// sqlcmd reads a file relative to the folder in which it was started; many scripts mean the folder that they
+// are in. The result has no text yet.
+Source locate_included(std::string path, std::string const& including) {
+    std::replace(path.begin(), path.end(), '\\', '/');
+    auto const beside = with_actual_case(fs::path(including).parent_path() / path).generic_string();
+    path = with_actual_case(path).generic_string();
+    std::error_code no_matter;
+    if (!fs::exists(path, no_matter)) return {fs::exists(beside, no_matter) ? beside : path, ""};
+    bool const are_two = fs::exists(beside, no_matter) && !fs::equivalent(path, beside, no_matter);
+    if (!are_two) return {path, ""};
+    return {path, "", {fmt::format("{} is read, as sqlcmd does, and not {}", path, beside)}};
+}
+
+// Files and folders, down to `depth` levels. Links are followed, to each folder once.
+Expected<std::vector<std::string>> entries_below(std::string const& folder, std::size_t depth) {
+    std::vector<std::string> entries;
+    std::error_code fault;
+    std::error_code no_matter;
+    std::set<fs::path> visited = {fs::canonical(or_current(folder), no_matter)};
+    fs::recursive_directory_iterator entry(or_current(folder),
+                                           fs::directory_options::follow_directory_symlink, fault);
+    for (; !fault && entry != fs::recursive_directory_iterator(); entry.increment(fault)) {
+        bool const is_ignored = is_ignored_name(entry->path().filename().string());
+        if (is_ignored || static_cast<std::size_t>(entry.depth()) + 1 >= depth ||
+            (entry->is_directory(no_matter) &&
+             !visited.insert(fs::canonical(entry->path(), no_matter)).second))
+            entry.disable_recursion_pending();
+        auto const path = entry->path().generic_string();
+        if (!is_ignored) entries.push_back(path.starts_with("./") ? path.substr(2) : path);
+    }
+    if (fault)
+        return tl::unexpected(
+            Error{entries.empty() ? folder : entries.back(), "cannot read the folder: " + fault.message()});
+    std::sort(entries.begin(), entries.end(), paths::precedes);
+    return entries;
+}
+
+Expected<std::vector<std::string>> matching_entries(std::string const& pattern) {
+    auto const root = with_actual_case(paths::wildcard_root(pattern)).generic_string();
+    std::error_code no_matter;
+    if (!fs::is_directory(or_current(root), no_matter)) return std::vector<std::string>();
+    bool const is_recursive = pattern.find("**") != std::string::npos;
+    auto entries = entries_below(
+        root, is_recursive ? std::string::npos : paths::parts(pattern).size() - paths::parts(root).size());
+    if (entries)
+        std::erase_if(*entries, [&](std::string const& path) { return !paths::matches(pattern, path); });
+    return entries;
+}
+
+// Devices and pipes may have no end. A broken link stays, so that it is reported.
+std::vector<std::string> only_files(std::vector<std::string> entries) {
+    std::error_code no_matter;
+    std::erase_if(entries, [&](std::string const& path) {
+        return fs::exists(path, no_matter) && !fs::is_regular_file(path, no_matter);
+    });
+    return entries;
+}
+
+Expected<std::vector<std::string>> expand_wildcard(std::string const& path) {
+    std::error_code no_matter;
+    if (!paths::has_wildcard(path) || fs::exists(path, no_matter)) return std::vector{path};
+    auto entries = matching_entries(paths::normalized(path));
+    if (entries && entries->empty()) return tl::unexpected(Error{path, "no file matches this wildcard"});
+    return entries;
+}
+
+}  // namespace
+
+Expected<Source> read_included_file(std::string const& path, std::string const& including) {
+    auto source = locate_included(path, including);
+    std::error_code no_matter;
+    if (!fs::is_regular_file(source.name, no_matter))
+        return tl::unexpected(Error{source.name, "expected a readable file"});
+    // A file of this name; - alone would be standard input.
+    auto sources = read_sources({source.name == "-" ? "./-" : source.name}, largest_source);
+    if (!sources) return tl::unexpected(std::move(sources.error()));
+    source.text = std::move(sources->front().text);
+    return in_utf_8(std::move(source));
+}
+
+Expected<std::vector<std::string>> find_matching_files(std::string const& pattern) {
+    return matching_entries(pattern).map(only_files);
+}
+
+Expected<Source> InputReader::read_one(std::string const& path) {
+    auto sources = read_sources({path}, largest_source);
+    if (!sources) return tl::unexpected(std::move(sources.error()));
+    std::error_code fault;
+    auto const canonical = fs::canonical(path, fault);
+    if (!fault) sources->front().name = names_.emplace(canonical.string(), path).first->second;
+    return std::move(sources->front());
+}
+
+Expected<std::vector<Source>> InputReader::read(std::string const& path) {
+    auto const entries = expand_wildcard(path);
+    if (!entries) return tl::unexpected(entries.error());
+    std::vector<Source> sources;
+    for (auto const& entry : *entries) {
+        std::error_code no_matter;
+        bool const is_folder = entry != "-" && fs::is_directory(entry, no_matter);
+        Expected<std::vector<std::string>> files = std::vector{entry};
+        if (is_folder) files = entries_below(entry, std::string::npos).map(only_files);
+        if (!files) return tl::unexpected(files.error());
+        if (files->empty()) return tl::unexpected(Error{entry, "the folder is empty"});
+        for (auto const& file : *files) {
+            auto source = is_folder && !has_input_extension(file) ? Source{file, ""} : read_one(file);
+            if (!source) return tl::unexpected(source.error());
+            if (is_folder) source->folder = entry;
+            sources.push_back(std::move(*source));
+        }
+    }
+    return sources;
+}
+
+}  // namespace ssbroute::formats

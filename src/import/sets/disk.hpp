@@ -1,0 +1,32 @@
+// Input files on disk. The browser build has none of this.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "files/source.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::formats {
+
+/// The file that `:r` names: relative to the working directory, or else to the including file. Case is
+/// ignored if there is no exact match.
+Expected<Source> read_included_file(std::string const& path, std::string const& including);
+
+/// The files that match a wildcard pattern, in path order.
+Expected<std::vector<std::string>> find_matching_files(std::string const& pattern);
+
+/// Reads the paths of a command line. A file keeps its first name, however it is spelled later.
+class InputReader {
+public:
+    /// Reads a file, a folder, the matches of a wildcard, or `-`.
+    Expected<std::vector<Source>> read(std::string const& path);
+
+private:
+    Expected<Source> read_one(std::string const& path);
+
+    std::map<std::string, std::string> names_;  // by canonical path
+};
+
+}  // namespace ssbroute::formats

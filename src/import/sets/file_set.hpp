@@ -1,0 +1,45 @@
+// The files that a script or a project can refer to.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "files/source.hpp"
+#include "import/import.hpp"
+#include "import/tsql/sqlcmd.hpp"
+
+namespace ssbroute::formats {
+
+/// The file system, if the options give access to one, and then the given sources. Refers to its arguments.
+class FileSet {
+public:
+    FileSet(std::vector<InstanceSources> const& sources, ImportOptions const& options);
+
+    /// The file at this path, in UTF-8. Case is ignored.
+    [[nodiscard]] Expected<Source> read(std::string const& path) const;
+    /// Resolves `:r` as sqlcmd does, then from the including file, then by a file name that only one source
+    /// has.
+    [[nodiscard]] ReadIncluded as_sqlcmd() const;
+    /// Resolves `:r` from the including file first, as the build of a database project does.
+    [[nodiscard]] ReadIncluded as_project() const;
+    /// The files that match a normalized pattern, in path order.
+    [[nodiscard]] Expected<std::vector<std::string>> matching(std::string const& pattern) const;
+
+private:
+    [[nodiscard]] Source const* find(std::string const& path) const;
+    [[nodiscard]] Expected<Source> included(std::string const& path, std::string const& including) const;
+
+    ImportOptions const& options_;
+    std::map<std::string, Source const*> by_path_;
+    std::multimap<std::string, Source const*> by_file_name_;
+};
+
+/// The source in UTF-8, with a remark if its encoding had to be guessed.
+Expected<Source> in_utf_8(Source source);
+
+/// Every file that a script in UTF-8 includes with `:r`, directly or not.
+std::vector<std::string> included_by(Source const& script, ScriptVariables& variables,
+                                     ReadIncluded const& read_included);
+
+}  // namespace ssbroute::formats

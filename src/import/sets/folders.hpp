@@ -1,0 +1,30 @@
+// Which files of a folder are input.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "import/sets/paths.hpp"
+
+namespace ssbroute::formats {
+
+/// Hidden files and folders, and installed packages.
+inline bool is_ignored_name(std::string_view name) { return name.starts_with('.') || name == "node_modules"; }
+
+/// A file that must be T-SQL.
+inline bool has_script_extension(std::string_view path) {
+    auto const extension = paths::extension(path);
+    return extension == ".sql" || extension == ".tsql" || extension == ".ddl";
+}
+
+inline bool is_project_file(std::string_view path) { return paths::extension(path) == ".sqlproj"; }
+
+/// The content of any other file in a folder is not needed.
+inline bool has_input_extension(std::string_view path) {
+    constexpr std::array of_exports = {".csv", ".json", ".out", ".rpt", ".tsv", ".txt", ".xml"};
+    return has_script_extension(path) || is_project_file(path) ||
+           std::find(of_exports.begin(), of_exports.end(), paths::extension(path)) != of_exports.end();
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,49 @@
+// The first step of an import: which of the given files count, in which order, and what each one is.
+#pragma once
+
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "import/exports/exports.hpp"
+#include "import/import.hpp"
+#include "import/project/project.hpp"
+#include "import/recogniser.hpp"
+#include "import/sets/file_set.hpp"
+
+namespace ssbroute::formats {
+
+/// A file that is not applied by itself.
+struct Skipped {
+    std::string reason;
+    /// The project or script that reads it instead.
+    std::string part_of = {};
+};
+
+struct InputFile {
+    Source const* source = nullptr;
+    /// Empty only while the inputs are being selected.
+    std::variant<std::monostate, Skipped, ScriptText, Export, Json, Project> content = {};
+    /// Set by assign_servers: one for each server of an export, otherwise one. Empty for rows that are not
+    /// used.
+    std::vector<std::string> servers = {};
+};
+
+/// The files that were given for one server, or for none.
+struct InputGroup {
+    /// Empty if no server was named.
+    std::string server;
+    bool is_live = false;
+    std::vector<InputFile> inputs = {};
+};
+
+/// The variables that every script starts with.
+ScriptVariables initial_variables(ImportOptions const& options);
+
+/// Parses the sources, and marks duplicates, members of projects, included scripts and unrelated files of
+/// folders as skipped. The result refers to `sources`.
+Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> const& sources,
+                                                FileSet const& files, ImportOptions const& options,
+                                                std::vector<Reported>& reported);
+
+}  // namespace ssbroute::formats
