@@ -16,17 +16,13 @@ namespace ssbroute::formats {
 namespace {
 
 namespace fs = std::filesystem;
+using system::status_of;
 
 tl::unexpected<Error> write_error(std::string const& path, std::string const& cause) {
     return tl::unexpected(Error{path, "could not be written: " + cause});
 }
 
 std::string last_system_error() { return std::generic_category().message(errno); }
-
-fs::file_status status_of(fs::path const& path) {
-    std::error_code ignored;
-    return fs::status(path, ignored);
-}
 
 bool is_input(std::string const& path) {
     auto const inputs = recorded_inputs();

@@ -2,11 +2,15 @@
 #pragma once
 
 #include <cstdio>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <system_error>
 
 namespace ssbroute::system {
+
+/// Like std::filesystem::status, but also recognizes Windows devices such as NUL.
+std::filesystem::file_status status_of(std::filesystem::path const& path);
 
 /// Whether the stream is connected to the file at `path`.
 bool is_open_as(std::FILE* stream, std::string const& path);

@@ -35,6 +35,11 @@ bool write_to_disk(int descriptor, std::string_view text) {
 
 }  // namespace
 
+std::filesystem::file_status status_of(std::filesystem::path const& path) {
+    std::error_code ignored;
+    return std::filesystem::status(path, ignored);
+}
+
 bool is_open_as(std::FILE* stream, std::string const& path) {
     FileStatus opened{};
     FileStatus named{};

@@ -30,6 +30,13 @@ bool write_to_disk(int descriptor, std::string_view text) {
 
 }  // namespace
 
+std::filesystem::file_status status_of(std::filesystem::path const& path) {
+    std::error_code ignored;
+    if (std::filesystem::absolute(path, ignored).native().starts_with(LR"(\\.\)"))
+        return std::filesystem::file_status(std::filesystem::file_type::character);
+    return std::filesystem::status(path, ignored);
+}
+
 bool is_open_as(std::FILE* stream, std::string const& path) {
     auto const opened = file_identity(reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(stream))));
     if (!opened) return false;
