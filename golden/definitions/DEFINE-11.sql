@@ -4,7 +4,7 @@ USE Sales;
 -- taken
 CREATE ROUTE Parts WITH ADDRESS = 'TCP://one.example:4022';
 
--- refused: DEFINE-11
+-- refused: DEFINE-11 (2714)
 CREATE ROUTE Parts WITH ADDRESS = 'TCP://two.example:4022';
 
 -- In another database the name is free.

@@ -3,28 +3,32 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <optional>
 #include <set>
 #include <span>
 #include <string_view>
+#include <utility>
 
-#include "import/catalog/lifetime.hpp"
 #include "import/catalog/servers.hpp"
-#include "import/sqlcmd_text.hpp"
 #include "model/ascii.hpp"
 #include "model/built_in_services.hpp"
 #include "model/tsql_text.hpp"
+#include "routing/route_definition.hpp"
+#include "sql/script.hpp"
+#include "sql/statements.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
-constexpr std::int64_t longest_lifetime = 2147483647;
+bool is_named(Database const& database, std::string_view name) {
+    return ascii::equal_without_case(database.name, name);
+}
 
-std::string identifier(std::string_view name) { return for_sqlcmd("[" + doubled(name, ']') + "]"); }
-std::string constant(std::string_view text) { return for_sqlcmd("N'" + doubled(text, '\'') + "'"); }
-
-std::string comment(std::string_view text) { return for_sqlcmd(tsql_comment(text)); }
+bool ships_with_msdb(ServiceName const& service) {
+    auto const& name = service.text();
+    return name == "InternalMailService" || name == "ExternalMailService" ||
+           name == "syspolicy_event_listener";
+}
 
 bool is_auto_created_local(Route const& route) {
     return route.name == "AutoCreatedLocal" && !route.remote_service_name && !route.broker_instance &&
@@ -40,164 +44,196 @@ std::optional<int> port_of(Address const& address) {
     return port;
 }
 
-class Writer {
-public:
-    explicit Writer(UtcTime now) : now_(now) {}
-
-    void write(std::vector<ImportedInstance> const& instances);
-    TsqlScript take() { return std::move(script_); }
-
-private:
-    void line(std::string_view text) {
-        script_.text += text;
-        script_.text += '\n';
-    }
-    void end_batch() { line("GO"); }
-    void leave_out(std::string text) {
-        line(comment(text));
-        script_.left_out.push_back(std::move(text));
-    }
-
-    void write(ImportedInstance const& one);
-    void write_endpoint(ImportedInstance const& one);
-    void write_database(Database const& database, Background const& background);
-    void write_routes(Database const& database);
-    void write_route(Route const& route);
-
-    UtcTime now_;
-    TsqlScript script_;
-};
-
-void Writer::write(std::vector<ImportedInstance> const& instances) {
-    line(comment(fmt::format("LIFETIME counts from {}", now_.text())));
-    auto const header = script_.text.size();
-    for (auto const& one : instances) {
-        bool const is_local = ascii::equal_without_case(one.name, local_server);
-        if (instances.size() > 1 || !is_local) line(sqlcmd_connect(one.name));
-        auto const nothing_of_it = script_.text.size();
-        write(one);
-        // An instance is there only if something is done in it.
-        if (script_.text.size() == nothing_of_it) line("USE [msdb];\nGO");
-    }
-    script_.text.insert(header, sqlcmd_definitions(script_.text));
-}
-
-void Writer::write(ImportedInstance const& one) {
-    write_endpoint(one);
-    for (auto const& service : one.instance.pending_route_requests())
-        leave_out(fmt::format("the request for a route to '{}' is pending", service.text()));
-    for (auto const& database : one.instance.databases()) write_database(database, one.background);
-}
-
-void Writer::write_endpoint(ImportedInstance const& one) {
+// Addresses that rest on an assumed port do not count.
+std::span<Address const> given_addresses(ImportedInstance const& one) {
     auto const& assumptions = one.background.assumptions;
     bool const is_port_assumed =
         std::any_of(assumptions.begin(), assumptions.end(),
                     [](Assumption const& assumption) { return assumption.unknown == Unknown::port; });
-    auto const addresses = is_port_assumed ? std::span<Address const>() : one.instance.addresses();
-    bool const forwards = one.instance.message_forwarding() == MessageForwarding::enabled;
-    std::optional<int> port;
-    for (auto const& address : addresses)
-        if (!port) port = port_of(address);
-    auto const forwarding = fmt::format("MESSAGE_FORWARDING = {}", forwards ? "ENABLED" : "DISABLED");
-    if (port) {
-        line(fmt::format(
-            "CREATE ENDPOINT [ServiceBrokerEndpoint] STATE = STARTED AS TCP (LISTENER_PORT = {}) FOR "
-            "SERVICE_BROKER ({});",
-            *port, forwarding));
-        end_batch();
-    } else if (forwards) {
-        line(fmt::format("ALTER ENDPOINT [ServiceBrokerEndpoint] FOR SERVICE_BROKER ({});", forwarding));
-        end_batch();
-    }
-
-    // What such an endpoint gives.
-    Servers servers;
-    servers.named(one.name).set_endpoint(port, std::nullopt);
-    auto const given = servers.named(one.name).instance().value();
-    for (auto const& address : addresses)
-        if (!given.is_own_address(address))
-            leave_out(fmt::format("{} is an address of the instance", address.text()));
-    for (auto const& address : given.addresses())
-        if (!one.instance.is_own_address(address))
-            leave_out(fmt::format("{} is no address of the instance", address.text()));
+    return is_port_assumed ? std::span<Address const>() : one.instance.addresses();
 }
 
-void Writer::write_database(Database const& database, Background const& background) {
-    bool const is_there_already =
-        database.name == "msdb" || ascii::equal_without_case(database.name, "master");
-    auto const name = identifier(database.name);
-    if (!is_there_already) {
-        line(fmt::format("CREATE DATABASE {};", name));
-        end_batch();
+class InstanceWriter {
+public:
+    InstanceWriter(ImportedInstance const& source, UtcTime now, sql::Script& script,
+                   std::vector<std::string>& left_out)
+        : source_(source), now_(now), script_(script), left_out_(left_out) {
+        for (auto const& one : source.background.services_without_contract)
+            without_contract_.emplace(one.database, one.service);
     }
-    if (database.service_broker_guid)
-        leave_out(fmt::format("the identifier of database '{}' is {}", database.name,
-                              database.service_broker_guid->text()));
-    if (database.broker == Broker::disabled) {
-        line(fmt::format("ALTER DATABASE {} SET DISABLE_BROKER;", name));
-        end_batch();
+
+    void write();
+
+private:
+    void leave_out(std::string text) {
+        script_.comment("Not reproduced: " + text);
+        left_out_.push_back(std::move(text));
     }
-    auto const before = script_.text.size();
-    line(fmt::format("USE {};", name));
-    end_batch();
-    auto const nothing_in_it = script_.text.size();
-    auto const& without = background.services_without_contract;
+    [[nodiscard]] ServerFacts const& facts() const { return source_.background.facts; }
+    [[nodiscard]] bool is_managed() const { return is_known_to_be(facts().is_managed_instance, true); }
+
+    void write_endpoint();
+    void compare_addresses(std::optional<int> port);
+    void write_database(Database const& database);
+    void write_broker(Database const& database);
+    void write_services(Database const& database);
+    void write_routes(Database const& database);
+    void write_route(sql::CreateRoute const& change);
+
+    ImportedInstance const& source_;
+    UtcTime now_;
+    sql::Script& script_;
+    std::vector<std::string>& left_out_;
+    std::set<std::pair<std::string, std::string>> without_contract_;
+};
+
+void InstanceWriter::write() {
+    write_endpoint();
+    for (auto const& service : source_.instance.pending_route_requests())
+        leave_out(fmt::format("the request for a route to '{}' is pending", service.text()));
+    for (auto const& database : source_.instance.databases()) write_database(database);
+}
+
+void InstanceWriter::write_endpoint() {
+    constexpr int conventional_port = 4022;
+    if (is_managed()) return leave_out("Azure manages the endpoint of a managed instance");
+    std::optional<int> port;
+    for (auto const& address : given_addresses(source_))
+        if (!port) port = port_of(address);
+    compare_addresses(port);
+    auto const forwarding = source_.instance.message_forwarding();
+    if (!port && forwarding == MessageForwarding::disabled) return;
+    if (!port) leave_out(fmt::format("the endpoint's port was not given; using {}", conventional_port));
+    auto const& endpoint = facts().endpoint;
+    script_.comment("An existing endpoint keeps its name, port and state.");
+    script_.add_if(
+        sql::has_no_endpoint,
+        sql::create_endpoint(endpoint.name ? std::string_view(endpoint.name->value) : sql::new_endpoint_name,
+                             endpoint.state ? endpoint.state->value : EndpointState::started,
+                             port.value_or(conventional_port), forwarding));
+    if (forwarding == MessageForwarding::enabled) script_.add(sql::set_forwarding(std::nullopt, forwarding));
+    script_.end_batch();
+}
+
+// Lists the differences between the instance's addresses and those that an endpoint on this port gives.
+void InstanceWriter::compare_addresses(std::optional<int> port) {
+    Servers servers;
+    servers.named(source_.name).set_endpoint(port, std::nullopt);
+    auto const scripted = servers.named(source_.name).instance().value();
+    for (auto const& address : given_addresses(source_))
+        if (!scripted.is_own_address(address))
+            leave_out(fmt::format("{} is an address of the instance", address.text()));
+    for (auto const& address : scripted.addresses())
+        if (!source_.instance.is_own_address(address))
+            leave_out(fmt::format("{} is not an address of the instance", address.text()));
+}
+
+void InstanceWriter::write_database(Database const& database) {
+    script_.blank_line();
+    if (is_named(database, "model"))
+        return leave_out("system database 'model' is the template for new databases");
+    if (auto const known = facts().databases.find(database.name);
+        known != facts().databases.end() && known->second.is_unreadable)
+        return leave_out(fmt::format("the export could not read database '{}'", database.name));
+    if (is_named(database, "master") && database.routes.as_given().empty() &&
+        std::all_of(database.services.begin(), database.services.end(), is_built_in))
+        return leave_out("system database 'master' has no routes or user services");
+    if (!is_named(database, "master") && !is_named(database, "msdb") && !is_named(database, "tempdb")) {
+        script_.add(fmt::format("CREATE DATABASE {};", tsql_name(database.name)));
+        script_.end_batch();
+    }
+    write_broker(database);
+    script_.use(database.name);
+    write_services(database);
+    write_routes(database);
+    script_.end_batch();
+}
+
+void InstanceWriter::write_broker(Database const& database) {
+    if (auto const& guid = database.service_broker_guid)
+        leave_out(fmt::format("the broker GUID of database '{}' is {}", database.name,
+                              is_stand_in(*guid) ? "unknown" : guid->text()));
+    if (database.broker == Broker::enabled) return;
+    if (is_managed() || is_named(database, "master") || is_named(database, "tempdb"))
+        return leave_out(fmt::format("the broker of database '{}' is disabled", database.name));
+    if (is_named(database, "msdb"))
+        script_.comment("Caution: this disables Database Mail. Stop SQL Server Agent first.");
+    script_.add(sql::set_database_option(database.name, "DISABLE_BROKER"));
+    script_.end_batch();
+}
+
+// Queues are numbered because service names are case-sensitive and queue names usually are not.
+void InstanceWriter::write_services(Database const& database) {
+    std::size_t queues = 0;
     for (auto const& service : database.services) {
         if (is_built_in(service)) continue;
-        ServiceOfDatabase const one{database.name, service.text()};
-        bool const has_contract = std::find(without.begin(), without.end(), one) == without.end();
-        auto const service_name = identifier(service.text());
-        line(fmt::format("CREATE QUEUE {};", service_name));
-        line(fmt::format("CREATE SERVICE {0} ON QUEUE {0}{1};", service_name,
-                         has_contract ? " ([DEFAULT])" : ""));
-    }
-    write_routes(database);
-    if (script_.text.size() != nothing_in_it) return end_batch();
-    script_.text.resize(before);
-    // Where there is nothing in it, no statement shows that it is there.
-    if (ascii::equal_without_case(database.name, "master"))
-        leave_out("database 'master' is there, with no routes");
-}
-
-void Writer::write_routes(Database const& database) {
-    auto routes = database.routes.as_given();
-    // A new database has it, as its first one; master has none.
-    bool const is_new = !routes.empty() && is_auto_created_local(*routes.front());
-    bool const is_master = ascii::equal_without_case(database.name, "master");
-    if (!is_master && is_new) routes.erase(routes.begin());
-    if (!is_master && !is_new) line("DROP ROUTE [AutoCreatedLocal];");
-    for (auto const* route : routes) write_route(*route);
-}
-
-void Writer::write_route(Route const& route) {
-    std::vector<std::string> options;
-    if (route.remote_service_name)
-        options.push_back("SERVICE_NAME = " + constant(route.remote_service_name->text()));
-    if (route.broker_instance)
-        options.push_back("BROKER_INSTANCE = " + constant(route.broker_instance->text()));
-    if (route.lifetime) {
-        auto const seconds = seconds_between(now_, *route.lifetime);
-        if (seconds < 1) {
-            leave_out(fmt::format("route '{}' has expired at {}", route.name, route.lifetime->text()));
-            return;
+        if (is_named(database, "msdb") && ships_with_msdb(service)) {
+            leave_out(fmt::format("service '{}' ships with msdb", service.text()));
+            continue;
         }
-        if (seconds > longest_lifetime)
-            leave_out(fmt::format("route '{}' lives until {}, beyond the largest LIFETIME", route.name,
-                                  route.lifetime->text()));
-        options.push_back(fmt::format("LIFETIME = {}", std::min(seconds, longest_lifetime)));
+        script_.add(fmt::format("CREATE QUEUE ServiceQueue{};", ++queues));
+        script_.add(
+            fmt::format("CREATE SERVICE {} ON QUEUE ServiceQueue{}{};", tsql_name(service.text()), queues,
+                        without_contract_.contains({database.name, service.text()}) ? "" : " ([DEFAULT])"));
     }
-    options.push_back("ADDRESS = " + constant(route.address.text()));
-    if (route.mirror_address) options.push_back("MIRROR_ADDRESS = " + constant(route.mirror_address->text()));
-    line(fmt::format("CREATE ROUTE {} WITH {};", identifier(route.name), fmt::join(options, ", ")));
+}
+
+void InstanceWriter::write_routes(Database const& database) {
+    auto routes = database.routes.as_given();
+    // Every new database except master has AutoCreatedLocal as its first route.
+    if (!is_named(database, "master")) {
+        if (!routes.empty() && is_auto_created_local(*routes.front()))
+            routes.erase(routes.begin());
+        else
+            script_.add("DROP ROUTE AutoCreatedLocal;");
+    }
+    for (auto const* route : routes) write_route({database.name, *route});
+}
+
+void InstanceWriter::write_route(sql::CreateRoute const& change) {
+    auto const& route = change.route;
+    if (route.lifetime && *route.lifetime < now_.after_seconds(1))
+        return leave_out(fmt::format("route '{}' {} at {}", route.name,
+                                     *route.lifetime > now_ ? "expires within a second," : "expired",
+                                     route.lifetime->text()));
+    if (route.lifetime && *route.lifetime > now_.after_seconds(sql::longest_lifetime))
+        leave_out(fmt::format("route '{}' expires at {}, beyond the maximum LIFETIME", route.name,
+                              route.lifetime->text()));
+    auto const statement = sql::statement(change, now_);
+    auto const violations = refusals(definition_of(route));
+    if (violations.empty() && !sql::has_placeholder(change)) return script_.add(statement);
+    leave_out(violations.empty()
+                  ? fmt::format("route '{}' needs a broker GUID that was not given", route.name)
+                  : fmt::format("SQL Server rejects route '{}' ({}: {})", route.name,
+                                id(violations.front().rule), violations.front().message));
+    script_.commented_out([&] { script_.add(statement); });
 }
 
 }  // namespace
 
 TsqlScript write_tsql(std::vector<ImportedInstance> const& instances, UtcTime now) {
-    Writer writer(now);
-    writer.write(instances);
-    return writer.take();
+    sql::Script script("a copy of the routing configuration, for a new test server.");
+    script.comment(
+        "Run it with sqlcmd, or in SSMS with Query > SQLCMD Mode. It stops at the first batch that fails.");
+    script.comment("Queues and contracts are placeholders, and security settings are not copied.");
+    script.comment(fmt::format("LIFETIME counts from {}.", now.text()));
+    script.require_sqlcmd_mode();
+    std::vector<std::string> left_out;
+    for (auto const& one : instances) {
+        auto const write = [&] {
+            if (instances.size() > 1 || !ascii::equal_without_case(one.name, local_server))
+                script.connect(one.name);
+            InstanceWriter(one, now, script, left_out).write();
+        };
+        if (sql::is_connectable(one.name)) {
+            write();
+            continue;
+        }
+        left_out.push_back(fmt::format("sqlcmd cannot connect to the name '{}'", one.name));
+        script.comment("Not reproduced: " + left_out.back());
+        script.commented_out(write);
+    }
+    return {script.text(), std::move(left_out)};
 }
 
 }  // namespace ssbroute::formats

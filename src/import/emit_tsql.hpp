@@ -11,14 +11,13 @@ namespace ssbroute::formats {
 
 struct TsqlScript {
     std::string text;
-    /// What T-SQL cannot say of the instances; it stands in comments of the text too.
+    /// What the script does not reproduce. Each item is also a comment in the text.
     std::vector<std::string> left_out;
 };
 
-/// A script for sqlcmd that makes the instances' databases, services and routes, with LIFETIME in seconds
-/// from `now`. Importing it as of `now` gives the same instances, except for what is left out: identifiers of
-/// databases, pending requests, a master with nothing in it, routes that have expired by `now`, fractions of
-/// seconds, addresses that no endpoint gives. A route that the server would refuse stands in it as it is.
+/// A SQLCMD script that creates the instances' databases, services and routes on new servers, and stops at
+/// the first error. Importing it as of `now` gives the same instances, apart from fractions of seconds and
+/// the items in `left_out`.
 TsqlScript write_tsql(std::vector<ImportedInstance> const& instances, UtcTime now);
 
 }  // namespace ssbroute::formats

@@ -240,7 +240,7 @@ TEST(Import, AMessageWhoseDatabaseIsDroppedInTheEndIsLeftOut) {
     auto const result = import_all({{"a.sql",
                                      "CREATE DATABASE Demo\nGO\nUSE Demo\nDECLARE @h uniqueidentifier\n"
                                      "BEGIN DIALOG @h FROM SERVICE A TO SERVICE 'B'\nGO\n"
-                                     "USE master\nGO\nDROP DATABASE Demo\n"}})
+                                     "USE master\nGO\nDROP DATABASE Demo CREATE DATABASE Next\n"}})
                             .value();
     EXPECT_THAT(result.messages, IsEmpty());
     EXPECT_THAT(said(result),

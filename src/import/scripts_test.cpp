@@ -228,7 +228,7 @@ TEST(Scripts, AnUnknownRouteIsAlteredInTheMiddle) {
         imported_script(R"(USE Sales CREATE ROUTE A WITH SERVICE_NAME = 'A', ADDRESS = 'TCP://a:1'
 ALTER ROUTE Missing WITH ADDRESS = 'TCP://m:1' ALTER ROUTE A WITH ADDRESS = 'TCP://b:1'
 CREATE ROUTE C WITH SERVICE_NAME = 'C', ADDRESS = 'TCP://c:1' DROP ROUTE AutoCreatedLocal)");
-    EXPECT_THAT(errors(import), ElementsAre(HasSubstr("2: message 15151: there is no route 'Missing'")));
+    EXPECT_THAT(errors(import), ElementsAre(HasSubstr("2: message 15151: route 'Missing' does not exist")));
     EXPECT_EQ(outgoing(instance(import), "Sales", "A"), "send TCP://b:1");
     EXPECT_EQ(outgoing(instance(import), "Sales", "C"), "send TCP://c:1");
     EXPECT_EQ(outgoing(instance(import), "Sales", "B"), "delay");  // MATCH-7
@@ -240,7 +240,7 @@ IF NOT EXISTS (SELECT * FROM sys.routes WHERE name = N'OrdersRoute')
     CREATE ROUTE OrderRoute WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://a:1')"};
     EXPECT_THAT(errors(imported({script})), SizeIs(0));
     auto const twice = imported({script, script});
-    EXPECT_THAT(errors(twice), ElementsAre(HasSubstr("3: DEFINE-11: there is a route 'OrderRoute'")));
+    EXPECT_THAT(errors(twice), ElementsAre(HasSubstr("3: message 2714: DEFINE-11: route 'OrderRoute'")));
     EXPECT_EQ(instance(twice).database("Sales")->routes.size(), 2U);
 }
 

@@ -114,7 +114,10 @@ void Script::add_if(std::string_view condition, std::string_view statement) {
     line(fmt::format("{}{}", indentation, statement));
 }
 
-void Script::end_batch() { line("GO"); }
+void Script::end_batch() {
+    line("GO");
+    use_prefix_.clear();
+}
 
 void Script::begin_try() {
     line("BEGIN TRY");
@@ -144,7 +147,6 @@ GO
 }
 
 void Script::connect(std::string_view server) {
-    use_prefix_.clear();
     if (!is_connectable(server)) return line(":connect <server>");
     bool const needs_quotes = server.find_first_of(" '") != std::string_view::npos;
     line(needs_quotes ? fmt::format(":connect \"{}\"", server) : fmt::format(":connect {}", server));

@@ -25,7 +25,7 @@ public:
     void comment(std::string_view prose);
     void blank_line();
 
-    /// Sets the database of the statements that follow.
+    /// Sets the database for the rest of the batch.
     void use(std::string_view database);
     void add(std::string_view statement);
     /// An empty condition always holds.

@@ -43,7 +43,7 @@ SQL
     [ "$(routes_of Sales)" = "AutoCreatedLocal LOCAL
 OrderPartsRoute TCP://host2.example:4022" ]
     [ "$(routes_of msdb)" = "AutoCreatedLocal LOCAL" ]
-    [ "$(json "d['messages']")" = "[{'instance': '(local)', 'origin_database': 'Sales', 'to_service_name': 'OrderParts', 'from_service_name': 'Orders'}]" ]
+    [ "$(json "d['messages']")" = "[{'instance': '(local)', 'origin_database': 'Sales', 'to_service_name': 'OrderParts', 'from_service_name': 'Orders', 'dialog': {'source': 'dialog', 'contract': 'DEFAULT', 'is_encrypted': True}}]" ]
     [ "$(json "[(r['file'], r['line'], r['column'], r['severity']) for r in d['reported']]")" = \
         "[('routes.sql', 1, 1, 'note'), ('routes.sql', 4, 1, 'error')]" ]
 }
@@ -53,7 +53,7 @@ OrderPartsRoute TCP://host2.example:4022" ]
     imported routes.sql
     [ "${#stderr_lines[@]}" -eq 3 ]
     [[ ${stderr_lines[1]} == *"routes.sql:1:1: note: database 'Sales' is assumed to exist"* ]]
-    [[ ${stderr_lines[2]} == *"routes.sql:4:1: note: message 15151: there is no route 'Missing' in database 'Sales', as far as is known" ]]
+    [[ ${stderr_lines[2]} == *"routes.sql:4:1: note: message 15151: route 'Missing' does not exist in database 'Sales', according to the given files" ]]
 }
 
 @test "what a file was taken for is told" {
@@ -130,7 +130,7 @@ R TCP://a:1" ]
     [ "${#stderr_lines[@]}" -eq 1 ]
     [ -z "$(routes_of Sales)" ]
     imported bare.sql
-    [[ $stderr == *"there is no USE before this"* ]]
+    [[ $stderr == *"no USE precedes this"* ]]
 }
 
 @test "what the server would refuse has no effect, but with --lenient" {
@@ -176,8 +176,8 @@ CSV
     local first
     first=$(json "[i['instance'] for i in d['instances']]")
     imported --emit tsql routes.sql
-    contains "CREATE DATABASE [Sales];" "USE [Sales];" \
-        "CREATE ROUTE [OrderPartsRoute] WITH SERVICE_NAME = N'OrderParts', LIFETIME = 86400, ADDRESS = N'TCP://host2.example:4022';"
+    contains "CREATE DATABASE Sales;" "USE Sales;" \
+        "CREATE ROUTE OrderPartsRoute WITH SERVICE_NAME = 'OrderParts', LIFETIME = 86400, ADDRESS = 'TCP://host2.example:4022';"
     echo "$output" >emitted.sql
     imported emitted.sql
     [ "${#stderr_lines[@]}" -eq 1 ]
@@ -189,8 +189,8 @@ CSV
 {"databases": [{"name": "msdb", "service_broker_guid": "0f0e0d0c-0b0a-0908-0706-050403020100"}]}
 JSON
     imported --emit tsql known.json
-    [[ $stderr == *"the identifier of database 'msdb' is 0f0e0d0c-0b0a-0908-0706-050403020100"* ]]
-    contains "-- the identifier of database 'msdb'" "DROP ROUTE [AutoCreatedLocal];"
+    [[ $stderr == *"the broker GUID of database 'msdb' is 0f0e0d0c-0b0a-0908-0706-050403020100"* ]]
+    contains "-- Not reproduced: the broker GUID of database 'msdb'" "DROP ROUTE AutoCreatedLocal;"
 }
 
 @test "--queries prints the T-SQL that collects what is needed" {
@@ -232,7 +232,7 @@ EXEC sp_executesql @s, N'@s nvarchar(max)', @s = @s
 SQL
     run --separate-stderr ssbroute import endless.sql
     show
-    [[ $stderr == *"the script does too much to be followed"* ]]
+    [[ $stderr == *"the script exceeds the evaluation limit"* ]]
 }
 
 @test "an input is asked for" {

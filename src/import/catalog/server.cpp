@@ -44,11 +44,11 @@ Complaints without_effect(std::string message) { return {{Severity::error, std::
 // What the server would only say if there is nothing that was not given.
 Complaints without_effect_unless(bool is_unknown, std::string message) {
     if (!is_unknown) return without_effect(std::move(message));
-    return {{Severity::error, std::move(message) + ", as far as is known", Certainty::assumed}};
+    return {{Severity::error, std::move(message) + ", according to the given files", Certainty::assumed}};
 }
 
 Complaints no_database(std::string_view database) {
-    return without_effect(numbered(911, fmt::format("there is no database {}", in_quotes(database))));
+    return without_effect(numbered(911, fmt::format("database {} does not exist", in_quotes(database))));
 }
 
 std::string as_message(Refusal const& refusal) {
@@ -57,13 +57,13 @@ std::string as_message(Refusal const& refusal) {
 }
 
 std::string second_route(std::string_view route, std::string_view database) {
-    return fmt::format("{}: there is a route {} in database {} already", id(DefinitionRule::define_11),
-                       in_quotes(route), in_quotes(database));
+    return fmt::format("message 2714: {}: route {} already exists in database {}",
+                       id(DefinitionRule::define_11), in_quotes(route), in_quotes(database));
 }
 
 std::string no_route(std::string_view route, std::string_view database) {
     return numbered(
-        15151, fmt::format("there is no route {} in database {}", in_quotes(route), in_quotes(database)));
+        15151, fmt::format("route {} does not exist in database {}", in_quotes(route), in_quotes(database)));
 }
 
 // A definition over another, as ALTER ROUTE puts it: what is not given stays.
@@ -224,7 +224,7 @@ Complaints Server::create_database(std::string_view database) {
     if (auto const* existing = databases_.find(database))
         return without_effect_unless(
             !existing->is_known,
-            numbered(1801, fmt::format("there is a database {} already", in_quotes(database))));
+            numbered(1801, fmt::format("database {} already exists", in_quotes(database))));
     auto& entry = add_database(database);
     entry.is_known = entry.knows_routes = entry.knows_services = true;
     return {};
@@ -235,7 +235,8 @@ Complaints Server::drop_database(std::string_view database) {
     if (entry == nullptr)
         return without_effect_unless(
             !knows_databases_ && !is_dropped(database),
-            numbered(3701, fmt::format("there is no database {} to drop", in_quotes(database))));
+            numbered(3701,
+                     fmt::format("cannot drop database {} because it does not exist", in_quotes(database))));
     if (is(database, msdb) || is(database, master))
         return without_effect(
             numbered(3708, fmt::format("the system database {} cannot be dropped", in_quotes(database))));
@@ -258,10 +259,10 @@ Complaints Server::change_broker(std::string_view database, BrokerChange change)
     bool const is_taken = entry->broker == Broker::disabled && entry->service_broker_guid &&
                           enabled_identifiers_.contains(entry->service_broker_guid->canonical());
     if (is_taken)
-        return without_effect(
-            numbered(9772, fmt::format("the broker of {} cannot be enabled: another database with "
-                                       "an enabled broker has its identifier",
-                                       in_quotes(database))));
+        return without_effect(numbered(
+            9772,
+            fmt::format("cannot enable the broker of {}: another enabled database has the same broker GUID",
+                        in_quotes(database))));
     set_state(*entry, entry->service_broker_guid, Broker::enabled);
     return {};
 }
@@ -272,8 +273,8 @@ Complaints Server::create_service(std::string_view database, std::string_view se
     auto* entry = databases_.find(database);
     if (entry == nullptr) return no_database(database);
     if (entry->services.add(service, ServiceName(std::string(service))) == nullptr)
-        return without_effect(fmt::format("there is a service {} in database {} already", in_quotes(service),
-                                          in_quotes(entry->name)));
+        return without_effect(fmt::format("message 2714: service {} already exists in database {}",
+                                          in_quotes(service), in_quotes(entry->name)));
     if (contracts == Contracts::none) entry->without_contract.emplace(service);
     return {};
 }
@@ -289,7 +290,7 @@ Complaints Server::drop_service(std::string_view database, std::string_view serv
     entry->facts.services.erase(std::string(service));
     if (entry->services.remove(service)) return {};
     return without_effect_unless(!entry->knows_services && !entry->services.was_removed(service),
-                                 numbered(15151, fmt::format("there is no service {} in database {}",
+                                 numbered(15151, fmt::format("service {} does not exist in database {}",
                                                              in_quotes(service), in_quotes(entry->name))));
 }
 
@@ -301,7 +302,7 @@ Server::Judgment Server::judge(std::string_view route, RouteDefinition const& de
     // The definition alone cannot tell: it depends on the clock.
     if (definition.lifetime && !later(now, *definition.lifetime))
         judgment.messages.push_back(
-            fmt::format("LIFETIME {} ends outside the years that sys.routes can hold", *definition.lifetime));
+            fmt::format("LIFETIME {} gives an expiration date that is out of range", *definition.lifetime));
     judgment.has_effect = judgment.messages.empty() || strictness_ == Strictness::lenient;
     // There is nothing that could be taken.
     if (!definition.address) judgment.forbid(fmt::format("route {} has no ADDRESS", in_quotes(route)));
@@ -458,9 +459,9 @@ Complaints Server::load(Instance const& instance, Background const& background) 
     for (auto const& database : instance.databases()) {
         if (!loaded.insert(WithoutCase::key(database.name)).second) {
             complaints.push_back(
-                {Severity::error, fmt::format("database {} differs from another in case only, and "
-                                              "is left out",
-                                              in_quotes(database.name))});
+                {Severity::error,
+                 fmt::format("database {} is skipped because its name differs from another only in case",
+                             in_quotes(database.name))});
             continue;
         }
         if (is(database.name, master)) show_master();
@@ -533,25 +534,25 @@ Background Server::background() const {
         bool const is_untouched = entry.routes.size() == 1 && route != nullptr;
         result.assumptions.push_back(
             {Unknown::routes, entry.name,
-             fmt::format("the routes {} were not given; assumed: AutoCreatedLocal alone",
-                         is_untouched ? "of " + in_quotes(entry.name)
-                                      : fmt::format("that {} had before", in_quotes(entry.name)))});
+             fmt::format("{} {} only the default route, AutoCreatedLocal (its routes were not given)",
+                         in_quotes(entry.name), is_untouched ? "has" : "started with")});
     });
     if (!knows_services)
         result.assumptions.push_back(
             {Unknown::services, "",
-             fmt::format("not all services of {} were given; assumed: it has no others", called(name_))});
+             fmt::format("{} has no other services (a full list was not given)", called(name_))});
     if (assumed_port_ && !port_)
         result.assumptions.push_back(
             {Unknown::port, "",
-             fmt::format("the port of the Service Broker endpoint of {} was not given; assumed: {}",
+             fmt::format("the Service Broker endpoint of {} listens on port {} (its port was not given)",
                          called(name_), *assumed_port_)});
     doubts_.for_each([&](Doubts const& doubts) {
         for (auto const& sentence : doubts.sentences)
             result.assumptions.push_back({Unknown::statement, doubts.database, sentence});
         if (doubts.more > 0)
-            result.assumptions.push_back({Unknown::statement, doubts.database,
-                                          fmt::format("{} more statements were not evaluated", doubts.more)});
+            result.assumptions.push_back(
+                {Unknown::statement, doubts.database,
+                 fmt::format("{} more statements do not affect routing (not evaluated)", doubts.more)});
     });
     return result;
 }

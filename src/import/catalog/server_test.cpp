@@ -126,7 +126,7 @@ TEST(Server, DatabasesKeepTheirOrderAndTheirFirstSpelling) {
 TEST(Server, ASecondDatabaseOfOneNameIsRefused) {
     auto server = with_sales();
     EXPECT_EQ(said(server.create_database("SALES")),
-              "error: message 1801: there is a database 'SALES' already\n");
+              "error: message 1801: database 'SALES' already exists\n");
     EXPECT_THAT(said(server.create_database("msdb")), StartsWith("error: message 1801"));
     EXPECT_THAT(names(server), ElementsAre("msdb", "Sales"));
 }
@@ -165,7 +165,7 @@ TEST(Server, WhatIsInAnUnknownDatabaseIsRefused) {
          {server.create_service("X", "a"), server.drop_service("X", "a"),
           server.create_route("X", "a", {}, now), server.alter_route("X", "a", {}, now),
           server.drop_route("X", "a"), server.change_broker("X", BrokerChange::enable)})
-        EXPECT_EQ(said(complaints), "error: message 911: there is no database 'X'\n");
+        EXPECT_EQ(said(complaints), "error: message 911: database 'X' does not exist\n");
     EXPECT_FALSE(server.has_route("X", "a"));
     EXPECT_FALSE(server.has_service("X", "a"));
     EXPECT_EQ(server.identifier("X"), std::nullopt);
@@ -226,7 +226,7 @@ TEST(Server, ServicesAreComparedByteByByte) {
     EXPECT_THAT(server.create_service("sales", "Orders"), IsEmpty());
     EXPECT_THAT(server.create_service("Sales", "orders"), IsEmpty());
     EXPECT_EQ(said(server.create_service("Sales", "Orders")),
-              "error: there is a service 'Orders' in database 'Sales' already\n");
+              "error: message 2714: service 'Orders' already exists in database 'Sales'\n");
     EXPECT_THAT(services(server, "Sales"), ElementsAre("Orders", "orders"));
     EXPECT_TRUE(server.has_service("SALES", "Orders"));
     EXPECT_FALSE(server.has_service("Sales", "ORDERS"));
@@ -236,7 +236,7 @@ TEST(Server, ServicesAreDropped) {
     auto server = with_sales();
     server.create_service("Sales", "Orders");
     EXPECT_EQ(said(server.drop_service("Sales", "orders")),
-              "error: message 15151: there is no service 'orders' in database 'Sales'\n");
+              "error: message 15151: service 'orders' does not exist in database 'Sales'\n");
     EXPECT_THAT(server.drop_service("Sales", "Orders"), IsEmpty());
     EXPECT_THAT(services(server, "Sales"), IsEmpty());
 }
@@ -263,8 +263,9 @@ TEST(Server, ARouteIsMadeWithEveryOption) {
 TEST(Server, Define11ASecondRouteOfOneNameIsRefused) {
     for (auto const strictness : {Strictness::as_the_server, Strictness::lenient}) {
         auto server = with_sales(strictness);
-        EXPECT_EQ(said(server.create_route("Sales", "autocreatedlocal", {.address = address}, now)),
-                  "error: DEFINE-11: there is a route 'autocreatedlocal' in database 'Sales' already\n");
+        EXPECT_EQ(
+            said(server.create_route("Sales", "autocreatedlocal", {.address = address}, now)),
+            "error: message 2714: DEFINE-11: route 'autocreatedlocal' already exists in database 'Sales'\n");
         EXPECT_THAT(routes(server, "Sales"), ElementsAre(auto_created_local));
     }
     // Another database is another table.
@@ -338,7 +339,7 @@ TEST(Server, EveryBrokenRuleIsTold) {
     EXPECT_THAT(complaints[0].message, StartsWith("message 9659: DEFINE-1: "));
     EXPECT_THAT(complaints[1].message, StartsWith("message 9746: DEFINE-8: "));
     EXPECT_THAT(complaints[2].message, HasSubstr("no ADDRESS"));
-    EXPECT_THAT(complaints[3].message, StartsWith("DEFINE-11: "));
+    EXPECT_THAT(complaints[3].message, StartsWith("message 2714: DEFINE-11: "));
     for (auto const& complaint : complaints) EXPECT_EQ(complaint.severity, Severity::error);
 }
 
@@ -411,7 +412,7 @@ TEST(Server, AlterChecksTheWhole) {
 TEST(Server, AlterAndDropOfAnUnknownRouteAreRefused) {
     for (auto const strictness : {Strictness::as_the_server, Strictness::lenient}) {
         auto server = with_sales(strictness);
-        auto const expected = "error: message 15151: there is no route 'R' in database 'Sales'\n";
+        auto const expected = "error: message 15151: route 'R' does not exist in database 'Sales'\n";
         EXPECT_EQ(said(server.alter_route("Sales", "R", {.address = address}, now)), expected);
         EXPECT_EQ(said(server.drop_route("Sales", "R")), expected);
         EXPECT_THAT(routes(server, "Sales"), ElementsAre(auto_created_local));
@@ -501,15 +502,14 @@ TEST(Server, EveryDatabaseHasTheBuiltInServices) {
 TEST(Server, WhatNothingSaysIsAssumed) {
     Server server("S");
     server.assume_database("Sales");
-    EXPECT_THAT(
-        assumptions(server),
-        ElementsAre("routes-not-given msdb: the routes of 'msdb' were not given; assumed: "
-                    "AutoCreatedLocal alone",
-                    "routes-not-given Sales: the routes of 'Sales' were not given; assumed: "
-                    "AutoCreatedLocal alone",
-                    "services-not-given : not all services of 'S' were given; assumed: it has no others"));
+    EXPECT_THAT(assumptions(server),
+                ElementsAre("routes-not-given msdb: 'msdb' has only the default route, AutoCreatedLocal (its "
+                            "routes were not given)",
+                            "routes-not-given Sales: 'Sales' has only the default route, AutoCreatedLocal "
+                            "(its routes were not given)",
+                            "services-not-given : 'S' has no other services (a full list was not given)"));
     server.create_route("Sales", "R", {.address = address}, now);
-    EXPECT_THAT(assumptions(server)[1], HasSubstr("the routes that 'Sales' had before"));
+    EXPECT_THAT(assumptions(server)[1], HasSubstr("'Sales' started with"));
     server.set_routes("Sales", {});
     server.set_routes("msdb", {});
     EXPECT_THAT(assumptions(server), ElementsAre(StartsWith("services-not-given")));
@@ -573,9 +573,10 @@ TEST(Server, WhatWasNotEvaluatedIsToldUntilTheRoutesAreGiven) {
     for (auto const* sentence : {"a", "b", "c", "d", "e"}) server.doubt("sales", sentence);
     server.doubt("", "f");
     EXPECT_THAT(assumptions(server),
-                testing::IsSupersetOf({"statement-not-evaluated Sales: a",
-                                       "statement-not-evaluated Sales: 2 more statements were not evaluated",
-                                       "statement-not-evaluated : f"}));
+                testing::IsSupersetOf(
+                    {"statement-not-evaluated Sales: a",
+                     "statement-not-evaluated Sales: 2 more statements do not affect routing (not evaluated)",
+                     "statement-not-evaluated : f"}));
     server.set_routes("Sales", {});
     EXPECT_THAT(assumptions(server), Not(Contains(HasSubstr("Sales: a"))));
 }
@@ -616,7 +617,8 @@ TEST(Server, ExportedRoutesAreTakenAsTheyAreButOncePerName) {
     auto const complaints =
         server.set_routes("New", {test::route("R").to("Orders").at("nowhere").mirrored_at("LOCAL"),
                                   test::route("r").at(address), test::route("Q")});
-    EXPECT_EQ(said(complaints), "error: DEFINE-11: there is a route 'r' in database 'New' already\n");
+    EXPECT_EQ(said(complaints),
+              "error: message 2714: DEFINE-11: route 'r' already exists in database 'New'\n");
     EXPECT_THAT(routes(server, "New"), ElementsAre("R Orders - - nowhere LOCAL", "Q - - - LOCAL -"));
 }
 
@@ -674,8 +676,8 @@ TEST(Server, NamesOfALoadedInstanceThatDifferInCaseOnlyAreTold) {
     Server server("S");
     auto const complaints = server.load(Instance::create(parts).value());
     EXPECT_EQ(said(complaints),
-              "error: DEFINE-11: there is a route 'r' in database 'Sales' already\n"
-              "error: database 'SALES' differs from another in case only, and is left out\n");
+              "error: message 2714: DEFINE-11: route 'r' already exists in database 'Sales'\n"
+              "error: database 'SALES' is skipped because its name differs from another only in case\n");
     EXPECT_THAT(names(server), ElementsAre("msdb", "Sales"));
     EXPECT_THAT(services(server, "Sales"), IsEmpty());
 }

@@ -190,7 +190,7 @@ private:
         if (effect < Effect::routes) return;
         auto const where = place.file.empty() ? fmt::format("line {}", place.line)
                                               : fmt::format("{}:{}", place.file, place.line);
-        auto sentence = fmt::format("{} was not evaluated and may change where messages go: {}", where, what);
+        auto sentence = fmt::format("{} does not affect routing (not evaluated: {})", where, what);
         if (doubts_.insert(sentence).second)
             server().doubt(effect == Effect::routes ? scope_.database : "", std::move(sentence));
     }
@@ -217,9 +217,11 @@ private:
         if (!failed_at_) failed_at_ = place;
     }
     void note_assumed(std::string const& database) {
-        note(*place_, fmt::format("database {} is assumed to exist, with an enabled broker and no route but "
-                                  "AutoCreatedLocal",
-                                  in_quotes(database)));
+        note(
+            *place_,
+            fmt::format(
+                "database {} is assumed to exist, with an enabled broker and only the AutoCreatedLocal route",
+                in_quotes(database)));
     }
     void assume(std::string const& database) {
         if (server().assume_database(database) && !is_always_there(database)) note_assumed(database);
@@ -229,7 +231,7 @@ private:
     // Whether a database is there, after it is assumed where nothing is known of it.
     bool find_database(std::string const& database) {
         if (server().is_dropped(database)) {
-            refuse(fmt::format("message 911: there is no database {} any more", in_quotes(database)));
+            refuse(fmt::format("message 911: database {} was dropped earlier", in_quotes(database)));
             return false;
         }
         assume(database);
@@ -243,8 +245,8 @@ private:
     std::string const& current_database() {
         if (scope_.is_start && !std::exchange(is_start_told_, true))
             remarks_.add({*place_, Severity::warning,
-                          "there is no USE before this, so it is executed in master, where sqlcmd starts; "
-                          "--database names another database"});
+                          "no USE precedes this statement, so it runs in master; use --database to choose "
+                          "another database"});
         return scope_.database;
     }
 
@@ -293,6 +295,7 @@ private:
     std::optional<Place> failed_at_;  // since the batch, or the TRY, has begun
     bool is_cut_off_ = false;         // all work is spent, and that is told
     bool concerns_routing_ = false;
+    bool is_in_module_ = false;
     int depth_ = 0;  // of strings that are executed
     Place const* place_ = nullptr;
     std::vector<std::string> missed_;  // by the condition evaluated last
@@ -344,7 +347,7 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
     auto const rounds = compiles(parsed) ? std::min(batch.times, most_rounds) : 0;
     if (batch.times > most_rounds && !parsed.statements.empty())
         note(parsed.statements.front().place,
-             fmt::format("the batch is executed {} times, not {}", most_rounds, batch.times));
+             fmt::format("running the batch {} times instead of {}", most_rounds, batch.times));
     for (std::size_t i = 0; i < rounds && !work_.is_spent(); ++i) {
         scope_.variables.clear();
         run(parsed.statements);
@@ -353,8 +356,7 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
     scope_.variables.clear();
     if (!failed_at_ || on_error_ == OnError::ignore) return;
     is_over_ = true;
-    remarks_.add({*failed_at_, Severity::warning,
-                  "the script ends with this batch, because of the error and `:on error exit`"});
+    remarks_.add({*failed_at_, Severity::warning, "`:on error exit` stops the script after this batch"});
 }
 
 Flow Interpreter::run(std::vector<Statement> const& statements) {
@@ -382,7 +384,7 @@ Flow Interpreter::run(Statement const& statement) {
     if (work_.is_spent() && !is_cut_off_) {
         is_cut_off_ = true;
         remarks_.add({statement.place, Severity::error,
-                      "the script does too much to be followed; nothing is executed from here on"});
+                      "the script exceeds the evaluation limit; the rest is skipped"});
         doubt_everything(statement.place, "the rest of the script");
     }
     place_ = outer;
@@ -434,14 +436,14 @@ Flow Interpreter::operator()(CreateDatabase const& one) {
             // Until a setting says otherwise.
             change_broker(name, BrokerChange::disable);
             note(*place_,
-                 fmt::format("what the attached database {} holds is not known; it is taken for a new one{}",
-                             in_quotes(name), one.settings.empty() ? ", its broker disabled" : ""));
+                 fmt::format(
+                     "the contents of attached database {} are unknown; treating it as a new database{}",
+                     in_quotes(name), one.settings.empty() ? " with its broker disabled" : ""));
             break;
         case DatabaseOrigin::snapshot:
             change_broker(name, BrokerChange::disable);
-            note(*place_,
-                 fmt::format("the database snapshot {} has no part in routing; its broker is disabled",
-                             in_quotes(name)));
+            note(*place_, fmt::format("database snapshot {} takes no part in routing; its broker is disabled",
+                                      in_quotes(name)));
             return Flow::goes_on;
     }
     for (auto const& setting : one.settings) change_broker(name, change_for(setting.setting));
@@ -466,8 +468,7 @@ Flow Interpreter::operator()(DropDatabase const& one) {
     bool const is_nothing = one.absent == Absent::is_passed_over && !server().has_database(name);
     if (is_nothing) return Flow::goes_on;
     if (ascii::equal_without_case(name, scope_.database)) {
-        refuse(
-            fmt::format("message 3702: database {} is in use here and cannot be dropped", in_quotes(name)));
+        refuse(fmt::format("message 3702: database {} is in use and cannot be dropped", in_quotes(name)));
         return Flow::goes_on;
     }
     tell(server().drop_database(name));
@@ -559,8 +560,10 @@ Flow Interpreter::operator()(DropEndpoint const& one) {
 std::optional<Value> Interpreter::target_value(Operand const& operand, std::string_view what) {
     auto result = evaluation().value(operand);
     if (result.kind != Value::Kind::not_known) return result;
-    note(operand.place, fmt::format("dynamic, not evaluated: {} {}; the message is left out", what,
-                                    shortened(operand.text)));
+    // It is normal for a procedure to take its target as a parameter.
+    remarks_.add({operand.place, is_in_module_ ? Severity::note : Severity::warning,
+                  fmt::format("dialog not evaluated: {} {} is only known at run time", what,
+                              shortened(operand.text))});
     return std::nullopt;
 }
 
@@ -569,8 +572,8 @@ BrokerIdentifier Interpreter::identifier_of(std::string const& database) {
     if (auto identifier = server().identifier(database)) return *identifier;
     auto stand_in = servers_.stand_in();
     server().set_identifier(database, stand_in);
-    note(*place_, fmt::format("the identifier of database {} is not known; {} stands for it",
-                              in_quotes(server().spelled(database)), stand_in.text()));
+    note(*place_, fmt::format("the broker GUID of database {} was not given; using a placeholder",
+                              in_quotes(server().spelled(database))));
     return stand_in;
 }
 
@@ -579,12 +582,12 @@ void Interpreter::offer(Target const& target, std::string const& origin,
     auto const service = target_value(target.service, "the target service");
     if (!service) return;
     if (service->kind == Value::Kind::null) {
-        note(target.service.place, "the target service is NULL; the message is left out");
+        note(target.service.place, "the target service is NULL; dialog skipped");
         return;
     }
     std::optional<BrokerIdentifier> identifier;
     if (target.broker_instance) {
-        auto const text = target_value(*target.broker_instance, "the target's identifier");
+        auto const text = target_value(*target.broker_instance, "the broker GUID");
         if (!text) return;
         bool const is_current =
             text->kind == Value::Kind::text && ascii::equal_without_case(text->text, "CURRENT DATABASE");
@@ -641,12 +644,14 @@ Flow Interpreter::operator()(Module const& one) {
             assigned[key(assignment->variable.text)] += counts(*assignment) ? 1U : 0U;
 
     auto outer = std::exchange(scope_.variables, {});
+    is_in_module_ = true;
     for (auto const& statement : one.statements) {
         run(statement);
         if (auto const* assignment = std::get_if<Assignment>(&statement.what))
             if (auto const name = key(assignment->variable.text); assigned[name] > 1)
                 scope_.variables[name] = {};
     }
+    is_in_module_ = false;
     scope_.variables = std::move(outer);
     return Flow::goes_on;
 }
@@ -666,14 +671,15 @@ Flow Interpreter::operator()(Assignment const& one) {
 
 Flow Interpreter::operator()(ExecuteString const& one) {
     if (one.linked_server) {
-        note(*place_, fmt::format("executed at the linked server {}, which is not followed",
-                                  in_quotes(one.linked_server->text)));
+        note(*place_,
+             fmt::format("statements for linked server {} are skipped", in_quotes(one.linked_server->text)));
         return Flow::goes_on;
     }
     auto const text = evaluation().value(one.text);
     if (text.kind == Value::Kind::not_known) {
         note(one.text.place,
-             fmt::format("dynamic, not evaluated: {} of a text that is not constant", option_of(one)));
+             fmt::format("dynamic SQL not evaluated: the argument of {} is only known at run time",
+                         option_of(one)));
         auto const effect = effect_of_beginning(text.text);
         doubt(one.text.place, effect,
               text.text.empty() ? option_of(one) : tsql::excerpt(text.text + "...", 160));
@@ -682,8 +688,7 @@ Flow Interpreter::operator()(ExecuteString const& one) {
     }
     if (text.kind != Value::Kind::text) return Flow::goes_on;  // NULL does nothing
     if (depth_ == deepest_execution) {
-        refuse(fmt::format("message 217: strings that are executed are nested deeper than {}",
-                           deepest_execution));
+        refuse(fmt::format("message 217: dynamic SQL is nested more than {} levels deep", deepest_execution));
         return Flow::goes_on;
     }
     if (one.for_each_database) {
@@ -769,7 +774,7 @@ Flow Interpreter::operator()(If const& one) {
         // A script that leaves unless something is there is meant for a server that has it.
         bool const is_a_guard = holds == Truth::yes && missed_rows_ && only_stops(branch->statements);
         if (is_a_guard) {
-            not_evaluated(branch->condition, "assumed to go on");
+            not_evaluated(branch->condition, "assuming that the script continues");
             return Flow::goes_on;
         }
         if (holds == Truth::yes) return run(branch->statements);
@@ -785,7 +790,7 @@ Flow Interpreter::operator()(If const& one) {
             not_evaluated(branch->condition, effect == Effect::message ? "its dialogs are checked anyway"
                                                                        : "its statements are skipped");
         else if (heaviest == Weight::leaves)
-            not_evaluated(branch->condition, "assumed to go on");
+            not_evaluated(branch->condition, "assuming that the script continues");
         doubt(branch->condition.place, effect, "IF " + shortened(branch->condition.text));
         return Flow::goes_on;
     }
@@ -821,7 +826,8 @@ Flow Interpreter::operator()(While const& one) {
         auto const holds = truth(condition);
         if (holds == Truth::not_known) {
             if (leave() > Effect::message)
-                not_evaluated(condition, round == 0 ? "the loop is not executed" : "the loop is left");
+                not_evaluated(condition,
+                              round == 0 ? "the loop is skipped" : "further iterations are skipped");
             return Flow::goes_on;
         }
         if (holds != Truth::yes) return Flow::goes_on;
@@ -830,7 +836,7 @@ Flow Interpreter::operator()(While const& one) {
         if (flow == Flow::leaves_loop) return Flow::goes_on;
     }
     if (leave() > Effect::message)
-        note(condition.place, fmt::format("the loop is left after {} rounds", most_rounds));
+        note(condition.place, fmt::format("the loop is stopped after {} iterations", most_rounds));
     return Flow::goes_on;
 }
 
@@ -846,13 +852,15 @@ Flow Interpreter::operator()(Jump const& one) {
             remarks_.add({*place_, Severity::warning, "the script ends here: RAISERROR ends the connection"});
             break;
         case Jump::Kind::leave_loop: return Flow::leaves_loop;
-        case Jump::Kind::go_to: note(*place_, "GOTO is not followed: the next statement is executed"); break;
+        case Jump::Kind::go_to:
+            note(*place_, "GOTO is not supported; continuing with the next statement");
+            break;
         case Jump::Kind::roll_back:
-            note(*place_, "ROLLBACK is not followed: what was done since BEGIN TRANSACTION stays");
+            note(*place_, "ROLLBACK is not supported; changes since BEGIN TRANSACTION are kept");
             doubt_everything(*place_, "ROLLBACK");
             break;
         case Jump::Kind::stop_executing:
-            note(*place_, "nothing is executed from here on, until NOEXEC and PARSEONLY are OFF");
+            note(*place_, "statements are skipped until NOEXEC and PARSEONLY are OFF");
             is_executing_ = false;
             break;
         case Jump::Kind::go_on_executing: is_executing_ = true; break;

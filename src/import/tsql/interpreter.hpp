@@ -61,7 +61,7 @@ struct ScriptResult {
 /// - What the server refuses ends the TRY that it is in, and CATCH is executed; after `:on error exit` it
 /// ends the
 ///   script behind its batch; else it ends nothing. GOTO and ROLLBACK are reported and not followed.
-/// - A string that is not constant is reported as "dynamic, not evaluated". So is a target that is not.
+/// - Dynamic SQL and dialog targets that are not constant are reported as not evaluated.
 /// - Wherever something that was not evaluated may change where messages go, the server is told to doubt
 ///   (Server::doubt).
 /// - Dialogs in a procedure, or under a condition that was not evaluated, are messages too.

@@ -108,7 +108,7 @@ TEST(RunScript, UseHoldsBeyondTheBatch) {
 TEST(RunScript, WithoutUseItIsInMasterWhichIsToldOnce) {
     Ran ran("CREATE ROUTE R WITH ADDRESS = 'TCP://a:1';\nCREATE ROUTE Q WITH ADDRESS = 'TCP://b:1';");
     EXPECT_THAT(ran.routes("master"), SizeIs(2));
-    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1 warning: there is no USE before this")));
+    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1 warning: no USE precedes this")));
 }
 
 TEST(RunScript, ADatabaseMayBeGivenToStartIn) {
@@ -159,8 +159,8 @@ TEST(RunScript, WhatTheServerRefusesIsAnErrorAtItsPlaceWithoutEffect) {
         "ALTER ROUTE Q WITH ADDRESS = 'LOCAL'\nDROP ROUTE Q\n"
         "CREATE ROUTE T WITH SERVICE_NAME = 'Orders', ADDRESS = 'TRANSPORT'");
     EXPECT_THAT(errors_only(ran.said()),
-                ElementsAre(StartsWith("3:3 error: DEFINE-11:"), StartsWith("4:1 error: message 15151:"),
-                            StartsWith("5:1 error: message 15151:"),
+                ElementsAre(StartsWith("3:3 error: message 2714: DEFINE-11:"),
+                            StartsWith("4:1 error: message 15151:"), StartsWith("5:1 error: message 15151:"),
                             StartsWith("6:1 error: message 9745: DEFINE-7:")));
     EXPECT_THAT(ran.routes("Sales"), ElementsAre("R - - - LOCAL -"));
 }
@@ -207,8 +207,8 @@ TEST(RunScript, AnAttachedDatabaseIsDisabledUnlessItSaysOtherwise) {
         "CREATE DATABASE B ON (FILENAME = 'b.mdf') FOR ATTACH WITH ENABLE_BROKER");
     EXPECT_EQ(ran.server().broker("A"), Broker::disabled);
     EXPECT_EQ(ran.server().broker("B"), Broker::enabled);
-    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1 note: what the attached database 'A' holds"),
-                                        StartsWith("3:1 note: what the attached database 'B' holds")));
+    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1 note: the contents of attached database 'A'"),
+                                        StartsWith("3:1 note: the contents of attached database 'B'")));
 }
 
 TEST(RunScript, ServicesAreMadeAndDropped) {
@@ -250,13 +250,13 @@ TEST(RunScript, AnEndpointThatIsNotStartedOrNotKnownIsNoted) {
     Ran ran("CREATE ENDPOINT E AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER ()");
     EXPECT_THAT(ran.said(), ElementsAre(HasSubstr("STATE = STARTED")));
     Ran altered("ALTER ENDPOINT E AS TCP (LISTENER_PORT = 5022)");
-    EXPECT_THAT(altered.said(), ElementsAre(HasSubstr("nothing is changed")));
+    EXPECT_THAT(altered.said(), ElementsAre(HasSubstr("statement skipped")));
     EXPECT_THAT(altered.server().instance()->addresses(), IsEmpty());
     Ran assumed("ALTER ENDPOINT E FOR SERVICE_BROKER (MESSAGE_FORWARDING = ENABLED)");
     EXPECT_THAT(assumed.said(), ElementsAre(HasSubstr("assumed to exist")));
     EXPECT_EQ(assumed.server().instance()->message_forwarding(), MessageForwarding::enabled);
     Ran dropped("DROP ENDPOINT Mirroring");
-    EXPECT_THAT(dropped.said(), ElementsAre(HasSubstr("nothing is changed")));
+    EXPECT_THAT(dropped.said(), ElementsAre(HasSubstr("statement skipped")));
 }
 
 // --- connections ---
@@ -299,11 +299,11 @@ TEST(RunScript, ADialogIsAMessageOfTheCurrentDatabase) {
                                             "4 S Sales OrderParts 11111111-1111-1111-1111-111111111111"));
 }
 
-TEST(RunScript, EqualMessagesAreOfferedOnce) {
+TEST(RunScript, EqualMessagesAreOfferedOncePerSender) {
     Ran ran(
         "USE Sales\nDECLARE @h uniqueidentifier\n"
         "BEGIN DIALOG @h FROM SERVICE A TO SERVICE 'B'\nBEGIN DIALOG @h FROM SERVICE C TO SERVICE 'B'\nGO 5");
-    EXPECT_THAT(ran.messages(), ElementsAre("3 S Sales B -"));
+    EXPECT_THAT(ran.messages(), ElementsAre("3 S Sales B -", "4 S Sales B -"));
 }
 
 TEST(RunScript, CurrentDatabaseIsItsIdentifier) {
@@ -327,8 +327,8 @@ TEST(RunScript, AnIdentifierStandsForTheUnknownOneOfTheCurrentDatabase) {
                                             "6 S Billing B 00000000-0000-0000-0000-000000000002"));
     EXPECT_EQ(ran.server().identifier("Sales")->text(), "00000000-0000-0000-0000-000000000001");
     EXPECT_THAT(ran.said(),
-                Contains(AllOf(StartsWith("3:1 note: the identifier of database 'Sales' is not known"),
-                               HasSubstr("00000000-0000-0000-0000-000000000001"))));
+                Contains(AllOf(StartsWith("3:1 note: the broker GUID of database 'Sales' was not given"),
+                               testing::Not(HasSubstr("00000000-")))));
 }
 
 TEST(RunScript, TheIdentifierOfADatabaseIsLookedUp) {
@@ -363,8 +363,8 @@ TEST(RunScript, ATargetThatIsNotKnownIsNotOffered) {
         "SET @s = NULL\nBEGIN DIALOG @h FROM SERVICE A TO SERVICE @s\n");
     EXPECT_THAT(ran.messages(), IsEmpty());
     EXPECT_THAT(ran.said(),
-                ElementsAre(StartsWith("1:1 note: database"), HasSubstr("note: dynamic, not evaluated: "),
-                            HasSubstr("note: dynamic, not evaluated: "), HasSubstr("NULL")));
+                ElementsAre(StartsWith("1:1 note: database"), HasSubstr("warning: dialog not evaluated: "),
+                            HasSubstr("warning: dialog not evaluated: "), HasSubstr("NULL")));
 }
 
 TEST(RunScript, AnEventNotificationIsAMessage) {
@@ -406,7 +406,7 @@ TEST(RunScript, ADialogOfAProcedureIsAMessage) {
     EXPECT_THAT(ran.messages(), ElementsAre("6 S Sales Stock -", "7 S Sales Parts -"));
     EXPECT_THAT(ran.said(), Contains(AllOf(StartsWith("8:"), HasSubstr("the target service @other"))));
     EXPECT_THAT(ran.said(), Contains(AllOf(StartsWith("9:"), HasSubstr("the target service @to"))));
-    EXPECT_THAT(ran.said(), Contains(AllOf(StartsWith("10:"), HasSubstr("DROP ROUTE belongs to"))));
+    EXPECT_THAT(ran.said(), Contains(AllOf(StartsWith("10:"), HasSubstr("DROP ROUTE is in the body"))));
     EXPECT_THAT(errors_only(ran.said()), IsEmpty());
     EXPECT_TRUE(ran.has_auto_created_local("Sales"));
 }
@@ -453,14 +453,14 @@ TEST(RunScript, AStringSeesItsParametersAndNoOtherVariables) {
         "N'@inner nvarchar(100)', @inner = @outer\n"
         "EXEC('BEGIN DIALOG @h FROM SERVICE A TO SERVICE @outer')");
     EXPECT_THAT(ran.messages(), ElementsAre("3 S Sales B -"));
-    EXPECT_THAT(ran.said(), Contains(AllOf(StartsWith("4:"), HasSubstr("dynamic, not evaluated"))));
+    EXPECT_THAT(ran.said(), Contains(AllOf(StartsWith("4:"), HasSubstr("dialog not evaluated"))));
 }
 
 TEST(RunScript, ADynamicStringIsToldWithItsPlace) {
     Ran ran(
         "USE Sales\nDECLARE @cmd nvarchar(max)\nSELECT @cmd = 'DROP ROUTE ' + name FROM sys.routes\nEXEC "
         "(@cmd)");
-    EXPECT_THAT(ran.said().back(), AllOf(StartsWith("4:"), HasSubstr("note: dynamic, not evaluated")));
+    EXPECT_THAT(ran.said().back(), AllOf(StartsWith("4:"), HasSubstr("note: dynamic SQL not evaluated")));
     EXPECT_TRUE(ran.has_auto_created_local("Sales"));
 }
 
@@ -472,7 +472,7 @@ TEST(RunScript, NullIsNothingToExecute) {
 TEST(RunScript, VariablesAreThoseOfABatch) {
     Ran ran("USE Sales\nDECLARE @cmd nvarchar(max) = 'DROP ROUTE AutoCreatedLocal'\nGO\nEXEC (@cmd)");
     EXPECT_TRUE(ran.has_auto_created_local("Sales"));
-    EXPECT_THAT(ran.said().back(), HasSubstr("dynamic, not evaluated"));
+    EXPECT_THAT(ran.said().back(), HasSubstr("dynamic SQL not evaluated"));
 }
 
 TEST(RunScript, AStringForALinkedServerIsNotFollowed) {
@@ -495,7 +495,7 @@ TEST(RunScript, ErrorsInAStringAreToldAtItsPlace) {
 TEST(RunScript, SaysWhetherAnythingConcernsRouting) {
     EXPECT_TRUE(Ran("USE Sales").result.concerns_routing);
     EXPECT_TRUE(Ran("CREATE ROUTE").result.concerns_routing);
-    EXPECT_FALSE(Ran("SELECT 1\nGO\nCREATE QUEUE Q").result.concerns_routing);
+    EXPECT_FALSE(Ran("SELECT 1\nGO\nCREATE SCHEMA Q").result.concerns_routing);
     EXPECT_FALSE(Ran("").result.concerns_routing);
 }
 
@@ -510,7 +510,7 @@ TEST(RunScript, AStringThatDoublesItselfIsNotKnownInTheEnd) {
     std::string script = "USE Sales\nDECLARE @s nvarchar(max) = 'CREATE ROUTE R WITH ADDRESS = ''LOCAL'' '\n";
     for (int i = 0; i < 60; ++i) script += "SET @s = @s + @s\n";
     Ran const ran(script + "EXEC (@s)");
-    EXPECT_THAT(errors_only(ran.said()), Contains(HasSubstr("the script does too much to be followed")));
+    EXPECT_THAT(errors_only(ran.said()), Contains(HasSubstr("the script exceeds the evaluation limit")));
 }
 
 // --- conditions ---
@@ -577,8 +577,8 @@ TEST(RunScript, WhatDependsOnAnUnknownConditionIsNotExecuted) {
         "IF @@SERVERNAME = 'A'\n  CREATE ROUTE R WITH ADDRESS = 'TCP://a:1'\n"
         "ELSE\n  CREATE ROUTE R WITH ADDRESS = 'TCP://b:1'\n");
     EXPECT_THAT(ran.routes("Sales"), IsEmpty());
-    EXPECT_THAT(ran.said().back(), AllOf(StartsWith("2:"), HasSubstr("note: condition not evaluated"),
-                                         HasSubstr("not executed")));
+    EXPECT_THAT(ran.said().back(),
+                AllOf(StartsWith("2:"), HasSubstr("note: condition not evaluated"), HasSubstr("skipped")));
 }
 
 TEST(RunScript, AnUnknownConditionThatDoesNotMatterIsNotTold) {
@@ -589,7 +589,7 @@ TEST(RunScript, AnUnknownConditionThatDoesNotMatterIsNotTold) {
 TEST(RunScript, AnUnknownConditionOfLeavingIsTakenToGoOn) {
     Ran ran("USE Sales\nIF @@ERROR <> 0 RETURN\nCREATE ROUTE R WITH ADDRESS = 'LOCAL'\n");
     EXPECT_THAT(ran.routes("Sales"), SizeIs(1));
-    EXPECT_THAT(ran.said().back(), HasSubstr("assumed to go on"));
+    EXPECT_THAT(ran.said().back(), HasSubstr("assuming that the script continues"));
 }
 
 TEST(RunScript, WhatAnUnknownConditionAssignsIsNotKnown) {
@@ -597,7 +597,7 @@ TEST(RunScript, WhatAnUnknownConditionAssignsIsNotKnown) {
         "USE Sales\nDECLARE @cmd nvarchar(max) = 'DROP ROUTE AutoCreatedLocal'\n"
         "IF @@SERVERNAME = 'A' SET @cmd = 'PRINT 1'\nEXEC (@cmd)");
     EXPECT_TRUE(ran.has_auto_created_local("Sales"));
-    EXPECT_THAT(ran.said().back(), HasSubstr("dynamic, not evaluated"));
+    EXPECT_THAT(ran.said().back(), HasSubstr("dynamic SQL not evaluated"));
 }
 
 TEST(RunScript, ReturnLeavesTheBatchOnly) {
@@ -614,7 +614,7 @@ TEST(RunScript, NoexecPassesOverStatementsUntilItIsOff) {
         "CREATE ROUTE R WITH ADDRESS = 'LOCAL'");
     EXPECT_TRUE(ran.has_auto_created_local("Sales"));
     EXPECT_THAT(ran.routes("Sales"), SizeIs(1));
-    EXPECT_THAT(ran.said(), Contains(StartsWith("3:1 note: nothing is executed from here on")));
+    EXPECT_THAT(ran.said(), Contains(StartsWith("3:1 note: statements are skipped")));
 }
 
 TEST(RunScript, ALoopRunsWhileItsConditionIsKnownToHold) {
@@ -625,23 +625,23 @@ TEST(RunScript, ALoopRunsWhileItsConditionIsKnownToHold) {
     EXPECT_FALSE(ran.has_auto_created_local("Sales"));
     EXPECT_TRUE(ran.server().has_service("Sales", "Orders"));
     EXPECT_THAT(errors_only(ran.said()), IsEmpty());
-    EXPECT_THAT(ran.said(), Contains(HasSubstr("the loop is not executed")));
+    EXPECT_THAT(ran.said(), Contains(HasSubstr("the loop is skipped")));
 }
 
 TEST(RunScript, AnEndlessLoopIsLeft) {
     Ran ran("USE Sales\nWHILE 1 = 1 CREATE SERVICE Orders ON QUEUE Q\nCREATE ROUTE R WITH ADDRESS = 'LOCAL'");
     EXPECT_THAT(ran.routes("Sales"), SizeIs(1));
     EXPECT_THAT(errors_only(ran.said()), SizeIs(1));
-    EXPECT_THAT(ran.said(), Contains(HasSubstr("left after 1000 rounds")));
+    EXPECT_THAT(ran.said(), Contains(HasSubstr("stopped after 1000 iterations")));
 }
 
 TEST(RunScript, GoRepeatsABatch) {
     Ran ran("USE Sales\nGO\nCREATE ROUTE R WITH ADDRESS = 'LOCAL'\nGO 3\n");
     EXPECT_THAT(ran.routes("Sales"), SizeIs(1));
-    EXPECT_THAT(errors_only(ran.said()), ElementsAre(StartsWith("3:1 error: DEFINE-11")));
+    EXPECT_THAT(errors_only(ran.said()), ElementsAre(StartsWith("3:1 error: message 2714: DEFINE-11")));
     Ran const often("USE Sales\nGO 1000000\n");
-    EXPECT_THAT(often.said(),
-                UnorderedElementsAre(HasSubstr("assumed to exist"), HasSubstr("1000 times, not 1000000")));
+    EXPECT_THAT(often.said(), UnorderedElementsAre(HasSubstr("assumed to exist"),
+                                                   HasSubstr("1000 times instead of 1000000")));
 }
 
 TEST(RunScript, GotoAndRollbackAreToldAndPassedOver) {
@@ -649,8 +649,8 @@ TEST(RunScript, GotoAndRollbackAreToldAndPassedOver) {
         "USE Sales\nBEGIN TRANSACTION\nCREATE ROUTE R WITH ADDRESS = 'LOCAL'\nROLLBACK\nGOTO done\n"
         "CREATE ROUTE Q WITH ADDRESS = 'LOCAL'\ndone:\n");
     EXPECT_THAT(ran.routes("Sales"), SizeIs(2));
-    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1"), StartsWith("4:1 note: ROLLBACK is not followed"),
-                                        StartsWith("5:1 note: GOTO is not followed")));
+    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1"), StartsWith("4:1 note: ROLLBACK is not supported"),
+                                        StartsWith("5:1 note: GOTO is not supported")));
 }
 
 // --- errors ---
@@ -665,7 +665,7 @@ TEST(RunScript, AnErrorLeadsFromTryToCatch) {
     EXPECT_THAT(ran.routes("Sales"), ElementsAre("R - - - TCP://c:1 -", "Q - - - LOCAL -"));
     EXPECT_TRUE(ran.has_auto_created_local("Sales"));
     EXPECT_THAT(errors_only(ran.said()), IsEmpty());
-    EXPECT_THAT(ran.said(), Contains(StartsWith("4:3 note: CATCH handles this: DEFINE-11")));
+    EXPECT_THAT(ran.said(), Contains(StartsWith("4:3 note: CATCH handles this: message 2714: DEFINE-11")));
 }
 
 TEST(RunScript, AnErrorMayEndTheScript) {
@@ -674,7 +674,7 @@ TEST(RunScript, AnErrorMayEndTheScript) {
         "CREATE ROUTE Q WITH ADDRESS = 'LOCAL'\nGO\nDROP ROUTE Q\n";
     Ran on(std::string(":on error exit\n") + text);
     EXPECT_THAT(on.routes("Sales"), SizeIs(2));
-    EXPECT_THAT(on.said(), Contains(StartsWith("5:1 warning: the script ends with this batch")));
+    EXPECT_THAT(on.said(), Contains(StartsWith("5:1 warning: `:on error exit` stops the script")));
     Ran off(std::string(":on error exit\n:on error ignore\n") + text);
     EXPECT_THAT(off.routes("Sales"), SizeIs(1));
 }
@@ -720,7 +720,7 @@ Texts doubts(std::string const& script) {
 
 TEST(RunScript, WhatWasNotEvaluatedMakesAnswersDoubtful) {
     EXPECT_THAT(doubts("IF (SELECT Environment FROM Settings) = 'TEST' DROP ROUTE R"),
-                ElementsAre(AllOf(StartsWith("Sales: s.sql:2 was not evaluated and may change"),
+                ElementsAre(AllOf(StartsWith("Sales: s.sql:2 does not affect routing (not evaluated"),
                                   HasSubstr("IF (SELECT Environment FROM Settings) = 'TEST'"))));
     EXPECT_THAT(doubts("WHILE @@FETCH_STATUS = 0 BEGIN SET @s = 'DROP ROUTE ' + @name EXEC (@s) END"),
                 ElementsAre(HasSubstr("WHILE @@FETCH_STATUS = 0")));

@@ -45,7 +45,7 @@ struct line_comment : seq<pegtl::two<'-'>, star<pegtl::not_one<'\n'>>> {};
 
 /// Raised where a comment begins that has no end.
 struct unterminated_comment {
-    static constexpr std::string_view complaint = "this comment has no end";
+    static constexpr std::string_view complaint = "unterminated comment";
     static constexpr bool swallows_the_rest = true;
 };
 
@@ -200,11 +200,11 @@ struct symbol : seq<one<C>, _> {
 // Texts between delimiters.
 
 struct unterminated_string {
-    static constexpr std::string_view complaint = "this string has no end";
+    static constexpr std::string_view complaint = "unterminated string";
     static constexpr bool swallows_the_rest = true;
 };
 struct unterminated_name {
-    static constexpr std::string_view complaint = "this name has no end";
+    static constexpr std::string_view complaint = "unterminated quoted identifier";
     static constexpr bool swallows_the_rest = true;
 };
 

@@ -95,9 +95,9 @@ std::string hint(std::string_view expected, std::string_view token) {
         return expected.find(what) != std::string_view::npos;
     };
     if (token.empty() || (!is_expected("a string") && !is_expected("a whole number"))) return "";
-    if (token.front() == '"') return " (double quotes make a name; a string stands in single quotes)";
+    if (token.front() == '"') return " (double quotes delimit identifiers; use single quotes for a string)";
     if (token.front() == '@' && !is_expected("a variable"))
-        return " (no variable can stand here; the whole statement can be a string that is executed)";
+        return " (a variable is not allowed here; use dynamic SQL)";
     return "";
 }
 
@@ -124,7 +124,7 @@ bool is_known(Batch const& batch, SyntaxTree const& tree, SyntaxError const& err
 Parsed parse(Batch const& batch) {
     auto const& text = batch.text();
     if (text.size() > std::numeric_limits<std::uint32_t>::max())
-        return {{}, {{batch.place_of(0), Severity::error, "a batch of more than 4 GB is not read"}}};
+        return {{}, {{batch.place_of(0), Severity::error, "the batch exceeds the limit of 4 GB"}}};
 
     auto const tree = tsql::syntax_tree(text);
     std::vector<tsql::Finding> findings;

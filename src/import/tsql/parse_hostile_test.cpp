@@ -38,16 +38,16 @@ constexpr std::size_t many = 10'000;
 
 TEST(HostileBatch, MayHaveNoEnd) {
     EXPECT_THAT(parsed("DROP ROUTE a\n SELECT 'x DROP ROUTE b").reported,
-                ElementsAre(told("this string has no end", 2, 9)));
+                ElementsAre(told("unterminated string", 2, 9)));
     EXPECT_THAT(parsed("DROP ROUTE a\n /* x /* */ DROP ROUTE b").reported,
-                ElementsAre(told("this comment has no end", 2, 2)));
-    EXPECT_THAT(parsed("/* x").reported, ElementsAre(told("this comment has no end", 1, 1)));
-    EXPECT_THAT(parsed("DROP ROUTE [a").reported, ElementsAre(told("this name has no end", 1, 12)));
-    EXPECT_THAT(parsed("DROP ROUTE \"a").reported, ElementsAre(told("this name has no end", 1, 12)));
-    EXPECT_THAT(parsed("IF 1 = 1 BEGIN SELECT 'x").reported,
-                ElementsAre(told("this string has no end", 1, 23)));
+                ElementsAre(told("unterminated comment", 2, 2)));
+    EXPECT_THAT(parsed("/* x").reported, ElementsAre(told("unterminated comment", 1, 1)));
+    EXPECT_THAT(parsed("DROP ROUTE [a").reported, ElementsAre(told("unterminated quoted identifier", 1, 12)));
+    EXPECT_THAT(parsed("DROP ROUTE \"a").reported,
+                ElementsAre(told("unterminated quoted identifier", 1, 12)));
+    EXPECT_THAT(parsed("IF 1 = 1 BEGIN SELECT 'x").reported, ElementsAre(told("unterminated string", 1, 23)));
     EXPECT_THAT(parsed("CREATE ROUTE r WITH ADDRESS = 'LOCAL").reported,
-                ElementsAre(told("this string has no end", 1, 31)));
+                ElementsAre(told("unterminated string", 1, 31)));
     EXPECT_THAT(parsed("SELECT (1 DROP ROUTE a").reported,
                 ElementsAre(told("this parenthesis is not closed", 1, 8)));
     EXPECT_THAT(parsed("SELECT CASE WHEN 1 = 1 THEN 2 DROP ROUTE a").reported,
@@ -81,11 +81,12 @@ TEST(HostileBatch, MayOpenManyTimes) {
     EXPECT_THAT(parsed("SELECT " + repeated("(", many) + "1" + repeated(")", many) + " DROP ROUTE a")
                     .statements.size(),
                 1U);
-    EXPECT_THAT(parsed(repeated("/*", many)).reported, ElementsAre(told("this comment has no end", 1, 1)));
+    EXPECT_THAT(parsed(repeated("/*", many)).reported, ElementsAre(told("unterminated comment", 1, 1)));
     EXPECT_THAT(parsed(repeated("/*", many) + repeated("*/", many) + "DROP ROUTE a").statements.size(), 1U);
     EXPECT_THAT(parsed("SELECT " + repeated("CASE ", many)).reported,
                 ElementsAre(told("this CASE has no END", 1, 8)));
-    EXPECT_THAT(parsed(repeated("[", many)).reported, ElementsAre(told("this name has no end", 1, 1)));
+    EXPECT_THAT(parsed(repeated("[", many)).reported,
+                ElementsAre(told("unterminated quoted identifier", 1, 1)));
 }
 
 TEST(HostileBatch, MayBeNestedAtMost64Deep) {

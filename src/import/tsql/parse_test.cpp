@@ -75,6 +75,7 @@ std::string text_of(std::vector<Operand> const& operands) {
             case Operand::Kind::variable: result += operand.text; break;
             case Operand::Kind::current_database: result += "DB_NAME()"; break;
             case Operand::Kind::quoted_name: result += "QUOTENAME(" + text_of(operand.arguments) + ")"; break;
+            case Operand::Kind::endpoint_name:
             case Operand::Kind::identifier_of:
                 result += "IDENTIFIER(" + text_of(operand.arguments) + ")";
                 break;
@@ -254,12 +255,12 @@ TEST(DropRouteStatement, IsAccepted) {
     EXPECT_EQ(statement.absent, Absent::is_refused);
 }
 
-TEST(DropRouteStatement, IsAcceptedWithIfExistsAndToldOf) {
+TEST(DropRouteStatement, IfExistsIsASyntaxError) {
     auto const result = parse_text("DROP ROUTE IF EXISTS r");
     ASSERT_EQ(result.statements.size(), 1U);
     EXPECT_EQ(std::get<DropRoute>(result.statements.front().what).absent, Absent::is_passed_over);
     EXPECT_THAT(reported_in("DROP ROUTE IF EXISTS r"),
-                ElementsAre(StartsWith("1:12 warning the documented DROP ROUTE has no IF EXISTS")));
+                ElementsAre(StartsWith("1:12 error message 156: DROP ROUTE does not support IF EXISTS")));
 }
 
 TEST(MalformedRoute, IsToldWithPlaceAndExpectation) {
@@ -299,9 +300,9 @@ TEST(MalformedRoute, HasHints) {
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH ADDRESS = \"LOCAL\""),
                 ElementsAre(HasSubstr("single quotes")));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH ADDRESS = @a"),
-                ElementsAre(HasSubstr("no variable can stand here")));
+                ElementsAre(HasSubstr("a variable is not allowed here")));
     EXPECT_THAT(reported_in("ALTER ROUTE r WITH LIFETIME = @a"),
-                ElementsAre(HasSubstr("no variable can stand here")));
+                ElementsAre(HasSubstr("a variable is not allowed here")));
     EXPECT_THAT(reported_in("CREATE ROUTE dbo.r WITH ADDRESS = 'LOCAL'"),
                 ElementsAre(HasSubstr("without a database or schema before it, found dbo")));
     EXPECT_THAT(reported_in("CREATE ROUTE r \u200BWITH ADDRESS = 'LOCAL'"),
@@ -325,12 +326,12 @@ TEST(MalformedRoute, HasEachOptionOnce) {
 
 TEST(MalformedRoute, NeedsAnAddress) {
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH SERVICE_NAME = 's'"),
-                ElementsAre("1:1 error CREATE ROUTE: expected ADDRESS among the options"));
+                ElementsAre("1:1 error message 102: CREATE ROUTE requires the ADDRESS option"));
     EXPECT_THAT(parse_text("CREATE ROUTE r WITH SERVICE_NAME = 's'").statements, IsEmpty());
 }
 
 TEST(MalformedRoute, NeedsANameThatTheServerTakes) {
-    EXPECT_THAT(reported_in("DROP ROUTE []"), ElementsAre(HasSubstr("found an empty one")));
+    EXPECT_THAT(reported_in("DROP ROUTE []"), ElementsAre(HasSubstr("cannot be empty")));
     EXPECT_THAT(reported_in("DROP ROUTE " + std::string(128, 'r')), IsEmpty());
     EXPECT_THAT(reported_in("DROP ROUTE " + std::string(129, 'r')), ElementsAre(HasSubstr("message 103")));
     std::string pairs;
@@ -421,8 +422,7 @@ TEST(Database, IsAlteredWithoutAWordWhereTheBrokerIsNotConcerned) {
 }
 
 TEST(Database, IsToldToKeepItsName) {
-    EXPECT_THAT(reported_in("ALTER DATABASE a MODIFY NAME = b"),
-                ElementsAre(HasSubstr("warning the new name")));
+    EXPECT_THAT(reported_in("ALTER DATABASE a MODIFY NAME = b"), ElementsAre(HasSubstr("warning renaming")));
 }
 
 TEST(Database, IsDropped) {
@@ -495,7 +495,7 @@ TEST(Endpoint, IsToldOfWhatIsWrong) {
     EXPECT_THAT(reported_in("CREATE ENDPOINT e AS TCP (LISTENER_PORT = 70000) FOR SERVICE_BROKER ()"),
                 ElementsAre(HasSubstr("expected a port from 1 to 65535, found 70000")));
     EXPECT_THAT(reported_in("CREATE ENDPOINT e AS TCP (LISTENER_PORT = 4022)"),
-                ElementsAre(HasSubstr("expected FOR and what the endpoint is for")));
+                ElementsAre(HasSubstr("requires a FOR clause")));
     EXPECT_THAT(reported_in("CREATE ENDPOINT e STATE = RUNNING"),
                 ElementsAre(HasSubstr("expected STARTED, STOPPED or DISABLED, found RUNNING")));
     EXPECT_THAT(reported_in("CREATE ENDPOINT e AS TCP (LISTENER_PORT = 1 FOR SERVICE_BROKER"),
@@ -763,9 +763,8 @@ TEST(Flow, Jumps) {
 }
 
 TEST(Flow, IsToldWhatBelongsToNothing) {
-    EXPECT_THAT(reported_in("DROP ROUTE a END"),
-                ElementsAre("1:14 error found END that belongs to nothing before it"));
-    EXPECT_THAT(reported_in("ELSE DROP ROUTE a"), ElementsAre(HasSubstr("1:1 error found ELSE")));
+    EXPECT_THAT(reported_in("DROP ROUTE a END"), ElementsAre("1:14 error unmatched END"));
+    EXPECT_THAT(reported_in("ELSE DROP ROUTE a"), ElementsAre(HasSubstr("1:1 error unmatched ELSE")));
     EXPECT_THAT(reported_in("IF 1 = 1"),
                 ElementsAre("1:1 error IF: expected a statement, found the end of the batch"));
     EXPECT_THAT(reported_in("IF DROP ROUTE a"),

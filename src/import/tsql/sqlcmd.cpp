@@ -133,7 +133,7 @@ private:
         switch (line.command) {
             case go: return go_on(line.times);
             case malformed_go:
-                report(Severity::error, "expected nothing but a count or a comment after GO");
+                report(Severity::error, "only a count or a comment can follow GO");
                 return end_batch(1);
             case set_variable: return set(line);
             case connect: return connect_to(replaced(line.argument.value_or("")));
@@ -157,7 +157,7 @@ private:
                               fmt::format("{}: expected {}", line.word, expected_behind(line.word)));
             case unknown:
                 return report(Severity::error,
-                              fmt::format("{} is not a command of sqlcmd", tsql::excerpt(line.word)));
+                              fmt::format("{} is not a sqlcmd command", tsql::excerpt(line.word)));
         }
     }
 
@@ -187,17 +187,15 @@ private:
 
     void connect_to(std::string server) {
         if (has_code_)
-            report(
-                Severity::warning,
-                "what stands before :connect in this batch goes to the new server, too; GO before :connect "
-                "ends the batch");
+            report(Severity::warning,
+                   "earlier statements in this batch also run on the new server; add GO before :connect");
         script_.steps.emplace_back(connection(std::move(server), here()));
     }
 
     void read_included(std::string const& path) {
         if (files_.size() > deepest_including)
             return report(Severity::error,
-                          fmt::format("files include one another more than {} deep", deepest_including));
+                          fmt::format(":r is nested more than {} levels deep", deepest_including));
         if (++included_files_ > most_included_files)
             return report(Severity::error,
                           fmt::format("more than {} files are included", most_included_files));
@@ -212,8 +210,8 @@ private:
     }
 
     void report_too_long() {
-        report(Severity::error, fmt::format("values of variables and included files make more than {} MB",
-                                            most_replaced_bytes >> 20U));
+        report(Severity::error,
+               fmt::format("variable values and included files exceed {} MB", most_replaced_bytes >> 20U));
     }
 
     // Text for the server. A line is looked at once, from left to right: `taken_` of it is in the batch,
@@ -310,7 +308,7 @@ private:
         auto const parameter = tsql::template_parameter(rest);
         if (parameter)
             refuse(
-                fmt::format("{} is a template parameter: replace it by a value (in SSMS: Query, Specify "
+                fmt::format("{} is a template parameter: replace it with a value (in SSMS: Query > Specify "
                             "Values for Template "
                             "Parameters)",
                             tsql::excerpt(*parameter)));
@@ -330,11 +328,9 @@ private:
             return;
         }
         has_code_ = true;
-        if (two == "\\_") refuse("\\_ comes from a web page: T-SQL has an underscore without the backslash");
+        if (two == "\\_") refuse("\\_ is a Markdown escape; remove the backslash");
         if (is_curly_quote(rest)) {
-            refuse(
-                "a curly quote, as word processors and web pages make it: T-SQL has strings in straight "
-                "quotes, '");
+            refuse("a curly quote is not valid in T-SQL; replace it with a straight quote (')");
             position_ += curly_length(rest);
             return;
         }

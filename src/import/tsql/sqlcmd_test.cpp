@@ -115,9 +115,9 @@ TEST(ReadScript, DoesNotSplitWithinStringsNamesAndComments) {
 TEST(ReadScript, ToldOfAMalformedGo) {
     auto const result = script("a\n GO now\nb\nGO 0\nc\nGO;\nd");
     EXPECT_THAT(steps_of(result), ElementsAre("a", "c", "d"));
-    EXPECT_THAT(reported_by(result), ElementsAre(StartsWith("a.sql:2:2 error expected nothing but a count"),
+    EXPECT_THAT(reported_by(result), ElementsAre(StartsWith("a.sql:2:2 error only a count"),
                                                  StartsWith("a.sql:4:1 error expected a count of at least 1"),
-                                                 StartsWith("a.sql:6:1 error expected nothing but a count")));
+                                                 StartsWith("a.sql:6:1 error only a count")));
 }
 
 TEST(ReadScript, PutsVariablesIn) {
@@ -180,7 +180,7 @@ TEST(ReadScript, ToldOfWhatCannotBeIncluded) {
     EXPECT_THAT(reported_by("a\n  :r none.sql\nb"), ElementsAre("a.sql:2:3 error none.sql: cannot be read"));
     Reading loop{{{"a.sql", "x\n:r a.sql\n"}}};
     EXPECT_THAT(reported_by(loop(":r a.sql")),
-                ElementsAre(HasSubstr("error files include one another more than 16 deep")));
+                ElementsAre(HasSubstr("error :r is nested more than 16 levels deep")));
     Reading wide;
     for (int i = 0; i < 15; ++i)
         wide.files["f" + std::to_string(i)] =
@@ -213,8 +213,7 @@ TEST(ReadScript, GoesToOtherServers) {
 TEST(ReadScript, SendsABatchToTheServerOfItsEnd) {
     auto const result = script("a\n:connect b\nc\nGO");
     EXPECT_THAT(steps_of(result), ElementsAre("-> b", "a\nc"));
-    EXPECT_THAT(reported_by(result),
-                ElementsAre(StartsWith("a.sql:2:1 warning what stands before :connect")));
+    EXPECT_THAT(reported_by(result), ElementsAre(StartsWith("a.sql:2:1 warning earlier statements")));
 }
 
 TEST(ReadScript, ToldOfOtherCommands) {
@@ -226,7 +225,7 @@ TEST(ReadScript, ToldOfOtherCommands) {
         reported_by(result),
         ElementsAre("a.sql:1:1 note :help has no effect here", StartsWith("a.sql:2:1 note :out"),
                     StartsWith("a.sql:4:1 note"), StartsWith("a.sql:5:1 note"),
-                    StartsWith("a.sql:6:1 note :xml"), "a.sql:7:1 error :nonsense is not a command of sqlcmd",
+                    StartsWith("a.sql:6:1 note :xml"), "a.sql:7:1 error :nonsense is not a sqlcmd command",
                     AllOf(StartsWith("a.sql:8:1 error :setvar: expected a name"), HasSubstr("double quotes")),
                     StartsWith("a.sql:9:1 error :setvar"),
                     StartsWith("a.sql:10:1 error :connect: expected HOST"),
@@ -271,7 +270,7 @@ TEST(ReadScript, RefusesWhatWebPagesMakeOfTsql) {
         "[\u201D]\nGO");
     EXPECT_THAT(steps_of(result), testing::SizeIs(1));
     EXPECT_THAT(reported_by(result), ElementsAre(StartsWith("a.sql:1:11 error a curly quote"),
-                                                 StartsWith("a.sql:1:26 error \\_ comes from"),
+                                                 StartsWith("a.sql:1:26 error \\_ is a Markdown"),
                                                  StartsWith("a.sql:1:36 error a curly quote")));
     EXPECT_THAT(reported_by("x \u2018 y\nz"), ElementsAre(StartsWith("a.sql:1:3 error a curly quote")));
 }
@@ -298,7 +297,7 @@ TEST(ReadScript, LimitsWhatVariablesMake) {
     std::string references;
     for (int i = 0; i < 1000; ++i) references += "$(a)\n";
     auto const result = much(references);
-    EXPECT_THAT(reported_by(result), ElementsAre(HasSubstr("make more than 64 MB")));
+    EXPECT_THAT(reported_by(result), ElementsAre(HasSubstr("exceed 64 MB")));
     EXPECT_LT(batch_of(result).text().size(), std::size_t{70} << 20U);
 }
 

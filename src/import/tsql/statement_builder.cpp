@@ -146,7 +146,7 @@ private:
     // A name that the server takes.
     Name name(Node const& node) {
         auto result = source_.name(node);
-        if (result.text.empty()) fail(node, "expected a name, found an empty one");
+        if (result.text.empty()) fail(node, "a name cannot be empty");
         // sysname is nvarchar(128).
         constexpr std::size_t longest = 128;
         if (SourceText::length(result.text) > longest)
@@ -210,9 +210,7 @@ private:
             case Kind::if_statement: return add_if(node, statements);
             case Kind::while_statement: return add_while(node, statements);
             case Kind::module_body: return add_module(node, statements);
-            case Kind::stray:
-                return fail(node,
-                            fmt::format("found {} that belongs to nothing before it", source_.text(node)));
+            case Kind::stray: return fail(node, fmt::format("unmatched {}", source_.text(node)));
             default: return;
         }
     }
@@ -277,7 +275,7 @@ private:
             statement.database = name(*database);
         if (auto const* const renamed = children(node).find(Kind::new_database_name))
             remark(*renamed, Severity::warning,
-                   "the new name of the database is not followed: it goes on under its old one");
+                   "renaming a database is not supported; it keeps its old name");
         if (!statement.settings.empty() || statement.is_trustworthy.has_value())
             put(node, statements, std::move(statement));
     }
@@ -337,7 +335,7 @@ private:
             }
         }
         if (node.kind == Kind::create_endpoint && statement.purpose == SetEndpoint::Purpose::not_said)
-            fail(node, "CREATE ENDPOINT: expected FOR and what the endpoint is for");
+            fail(node, "CREATE ENDPOINT requires a FOR clause");
         put(node, statements, std::move(statement));
     }
 
@@ -516,7 +514,7 @@ private:
             is_first = false;
         }
         if (result.text.operands.empty()) {
-            fail(node, fmt::format("EXEC: expected the statement that {} is to execute", procedure));
+            fail(node, fmt::format("{} requires a statement to execute", procedure));
             return std::nullopt;
         }
         return result;
@@ -569,10 +567,9 @@ private:
     void add_module(Node const& node, Statements& statements) {
         if (auto const* const hidden = children(node).find(Kind::hidden_statement))
             remark(*hidden, Severity::note,
-                   fmt::format("{} belongs to what {} creates here, and is not executed (GO ends what is "
-                               "created)",
-                               first_words(source_.text(), hidden->begin),
-                               first_words(source_.text(), node.begin)));
+                   fmt::format(
+                       "{} is in the body of the preceding {} and does not run; add GO to end the body",
+                       first_words(source_.text(), hidden->begin), first_words(source_.text(), node.begin)));
         Module module{all(children(node))};
         bool const begins_dialogs =
             std::any_of(module.statements.begin(), module.statements.end(),

@@ -18,7 +18,7 @@ struct DecodedText {
 
 /// What to say then.
 inline constexpr std::string_view taken_for_windows_1252 =
-    "the text is no UTF-8 and is read as Windows-1252; check names with non-ASCII letters, "
+    "the file is not valid UTF-8, so it is read as Windows-1252; check names with non-ASCII letters, "
     "or "
     "save it as UTF-8";
 

@@ -75,9 +75,9 @@ TEST(Decode, TakesWhatIsNoUtf8ForWindows1252) {
 
 TEST(Decode, RefusesUtf16ThatIsNone) {
     EXPECT_THAT(fault_of("\xFF\xFEU\0S"s), HasSubstr("odd number of bytes"));
-    EXPECT_THAT(fault_of("\xFF\xFEU\0\x3D\xD8"s), HasSubstr("half a surrogate pair at byte 2"));
-    EXPECT_THAT(fault_of("\xFF\xFE\x3D\xD8U\0"s), HasSubstr("half a surrogate pair at byte 0"));
-    EXPECT_THAT(fault_of("\xFF\xFE\x00\xDE"s), HasSubstr("half a surrogate pair at byte 0"));
+    EXPECT_THAT(fault_of("\xFF\xFEU\0\x3D\xD8"s), HasSubstr("unpaired surrogate at byte 2"));
+    EXPECT_THAT(fault_of("\xFF\xFE\x3D\xD8U\0"s), HasSubstr("unpaired surrogate at byte 0"));
+    EXPECT_THAT(fault_of("\xFF\xFE\x00\xDE"s), HasSubstr("unpaired surrogate at byte 0"));
     EXPECT_THAT(fault_of("\xFF\xFE\x3D"s), HasSubstr("odd number of bytes"));
 }
 
