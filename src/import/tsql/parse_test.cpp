@@ -950,7 +950,7 @@ TEST(Service, GetsAContract) {
     EXPECT_EQ(only<AlterService>("ALTER SERVICE [//x/A] ON QUEUE q (DROP CONTRACT a, ADD CONTRACT b);")
                   .service.text,
               "//x/A");
-    EXPECT_THAT(statements_of("ALTER SERVICE a ON QUEUE q"), IsEmpty());
+    EXPECT_EQ(only<AlterService>("ALTER SERVICE a ON QUEUE q").queue.value().name, "q");
     EXPECT_THAT(statements_of("ALTER SERVICE MASTER KEY REGENERATE"), IsEmpty());
 }
 
