@@ -87,6 +87,9 @@ public:
         std::string const script{std::istreambuf_iterator(file), {}};
         auto const expected = expectations(script);
         ASSERT_FALSE(expected.verdicts.empty());
+        // A rejected statement must not hide the next one, nor run in another database if USE fails.
+        std::regex const batch("USE ssbroute_\\w+;\n(--.*\n)+.*\nGO\n");
+        EXPECT_EQ(std::distance(std::sregex_iterator(script.begin(), script.end(), batch), {}), std::ssize(expected.verdicts));
 
         ssbroute::formats::Servers servers;
         ssbroute::formats::ScriptVariables variables;
