@@ -83,6 +83,7 @@ endif
 subdir('src/delivery')
 subdir('src/generation')
 subdir('conformance')
+subdir('conformance/sql_server')
 subdir('src/cli')
 
 program = executable(

@@ -89,7 +89,8 @@ public:
         ASSERT_FALSE(expected.verdicts.empty());
         // A rejected statement must not hide the next one, nor run in another database if USE fails.
         std::regex const batch("USE ssbroute_\\w+;\n(--.*\n)+.*\nGO\n");
-        EXPECT_EQ(std::distance(std::sregex_iterator(script.begin(), script.end(), batch), {}), std::ssize(expected.verdicts));
+        EXPECT_EQ(std::distance(std::sregex_iterator(script.begin(), script.end(), batch), {}),
+                  std::ssize(expected.verdicts));
 
         ssbroute::formats::Servers servers;
         ssbroute::formats::ScriptVariables variables;

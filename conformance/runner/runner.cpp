@@ -131,6 +131,18 @@ std::optional<CaseReport> report_of(SelectedCase const& selected,
     return report;
 }
 
+Report empty_report(std::span<SelectedCase const> cases, RunOptions const& options) {
+    Report report;
+    report.suite = options.suite;
+    report.suite_version = version;
+    report.platform = system::description();
+    report.command = options.command;
+    report.repeat = options.repeat;
+    report.declared = options.declared;
+    report.selected = cases.size();
+    return report;
+}
+
 }  // namespace
 
 std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<std::string> const& globs,
@@ -151,14 +163,7 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
                     std::function<void(Progress const&)> const& watch) {
     auto self_checks = run_self_checks(options.command, options.limits, stop, subject_of(options.suite));
     if (!self_checks) return tl::unexpected(std::move(self_checks.error()));
-    Report report;
-    report.suite = options.suite;
-    report.suite_version = version;
-    report.platform = system::description();
-    report.command = options.command;
-    report.repeat = options.repeat;
-    report.declared = options.declared;
-    report.selected = cases.size();
+    auto report = empty_report(cases, options);
     report.implementation = std::move(self_checks->implementation);
     report.checks = std::move(self_checks->checks);
 
@@ -168,6 +173,17 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
         if (auto one = report_of(cases[i], questions.answers_to(i))) report.cases.push_back(std::move(*one));
     bool const is_complete = !stop.requested() && questions.progress().done == questions.progress().all;
     if (!is_complete) report.ending = Ending::interrupted;
+    return report;
+}
+
+Report replay(std::span<SelectedCase const> cases, RunOptions const& options,
+              std::function<Response(SelectedCase const&)> const& recorded) {
+    auto report = empty_report(cases, options);
+    for (auto const& one : cases) {
+        auto const response = recorded(one);
+        std::optional const only = Answer{response, one.suite_case->judge(response), 0};
+        report.cases.push_back(*report_of(one, {&only, 1}));
+    }
     return report;
 }
 

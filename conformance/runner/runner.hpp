@@ -54,4 +54,8 @@ struct Progress {
 OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop,
                     std::function<void(Progress const&)> const& watch);
 
+/// Judges responses that were recorded earlier. The caller names the implementation.
+Report replay(std::span<SelectedCase const> cases, RunOptions const& options,
+              std::function<Response(SelectedCase const&)> const& recorded);
+
 }  // namespace ssbroute::conformance

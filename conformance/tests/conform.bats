@@ -157,22 +157,6 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
     [ "${#lines[@]}" -gt 400 ]
 }
 
-@test "cases: a line each, or a script each" {
-    run "$SSBROUTE" cases
-    [ "${#lines[@]}" -gt 400 ]
-    python3 -c 'import json, sys; assert json.loads(sys.argv[1])["scenario"]["message"]' "${lines[0]}"
-    run "$SSBROUTE" cases --format tsql --filter readings/absent-service-outgoing/outgoing-service-absent
-    [ "$status" -eq 0 ]
-    shows '^-- Expected: delay \('
-    shows '^-- Or, if absent-service-outgoing is drop: drop$'
-    shows '^BEGIN DIALOG CONVERSATION '
-    "$SSBROUTE" cases --format tsql --filter readings/absent-service-outgoing/outgoing-service-absent >case.sql
-    run "$SSBROUTE" where case.sql
-    shows ': delay$'
-    run "$SSBROUTE" cases --filter 'nothing/*'
-    [ "$status" -eq 2 ]
-}
-
 # ---- Choosing cases ------------------------------------------------------------------------------------------
 
 @test "list prints ids and runs nothing" {

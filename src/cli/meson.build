@@ -66,7 +66,6 @@ cli_library = static_library(
     'ssbroute-cli',
     files(
         'all_commands.cpp',
-        'case_script.cpp',
         'commands/cases.cpp',
         'commands/check_history.cpp',
         'commands/conform.cpp',
@@ -102,17 +101,16 @@ cli_library = static_library(
         'text/where_text.cpp',
     ),
     bundled,
-    dependencies: [api_dep, conformance_dep, output_dep, cli11],
+    dependencies: [api_dep, conformance_dep, sql_server_dep, output_dep, cli11],
 )
 cli_dep = declare_dependency(
     link_with: [cli_library, commit_library],
-    dependencies: [api_dep, conformance_dep, output_dep, cli11],
+    dependencies: [api_dep, conformance_dep, sql_server_dep, output_dep, cli11],
 )
 
 cli_tests = executable(
     'cli-tests',
     files(
-        'case_script_test.cpp',
         'options/import_options_test.cpp',
         'text/output_test.cpp',
         'options/question_options_test.cpp',

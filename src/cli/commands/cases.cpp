@@ -1,42 +1,96 @@
 #include "cli/commands/cases.hpp"
 
-#include "cli/case_script.hpp"
+#include <cstdio>
+
 #include "cli/corpus.hpp"
 #include "cli/text/output.hpp"
 #include "conformance/runner/runner.hpp"
+#include "conformance/sql_server/suite_script.hpp"
 #include "json/corpus.hpp"
+#include "json/golden_timeline_json.hpp"
 
 namespace ssbroute::cli {
+namespace {
+
+template <typename Case>
+Expected<std::vector<Case>> matching_cases(Expected<std::vector<Case>> corpus,
+                                           std::vector<std::string> const& globs) {
+    if (!corpus) return corpus;
+    std::erase_if(*corpus, [&](Case const& one) {
+        return conformance::select({&one.id, 1}, globs, {}).empty();
+    });
+    if (corpus->empty())
+        return tl::unexpected(Error{"--filter", "no case matches; `ssbroute conform --list` prints the ids"});
+    return corpus;
+}
+
+formats::OrderedJson flat_case(formats::GoldenCase const& golden) { return formats::write_flat(golden); }
+
+formats::OrderedJson flat_case(formats::GoldenTimeline const& golden) {
+    auto const report = conformance::TimelineCase(golden, {}).report();
+    return {{"id", report.id},
+            {"title", report.title},
+            {"source", report.source},
+            {"timeline", report.question},
+            {"rules", report.rules},
+            {"permitted", report.permitted},
+            {"otherwise", report.contested}};
+}
+
+template <typename Case>
+ExitStatus print_case_lines(Expected<std::vector<Case>> const& cases) {
+    if (!cases) return complain(cases.error());
+    Output output;
+    for (auto const& one : *cases) output.line(formats::to_line(flat_case(one)));
+    return output.finish();
+}
+
+}  // namespace
 
 Cases::Cases(CLI::App& program)
-    : command_(program.add_subcommand("cases", "Print the golden cases for a harness or a server")) {
-    command_->add_option("--filter", globs_, "Print only cases whose id matches; * matches / too")
-        ->type_name("GLOB")
-        ->take_all()
-        ->expected(1);
+    : command_(
+          program.add_subcommand("cases", "Print the golden cases for a test harness or for SQL Server")) {
+    auto* filter =
+        command_->add_option("--filter", globs_, "Print only cases whose id matches; * also matches /")
+            ->type_name("GLOB")
+            ->take_all()
+            ->expected(1);
     command_
         ->add_option(
             "--format", format_,
-            "jsonl: a self-contained case per line; tsql: a script per case that sets it up and sends "
-            "the message")
+            "jsonl: one case per line (default); tsql: a script whose output `conform --results` judges")
         ->type_name("FORMAT")
         ->check(CLI::IsMember({"jsonl", "tsql"}));
+    command_->add_flag("--timelines", timelines_, "Print timelines instead of single decisions (jsonl)");
+    command_->add_flag(
+        "--instance-wide", instance_wide_,
+        "Include cases that change msdb and create an endpoint; needs an empty instance (tsql)");
+    command_->add_flag("--cleanup", cleanup_, "Print a script that cleans up after an interrupted run (tsql)")
+        ->excludes(filter);
 }
 
 ExitStatus Cases::run() const {
-    auto const corpus = formats::decisions_of(golden_corpus());
-    if (!corpus) return complain(corpus.error());
-    std::vector<std::string> ids;
-    ids.reserve(corpus->size());
-    for (auto const& golden : *corpus) ids.push_back(golden.id);
-    auto const places = conformance::select(ids, globs_, {});
-    if (places.empty()) return complain({"", "expected at least one case, found none"});
+    if (format_ == "tsql")
+        return timelines_ ? complain({"--timelines", "cannot be used with --format tsql"}) : print_script();
+    if (cleanup_ || instance_wide_)
+        return complain({cleanup_ ? "--cleanup" : "--instance-wide", "requires --format tsql"});
+    if (timelines_) return print_case_lines(matching_cases(formats::timelines_of(golden_corpus()), globs_));
+    return print_case_lines(matching_cases(formats::decisions_of(golden_corpus()), globs_));
+}
+
+ExitStatus Cases::print_script() const {
+    using conformance::sql_server::Reach;
+    auto const cases = matching_cases(formats::decisions_of(golden_corpus()), globs_);
+    if (!cases) return complain(cases.error());
     Output output;
-    for (auto const place : places) {
-        auto const& golden = (*corpus)[place];
-        output.line(format_ == "tsql" ? case_script(golden).text
-                                      : formats::to_line(formats::write_flat(golden)));
+    if (cleanup_) {
+        output.write(conformance::sql_server::cleanup_script(*cases));
+        return output.finish();
     }
+    auto const script = suite_script(*cases, instance_wide_ ? Reach::instance_wide : Reach::own_databases);
+    if (script.cases_run == 0)
+        std::fputs("ssbroute: every selected case is skipped; the script lists the reasons\n", stderr);
+    output.write(script.text);
     return output.finish();
 }
 

@@ -16,9 +16,14 @@ public:
     [[nodiscard]] ExitStatus run() const;
 
 private:
+    [[nodiscard]] ExitStatus print_script() const;
+
     CLI::App* command_;
     std::vector<std::string> globs_;
     std::string format_ = "jsonl";
+    bool timelines_ = false;
+    bool instance_wide_ = false;
+    bool cleanup_ = false;
 };
 
 }  // namespace ssbroute::cli

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <system_error>
+#include <type_traits>
 #include <utility>
 
 #include "cli/bundled.hpp"
@@ -18,7 +19,9 @@
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
 #include "conformance/reports/comparison.hpp"
+#include "conformance/reports/fingerprint.hpp"
 #include "conformance/runner/error_case.hpp"
+#include "conformance/sql_server/judge.hpp"
 #include "files/files.hpp"
 #include "files/output_file.hpp"
 #include "json/corpus.hpp"
@@ -47,13 +50,9 @@ std::string text_of(ErrorCase const& one) { return one.id + one.scenario; }
 
 template <typename Case>
 std::string fingerprint(std::vector<Case> const& corpus) {
-    std::uint64_t hash = 0xCBF29CE484222325U;  // FNV-1a
-    for (auto const& one : corpus)
-        for (char const c : text_of(one) + "\n") {
-            hash ^= static_cast<unsigned char>(c);
-            hash *= 0x100000001B3U;
-        }
-    return fmt::format("{:016x}", hash);
+    std::string text;
+    for (auto const& one : corpus) text += text_of(one) + "\n";
+    return conformance::fingerprint_of(text);
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
@@ -139,6 +138,11 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--strict", strict_, "Fail if a case is unsupported and not known to be");
     command_->add_option("--profile", profile_, "Readings that the implementation is expected to follow")
         ->type_name("FILE");
+    command_
+        ->add_option("--results", results_,
+                     "Judge the output of the `cases --format tsql` script on SQL Server")
+        ->type_name("FILE")
+        ->excludes("--impl", "--timelines", "--errors", "--exhaustive", "--repeat", "--max-failures");
     reports_.add_to(*command_);
 }
 
@@ -181,7 +185,7 @@ std::optional<Error> Conform::contradiction() const {
     if (errors_ && !paths_.empty())
         return Error{"--errors", "expected without --cases: its inputs are built in"};
     if (errors_ && !profile_.empty()) return Error{"--profile", "cannot be used with --errors"};
-    if (!list_ && implementations_.empty())
+    if (!list_ && implementations_.empty() && results_.empty())
         return Error{"--impl", "expected the command that starts the implementation"};
     if (implementations_.size() < 2) return std::nullopt;
     if (exhaustive_) return Error{"--exhaustive", "cannot be used with more than one --impl"};
@@ -217,31 +221,34 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     if (!known) return complain(known.error());
     for (auto const& failure : known->failures) options->known.insert(failure.cases);
 
-    std::vector<Report> reports;
-    for (auto const& implementation : implementations_) {
-        auto report = run(implementation, corpus, places, *options);
-        if (!report) return complain_of(implementation, report.error());
-        report->shard = *conformance::shard_from(shard_);
-        // Parts of a run are put together from what is written.
-        if (!reports_.wanted.empty()) report->selection = {globs_, fingerprint(corpus)};
-        report->is_strict = strict_;
-        report->reproduce = reproduce(implementation);
-        reports.push_back(std::move(*report));
-    }
-    if (reports.size() > 1) return compare(reports);
-    return conclude_known(std::move(reports.front()), {ids.begin(), ids.end()});
-}
-
-template <typename Case>
-conformance::OrFault<Report> Conform::run(std::string const& implementation, std::vector<Case> const& corpus,
-                                          std::vector<std::size_t> const& places,
-                                          conformance::RunOptions options) const {
-    options.command = implementation;
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
     for (auto const place : places)
-        cases.push_back({place, corpus[place].id, suite_case(corpus[place], options.declared, reports_)});
-    return conformance::run(cases, options, stop_on_interrupt(), progress_line());
+        cases.push_back({place, corpus[place].id, suite_case(corpus[place], options->declared, reports_)});
+
+    std::vector<Report> reports;
+    if constexpr (std::is_same_v<Case, GoldenCase>) {
+        if (!results_.empty()) {
+            auto report = conformance::sql_server::judge_results(results_, corpus, cases, *options);
+            if (!report) return complain(report.error());
+            reports.push_back(std::move(*report));
+        }
+    }
+    for (auto const& implementation : implementations_) {
+        options->command = implementation;
+        auto report = conformance::run(cases, *options, stop_on_interrupt(), progress_line());
+        if (!report) return complain_of(implementation, report.error());
+        reports.push_back(std::move(*report));
+    }
+    for (auto& report : reports) {
+        report.shard = *conformance::shard_from(shard_);
+        // Merging shards compares their selections.
+        if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus)};
+        report.is_strict = strict_;
+        report.reproduce = reproduce(report.command);
+    }
+    if (reports.size() > 1) return compare(reports);
+    return conclude_known(std::move(reports.front()), {ids.begin(), ids.end()});
 }
 
 Expected<conformance::KnownFailures> Conform::known_failures() const {
@@ -302,8 +309,9 @@ Expected<conformance::RunOptions> Conform::options() const {
 }
 
 std::string Conform::reproduce(std::string const& implementation) const {
-    auto text = fmt::format("ssbroute conform{}{} --impl {}", timelines_ ? " --timelines" : "",
-                            errors_ ? " --errors" : "", shell_word(implementation));
+    auto text = fmt::format(
+        "ssbroute conform{}{} {}", timelines_ ? " --timelines" : "", errors_ ? " --errors" : "",
+        results_.empty() ? "--impl " + shell_word(implementation) : "--results " + shell_word(results_));
     for (auto const& path : paths_) text += " --cases " + shell_word(path);
     if (!profile_.empty()) text += " --profile " + shell_word(profile_);
     return text;

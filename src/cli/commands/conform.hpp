@@ -26,11 +26,6 @@ private:
     [[nodiscard]] ExitStatus run_exhaustive() const;
     template <typename Case>
     [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
-    template <typename Case>
-    [[nodiscard]] conformance::OrFault<conformance::Report> run(std::string const& implementation,
-                                                                std::vector<Case> const& corpus,
-                                                                std::vector<std::size_t> const& places,
-                                                                conformance::RunOptions options) const;
     /// The list of --known or --update-known; empty if there is none yet.
     [[nodiscard]] Expected<conformance::KnownFailures> known_failures() const;
     [[nodiscard]] ExitStatus conclude_known(conformance::Report report, conformance::CaseIds existing) const;
@@ -58,6 +53,7 @@ private:
     std::string known_to_update_;
     bool strict_ = false;
     std::string profile_;
+    std::string results_;
     ReportOptions reports_;
 };
 

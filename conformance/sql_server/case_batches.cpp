@@ -1,0 +1,217 @@
+#include "conformance/sql_server/case_batches.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <fmt/format.h>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/sql_server/results.hpp"
+#include "conformance/sql_server/safeguards.hpp"
+#include "model/tsql_text.hpp"
+#include "sql/change.hpp"
+#include "sql/statements.hpp"
+
+namespace ssbroute::conformance::sql_server {
+namespace {
+
+using generation::DatabaseParts;
+
+constexpr std::string_view case_queue = "dbo.ssbroute_case_queue";
+constexpr std::string_view dynamic_routing_contract =
+    "http://schemas.microsoft.com/SQL/ServiceBroker/BrokerConfigurationNotice";
+// Time for the broker to classify the message and for the events to reach the ring buffer.
+constexpr std::int64_t settling_seconds = 5;
+
+class CaseWriter {
+public:
+    CaseWriter(sql::Script& script, StagedCase const& staged) : script_(script), staged_(staged) {}
+
+    void write(formats::GoldenCase const& golden) {
+        script_.add("BEGIN TRY");
+        script_.add("DECLARE @sa nvarchar(258) = QUOTENAME(SUSER_SNAME(0x01));");
+        for (auto const& database : staged_.databases) create_database(database);
+        write_catch_and_stop(script_);
+
+        script_.add("DECLARE @dialog uniqueidentifier, @conversation uniqueidentifier;");
+        script_.add("DECLARE @databases nvarchar(max), @events nvarchar(max), @error nvarchar(max);");
+        script_.add("BEGIN TRY");
+        check_encoding(formats::to_line(golden.scenario_json));
+        set_up();
+        begin_dialog();
+        send_and_read();
+        script_.add("END TRY");
+        script_.add("BEGIN CATCH");
+        script_.add("    SET @error = CONCAT(ERROR_NUMBER(), ': ', ERROR_MESSAGE());");
+        script_.add("END CATCH;");
+        script_.use("master");
+        script_.add(
+            fmt::format("EXEC #ssbroute_print_case {}, '{}', @conversation, @databases, @events, @error;",
+                        tsql_string(golden.id), scenario_fingerprint(golden)));
+        script_.end_batch();
+    }
+
+private:
+    // Delivery across databases needs a TRUSTWORTHY sender and owners that the server can impersonate.
+    void create_database(DatabaseParts const& database) {
+        auto const name = tsql_name(database.name);
+        script_.add(fmt::format("CREATE DATABASE {};", name));
+        execute(fmt::format("USE {0}; CREATE QUEUE {1}; CREATE SERVICE {2} ON QUEUE {1};", name, case_queue,
+                            marker_service));
+        script_.add(fmt::format("EXEC ({} + @sa);",
+                                tsql_string("ALTER AUTHORIZATION ON DATABASE::" + name + " TO ")));
+        auto const* broker = database.broker == Broker::enabled ? "ENABLE_BROKER WITH ROLLBACK IMMEDIATE"
+                                                                : "DISABLE_BROKER WITH ROLLBACK IMMEDIATE";
+        for (auto const* option : {"AUTO_CLOSE OFF", "TRUSTWORTHY ON", broker})
+            script_.add(sql::set_database_option(database.name, option));
+    }
+
+    // CATCH handles a compilation error only if it occurs in dynamic SQL.
+    void execute(std::string_view statement) {
+        script_.add(fmt::format("EXEC ({});", tsql_string(statement)));
+    }
+
+    void check_encoding(std::string_view scenario) {
+        if (std::any_of(scenario.begin(), scenario.end(), [](unsigned char c) { return c >= 0x80; }))
+            script_.add_if("UNICODE(N'é') <> 233", raise_error("The script was not read as UTF-8."));
+    }
+
+    // Routes come last, because their lifetimes start at once.
+    void set_up() {
+        script_.use("master");
+        start_event_session();
+        if (staged_.instance_changes) create_endpoint(staged_.instance_changes->forwarding);
+        declare_identifiers();
+        for (auto const& database : staged_.databases) create_services(database);
+        for (auto const& database : staged_.databases) replace_routes(database.name, database.routes);
+        if (staged_.instance_changes) replace_routes("msdb", staged_.instance_changes->msdb_routes);
+    }
+
+    void start_event_session() {
+        execute(
+            fmt::format("CREATE EVENT SESSION {} ON SERVER ADD EVENT sqlserver.broker_message_classify, "
+                        "ADD EVENT sqlserver.broker_message_undeliverable{} "
+                        "ADD TARGET package0.ring_buffer WITH (MAX_DISPATCH_LATENCY = 1 SECONDS);",
+                        event_session,
+                        staged_.instance_changes ? ", ADD EVENT sqlserver.broker_forwarded_message_sent, "
+                                                   "ADD EVENT sqlserver.broker_forwarded_message_dropped"
+                                                 : ""));
+        script_.add(fmt::format("ALTER EVENT SESSION {} ON SERVER STATE = START;", event_session));
+    }
+
+    void create_endpoint(MessageForwarding forwarding) {
+        execute(fmt::format(
+            "CREATE ENDPOINT {} STATE = STARTED AS TCP (LISTENER_PORT = {}, LISTENER_IP = (127.0.0.1)) "
+            "FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);",
+            endpoint_name, loopback_port));
+        script_.add(sql::set_forwarding(std::string(endpoint_name), forwarding));
+    }
+
+    // The variable with the server's value of this identifier, if it belongs to a staged database.
+    [[nodiscard]] std::optional<std::string> variable_for(
+        std::optional<BrokerIdentifier> const& identifier) const {
+        for (std::size_t i = 0; identifier && i < staged_.databases.size(); ++i)
+            if (staged_.databases[i].service_broker_guid == identifier)
+                return fmt::format("@broker{}", i + 1);
+        return std::nullopt;
+    }
+
+    void declare_identifiers() {
+        for (auto const& database : staged_.databases)
+            if (auto const variable = variable_for(database.service_broker_guid))
+                script_.add(
+                    fmt::format("DECLARE {} nvarchar(128) = (SELECT service_broker_guid FROM sys.databases "
+                                "WHERE name = {});",
+                                *variable, tsql_string(database.name)));
+    }
+
+    void create_services(DatabaseParts const& database) {
+        if (database.services.empty()) return;
+        script_.use(database.name);
+        for (auto const& service : database.services) {
+            auto const name = tsql_name(service.text());
+            auto const extra =
+                service.text() == dynamic_routing_service ? ", " + tsql_name(dynamic_routing_contract) : "";
+            script_.add(fmt::format("CREATE SERVICE {} ON QUEUE {} ([DEFAULT]{});", name, case_queue, extra));
+            // Without dialog security, a message from the network is sent as public.
+            if (staged_.instance_changes)
+                script_.add(fmt::format("GRANT SEND ON SERVICE::{} TO public;", name));
+        }
+    }
+
+    void replace_routes(std::string const& database, std::vector<Route> const& routes) {
+        script_.use(database);
+        write_drop_route(script_, database, "AutoCreatedLocal");
+        for (auto const& route : routes) {
+            create_route(database, route);
+            if (route.lifetime == schedule::at(schedule::early_expiry)) has_early_expiry_ = true;
+            if (route.lifetime == schedule::at(schedule::mid_dialog_expiry))
+                expired_too_soon_.push_back(fmt::format(
+                    "NOT EXISTS (SELECT * FROM {}.sys.routes WHERE name = {} AND lifetime > GETUTCDATE())",
+                    tsql_name(database), tsql_string(route.name)));
+        }
+    }
+
+    // BROKER_INSTANCE accepts only a literal, so the server's identifier is spliced into the statement.
+    void create_route(std::string const& database, Route const& route) {
+        auto const statement = sql::statement(sql::CreateRoute{database, route}, schedule::at(0));
+        auto const variable = variable_for(route.broker_instance);
+        if (!variable) return execute(statement);
+        auto const& placeholder = route.broker_instance->text();
+        auto const start = statement.rfind(placeholder);
+        script_.add(fmt::format("EXEC ({} + {} + {});", tsql_string(statement.substr(0, start)), *variable,
+                                tsql_string(statement.substr(start + placeholder.size()))));
+    }
+
+    void wait(std::int64_t seconds) { script_.add(fmt::format("WAITFOR DELAY '00:00:{:02}';", seconds)); }
+
+    void begin_dialog() {
+        auto const& message = staged_.message;
+        auto target = tsql_string(message.to_service_name.text());
+        script_.use(*message.origin_database);
+        script_.add(fmt::format("CREATE SERVICE {} ON QUEUE {};", sender_service, case_queue));
+        if (auto const& identifier = message.to_broker_instance) {
+            // In a variable, a malformed identifier cannot keep the batch from compiling.
+            script_.add(fmt::format("DECLARE @to_broker nvarchar(128) = {};",
+                                    variable_for(identifier).value_or(tsql_string(identifier->text()))));
+            target += ", @to_broker";
+        }
+        if (has_early_expiry_) wait(schedule::begin_dialog);
+        script_.add(fmt::format(
+            "BEGIN DIALOG CONVERSATION @dialog FROM SERVICE {} TO SERVICE {} WITH ENCRYPTION = OFF;",
+            sender_service, target));
+        script_.add(
+            "SET @conversation = (SELECT conversation_id FROM sys.conversation_endpoints WHERE "
+            "conversation_handle = @dialog);");
+        for (auto const& condition : expired_too_soon_)
+            script_.add_if(condition, raise_error("A route expired before the dialog began."));
+    }
+
+    void send_and_read() {
+        if (!expired_too_soon_.empty()) wait(schedule::send);
+        script_.add("SEND ON CONVERSATION @dialog;");
+        script_.use("master");
+        wait(settling_seconds);
+        for (auto const& database : staged_.databases)
+            script_.add(fmt::format("EXEC #ssbroute_read_database {}, @databases OUTPUT;",
+                                    tsql_string(database.name)));
+        script_.add("EXEC #ssbroute_read_events @conversation, @events OUTPUT;");
+    }
+
+    sql::Script& script_;
+    StagedCase const& staged_;
+    bool has_early_expiry_ = false;
+    // A condition for each route that must expire between BEGIN DIALOG and SEND.
+    std::vector<std::string> expired_too_soon_;
+};
+
+}  // namespace
+
+void write_case(sql::Script& script, formats::GoldenCase const& golden, StagedCase const& staged) {
+    CaseWriter(script, staged).write(golden);
+}
+
+}  // namespace ssbroute::conformance::sql_server

@@ -1,0 +1,32 @@
+#include "conformance/sql_server/judge.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "conformance/sql_server/observation.hpp"
+#include "conformance/sql_server/results.hpp"
+#include "files/files.hpp"
+
+namespace ssbroute::conformance::sql_server {
+
+Expected<Report> judge_results(std::string const& path, std::span<formats::GoldenCase const> corpus,
+                               std::span<SelectedCase const> cases, RunOptions const& options) {
+    auto const sources = formats::read_sources({path}, formats::largest_source);
+    if (!sources) return tl::unexpected(sources.error());
+    if (sources->size() != 1) return tl::unexpected(Error{path, "is a directory; pass the results file"});
+    auto const results = read_results(sources->front().text);
+    if (!results) return tl::unexpected(formats::in_source(sources->front(), results.error()));
+
+    auto report = replay(cases, options,
+                         [&](SelectedCase const& one) { return observe(corpus[one.position], *results); });
+    report.implementation = {results->is_synthetic ? "Synthetic results for SQL Server" : "SQL Server",
+                             results->product_version};
+    auto const settled = std::count_if(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
+        return one.verdict != Verdict::unsupported;
+    });
+    report.checks.push_back({"observed", settled > 0 ? Held::yes : Held::no,
+                             fmt::format("the results settle {} of {} cases", settled, cases.size())});
+    return report;
+}
+
+}  // namespace ssbroute::conformance::sql_server

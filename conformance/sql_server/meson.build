@@ -1,0 +1,36 @@
+# SQL Server as the implementation under test.
+recorder = custom_target(
+    'recorder.cpp',
+    output: 'recorder.cpp',
+    input: 'recorder.sql',
+    depend_files: embed,
+    command: [python, embed, 'conformance/sql_server/recorder.hpp', '@OUTPUT@', 'sql_server_recorder=@INPUT@'],
+)
+sql_server_dependencies = [conformance_dep, diagnosis_dep, import_dep, sql_dep]
+sql_server_library = static_library(
+    'ssbroute-sql-server',
+    files('case_batches.cpp', 'judge.cpp', 'observation.cpp', 'results.cpp', 'safeguards.cpp', 'staging.cpp', 'suite_script.cpp'),
+    recorder,
+    dependencies: sql_server_dependencies,
+)
+sql_server_dep = declare_dependency(link_with: sql_server_library, dependencies: sql_server_dependencies)
+
+if not with_tests
+    subdir_done()
+endif
+
+sql_server_tests = executable(
+    'sql-server-tests',
+    files('tests/observation_test.cpp', 'tests/suite_script_test.cpp'),
+    dependencies: [sql_server_dep, gtest, gmock],
+    override_options: 'optimization=0',
+)
+test(
+    'sql server suite',
+    sql_server_tests,
+    workdir: meson.project_source_root(),
+    protocol: 'gtest',
+    suite: ['units', 'conformance'],
+    timeout: 600,
+)
+conformance_command_tests += files('tests/sql_server.bats')

@@ -1,0 +1,180 @@
+#include "conformance/sql_server/observation.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "conformance/sql_server/suite_script.hpp"
+#include "diagnosis/status/known_status.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::conformance::sql_server {
+namespace {
+
+// Messages that mean routing found no destination. Any other delay, such as 9797 while the routing table is
+// being updated, says nothing about the outcome.
+constexpr std::array routing_delays = {9750, 9785, 9791, 9793, 9795, 9796};
+
+Response not_observed(std::string const& reason) { return Unsupported{"not observed: " + reason}; }
+
+bool mentions(std::string_view text, std::string_view part) {
+    return text.find(part) != std::string_view::npos;
+}
+
+std::string field_of(EventRecord const& event, std::string const& name) {
+    auto const found = event.fields.find(name);
+    return found == event.fields.end() ? "" : found->second;
+}
+
+bool can_be_sent(formats::GoldenCase const& golden) {
+    auto const is_send = [](Outcome const& outcome) { return std::holds_alternative<Send>(outcome); };
+    return std::any_of(golden.permitted.begin(), golden.permitted.end(), is_send) ||
+           std::any_of(golden.contested.begin(), golden.contested.end(),
+                       [&](auto const& other) { return is_send(other.outcome); });
+}
+
+// The rows and events that concern the message under test.
+struct Clues {
+    std::optional<EndpointRow> initiator;
+    std::set<std::string> databases_reached;
+    /// Set while the message is in the transmission queue.
+    std::optional<std::string> status;
+    /// The last one.
+    EventRecord classification;
+    bool is_undeliverable = false;
+    bool has_configuration_dialog = false;
+    bool has_route_request = false;
+};
+
+void gather_endpoints(CaseRecord const& record, Clues& clues) {
+    for (auto const& database : record.databases)
+        for (auto const& endpoint : database.conversation_endpoints) {
+            if (endpoint.conversation_id != record.conversation_id) {
+                if (endpoint.far_service == dynamic_routing_service) clues.has_configuration_dialog = true;
+            } else if (endpoint.is_initiator) {
+                clues.initiator = endpoint;
+            } else {
+                clues.databases_reached.insert(database.name);
+            }
+        }
+}
+
+void gather_messages(CaseRecord const& record, ServiceName const& target, Clues& clues) {
+    auto const is_ours = [&](MessageRow const& row) {
+        return row.conversation_handle == clues.initiator->conversation_handle;
+    };
+    auto const is_request = [&](MessageRow const& row) {
+        return row.message_type_name.ends_with("/MissingRoute") &&
+               mentions(row.body, ">" + target.text() + "<");
+    };
+    bool lacks_service = false;
+    for (auto const& database : record.databases) {
+        for (auto const& row : database.transmission_queue) {
+            if (is_ours(row)) clues.status = row.transmission_status;
+            if (is_request(row)) clues.has_route_request = true;
+        }
+        for (auto const& row : database.received) {
+            if (is_ours(row) && mentions(row.body, "<Code>-8490</Code>")) lacks_service = true;
+            if (is_request(row)) clues.has_route_request = true;
+        }
+    }
+    // Error 8490 is the answer of a database that was reached but does not have the service.
+    auto const far_broker = BrokerIdentifier::from_guid(clues.initiator->far_broker_instance);
+    for (auto const& database : record.databases)
+        if (lacks_service && far_broker == BrokerIdentifier(database.service_broker_guid))
+            clues.databases_reached.insert(database.name);
+}
+
+void gather_events(CaseRecord const& record, Clues& clues) {
+    for (auto const& event : record.events) {
+        // Acknowledgments and errors travel back on the same conversation.
+        if (field_of(event, "to_service_name") == sender_service) continue;
+        if (event.name == "broker_message_classify") clues.classification = event;
+        if (event.name == "broker_message_undeliverable") clues.is_undeliverable = true;
+    }
+}
+
+bool is_classified(Clues const& clues, std::string_view route_type) {
+    return mentions(ascii::lower(field_of(clues.classification, "route_type")), route_type);
+}
+
+bool is_delayed_by_routing(Clues const& clues) {
+    auto const* known = diagnosis::known_status(*clues.status);
+    auto const event_number = field_of(clues.classification, "delayed_error_number");
+    return std::any_of(routing_delays.begin(), routing_delays.end(), [&](int number) {
+        return (known != nullptr && known->number == number) ||
+               (is_classified(clues, "delayed") && event_number == std::to_string(number));
+    });
+}
+
+Response observed_delivery(std::set<std::string> const& databases) {
+    if (databases.size() > 1 || !databases.begin()->starts_with(reserved_prefix))
+        return not_observed("the evidence is contradictory");
+    return OneOutcome{Deliver{databases.begin()->substr(reserved_prefix.size())}};
+}
+
+// The event has no documented field for the next hop, so any field that holds an address counts.
+std::optional<Address> next_hop(EventRecord const& classification) {
+    for (auto const& [name, value] : classification.fields)
+        if (auto address = Address::that_begins(value); address && !mentions(name, "service")) return address;
+    return std::nullopt;
+}
+
+Response observed_send(formats::GoldenCase const& golden, StagedCase const& staged, Clues const& clues) {
+    // Every address is wrong then.
+    if (!can_be_sent(golden)) return OneOutcome{Send{unrecorded_address()}};
+    auto candidates = staged.destinations;
+    if (auto const hop = next_hop(clues.classification))
+        std::erase_if(candidates, [&](Destination const& one) { return one.on_server != *hop; });
+    if (candidates.size() != 1) return not_observed("sent, but the address is unknown");
+    return OneOutcome{candidates.front().in_scenario};
+}
+
+Response observed_in_queue(formats::GoldenCase const& golden, StagedCase const& staged, Clues const& clues) {
+    bool const is_remote = is_classified(clues, "remote");
+    bool const is_delayed = clues.has_route_request || is_delayed_by_routing(clues);
+    if (is_remote && is_delayed) return not_observed("the evidence is contradictory");
+    if (is_remote) return observed_send(golden, staged, clues);
+    if (clues.has_route_request) return OneOutcome{Delay{RouteRequest::made}};
+    // The same service is asked for remote service bindings, which also holds the message back.
+    if (clues.has_configuration_dialog) return not_observed("no route request is visible");
+    if (is_delayed) return OneOutcome{Delay{}};
+    return not_observed(clues.status->empty() ? "queued without a status" : "queued: " + *clues.status);
+}
+
+Response observed(formats::GoldenCase const& golden, StagedCase const& staged, CaseRecord const& record) {
+    Clues clues;
+    gather_endpoints(record, clues);
+    if (!clues.initiator) return not_observed("the conversation was not recorded");
+    gather_messages(record, staged.message.to_service_name, clues);
+    gather_events(record, clues);
+
+    if (!clues.databases_reached.empty()) return observed_delivery(clues.databases_reached);
+    if (staged.instance_changes) return not_observed("only deliveries are judged via the endpoint");
+    if (clues.status) return observed_in_queue(golden, staged, clues);
+    // A message that a database rejects, for example for lack of permission, is undeliverable too.
+    if (clues.is_undeliverable && !is_classified(clues, "local")) return OneOutcome{Drop{}};
+    return not_observed("neither queued nor delivered");
+}
+
+}  // namespace
+
+Response observe(formats::GoldenCase const& golden, Results const& results) {
+    auto const found = results.cases.find(golden.id);
+    bool const was_run = found != results.cases.end();
+    auto const staged = stage_within(was_run ? Reach::instance_wide : Reach::own_databases, golden.scenario);
+    if (!staged) return Unsupported{"skipped: " + staged.error().message};
+    if (!was_run) return Unsupported{"skipped: not part of this run"};
+    auto const& record = found->second;
+    if (record.fingerprint != scenario_fingerprint(golden))
+        return not_observed("the case has changed since the run");
+    if (!record.error.empty()) return not_observed("error " + record.error);
+    return observed(golden, *staged, record);
+}
+
+}  // namespace ssbroute::conformance::sql_server

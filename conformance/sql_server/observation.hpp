@@ -1,0 +1,13 @@
+// Derives the outcome of a case from the recorded evidence.
+#pragma once
+
+#include "conformance/runner/reply.hpp"
+#include "conformance/sql_server/results.hpp"
+#include "json/golden_json.hpp"
+
+namespace ssbroute::conformance::sql_server {
+
+/// One outcome, or Unsupported with a reason that starts with `skipped:` or `not observed:`.
+Response observe(formats::GoldenCase const& golden, Results const& results);
+
+}  // namespace ssbroute::conformance::sql_server

@@ -1,0 +1,47 @@
+// The parts of the script that protect the server: the checks before a run, and the teardown.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "conformance/sql_server/staging.hpp"
+#include "sql/script.hpp"
+
+namespace ssbroute::conformance::sql_server {
+
+/// The teardown drops only databases that have this service.
+inline constexpr std::string_view marker_service = "ssbroute_case_marker";
+/// It exists for as long as msdb is modified, which tells the teardown to restore msdb.
+inline constexpr std::string_view endpoint_name = "ssbroute_case_endpoint";
+inline constexpr std::string_view event_session = "ssbroute_case_events";
+
+/// The objects that a set of cases creates or addresses.
+struct Footprint {
+    std::set<std::string> databases;
+    std::set<std::string> unprefixed_services;
+    std::set<std::string> msdb_routes;
+    bool changes_instance = false;
+
+    void add(StagedCase const& staged);
+};
+
+/// Sets the session options and takes the lock that keeps runs and cleanups from overlapping.
+void write_session_start(sql::Script& script);
+void write_session_end(sql::Script& script);
+
+/// Stops the script unless it can run without touching anything that exists.
+void write_preflight(sql::Script& script, Footprint const& footprint);
+
+/// Ends a TRY block and its batch. After an error nothing else executes, even in a client that continues.
+void write_catch_and_stop(sql::Script& script);
+
+/// Removes whichever objects of the footprint the script created, and stops if a database remains.
+void write_teardown(sql::Script& script, Footprint const& footprint);
+
+/// Jumps to the CATCH block. THROW would keep the version check from compiling on an old server.
+std::string raise_error(std::string_view message);
+/// Drops a route if it exists. Executed in another database, as a selection in SSMS can be, it does nothing.
+void write_drop_route(sql::Script& script, std::string const& database, std::string const& name);
+
+}  // namespace ssbroute::conformance::sql_server

@@ -1,0 +1,62 @@
+// Translates a golden scenario into objects that are safe to create on a shared SQL Server instance.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "generation/scenario_parts.hpp"
+#include "model/error.hpp"
+#include "model/outcome.hpp"
+#include "model/scenario.hpp"
+
+namespace ssbroute::conformance::sql_server {
+
+inline constexpr std::string_view reserved_prefix = "ssbroute_case_";
+inline constexpr std::string_view sender_service = "ssbroute_case_sender";
+/// Not 4022, which another instance on the same computer is likely to use.
+inline constexpr int loopback_port = 14022;
+
+/// A staged case keeps the order of the scenario's times, not their distances. These are its times, in
+/// seconds after the routes are created.
+namespace schedule {
+inline constexpr std::int64_t early_expiry = 1;
+inline constexpr std::int64_t begin_dialog = 3;
+inline constexpr std::int64_t mid_dialog_expiry = 10;
+inline constexpr std::int64_t send = 12;
+inline constexpr std::int64_t late_expiry = 86400;
+
+inline UtcTime at(std::int64_t seconds) { return UtcTime::from_unix_seconds(seconds); }
+}  // namespace schedule
+
+/// Settings for a message that passes through the instance's own endpoint.
+struct InstanceChanges {
+    MessageForwarding forwarding = MessageForwarding::disabled;
+    std::vector<Route> msdb_routes = {};
+};
+
+/// A network destination of a staged route.
+struct Destination {
+    Address on_server;
+    Send in_scenario;
+};
+
+struct StagedCase {
+    /// Their broker identifiers stand for the ones that the server assigns.
+    std::vector<generation::DatabaseParts> databases = {};
+    /// Always outgoing. An incoming message is sent from an extra database, through the endpoint.
+    Message message;
+    std::optional<InstanceChanges> instance_changes = std::nullopt;
+    /// Of every route in `databases`, matching or not, without duplicates.
+    std::vector<Destination> destinations = {};
+};
+
+/// The Error's message is the reason to skip the case.
+Expected<StagedCase> stage(Scenario const& scenario);
+
+/// The address of a message that was routed to the network, if the evidence does not say where.
+Address unrecorded_address();
+
+}  // namespace ssbroute::conformance::sql_server

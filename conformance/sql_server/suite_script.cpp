@@ -1,0 +1,117 @@
+#include "conformance/sql_server/suite_script.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <sstream>
+#include <utility>
+#include <vector>
+
+#include "conformance/reports/outcome_text.hpp"
+#include "conformance/sql_server/case_batches.hpp"
+#include "conformance/sql_server/recorder.hpp"
+#include "conformance/sql_server/safeguards.hpp"
+#include "model/outcome_words.hpp"
+#include "sql/script.hpp"
+
+namespace ssbroute::conformance::sql_server {
+namespace {
+
+using formats::GoldenCase;
+
+struct RunnableCase {
+    GoldenCase const* golden;
+    StagedCase staged;
+};
+
+void write_introduction(sql::Script& script, Footprint const& footprint) {
+    script.comment(
+        fmt::format("Use a test instance. This script creates and drops TRUSTWORTHY databases and an event "
+                    "session, all named {}*. It has not been tested against SQL Server.",
+                    reserved_prefix));
+    if (footprint.changes_instance)
+        script.comment(
+            "It also REPLACES THE ROUTES IN msdb and creates an endpoint, and undoes both after each case.");
+    script.comment("  Run:       sqlcmd -S TEST -b -i cases.sql -o results.txt");
+    script.comment("  Judge:     ssbroute conform --results results.txt");
+    script.comment(
+        "  Clean up an interrupted run with the script from: ssbroute cases --format tsql --cleanup");
+}
+
+void write_recorder(sql::Script& script) {
+    std::istringstream lines(embedded::sql_server_recorder());
+    for (std::string line; std::getline(lines, line);) script.add(line);
+}
+
+void write_expectation(sql::Script& script, GoldenCase const& golden) {
+    script.blank_line();
+    script.comment("Case " + golden.id);
+    script.comment(golden.title);
+    script.comment(fmt::format("Expected: {} ({})", text(std::span<Outcome const>(golden.permitted)),
+                               text(std::span<Rule const>(golden.rules))));
+    for (auto const& other : golden.contested) {
+        std::vector<std::string> answers;
+        for (auto const& reading : readings)
+            if (other.readings.contains(reading.reading))
+                answers.push_back(fmt::format("{} is {}", reading.id, reading.answers[1]));
+        script.comment(fmt::format("Or, if {}: {}", fmt::join(answers, " and "), by_members(other.outcome)));
+    }
+}
+
+void write_run(sql::Script& script, std::vector<RunnableCase> const& cases) {
+    Footprint whole;
+    for (auto const& one : cases) whole.add(one.staged);
+    write_introduction(script, whole);
+    write_session_start(script);
+    write_preflight(script, whole);
+    write_recorder(script);
+    script.add("EXEC #ssbroute_print_run;");
+    script.end_batch();
+    for (auto const& one : cases) {
+        write_expectation(script, *one.golden);
+        write_case(script, *one.golden, one.staged);
+        Footprint own;
+        own.add(one.staged);
+        write_teardown(script, own);
+    }
+    script.blank_line();
+    script.add(fmt::format(R"(EXEC #ssbroute_print '{{"cases_run":{}}}';)", cases.size()));
+    write_session_end(script);
+}
+
+}  // namespace
+
+Expected<StagedCase> stage_within(Reach reach, Scenario const& scenario) {
+    auto staged = stage(scenario);
+    if (staged && staged->instance_changes && reach == Reach::own_databases)
+        return tl::unexpected(Error{"", "needs msdb and an endpoint (--instance-wide)"});
+    return staged;
+}
+
+SuiteScript suite_script(std::span<GoldenCase const> cases, Reach reach) {
+    std::vector<RunnableCase> runnable;
+    std::vector<std::string> skipped;
+    for (auto const& golden : cases) {
+        if (auto staged = stage_within(reach, golden.scenario))
+            runnable.push_back({&golden, std::move(*staged)});
+        else
+            skipped.push_back(fmt::format("Skipped {}: {}", golden.id, staged.error().message));
+    }
+    sql::Script script(
+        fmt::format("conformance cases ({} to run, {} skipped)", runnable.size(), skipped.size()));
+    if (!runnable.empty()) write_run(script, runnable);
+    for (auto const& line : skipped) script.comment(line);
+    return {script.text(), runnable.size()};
+}
+
+std::string cleanup_script(std::span<GoldenCase const> cases) {
+    Footprint footprint;
+    for (auto const& golden : cases)
+        if (auto const staged = stage(golden.scenario)) footprint.add(*staged);
+    sql::Script script("cleanup after an interrupted run of the conformance cases");
+    write_session_start(script);
+    write_teardown(script, footprint);
+    write_session_end(script);
+    return script.text();
+}
+
+}  // namespace ssbroute::conformance::sql_server

@@ -1,0 +1,23 @@
+// The golden corpus, for tests that run in the project's root directory.
+#pragma once
+
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "json/corpus.hpp"
+
+namespace ssbroute::test {
+
+inline std::vector<formats::GoldenCase> const& golden_cases() {
+    static auto const cases = formats::read_corpus({"golden"}).value();
+    return cases;
+}
+
+inline formats::GoldenCase const& golden_case(std::string const& case_id) {
+    for (auto const& one : golden_cases())
+        if (one.id == case_id) return one;
+    throw std::invalid_argument("no golden case " + case_id);
+}
+
+}  // namespace ssbroute::test

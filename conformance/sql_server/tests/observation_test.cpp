@@ -1,0 +1,129 @@
+// All evidence here is synthetic: it follows the documentation of the views and events.
+#include "conformance/sql_server/observation.hpp"
+
+#include <gmock/gmock.h>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "conformance/sql_server/tests/golden_cases.hpp"
+
+namespace ssbroute::conformance::sql_server {
+namespace {
+
+constexpr auto absent_service = "readings/absent-service-outgoing/outgoing-service-absent";
+constexpr auto one_destination = "examples/2-network-route-to-a-specific-service/outgoing-order-parts";
+constexpr auto two_destinations =
+    "examples/5-network-routes-to-different-instances-of-a-service/outgoing-balanced-service";
+constexpr auto not_found = "The target service name could not be found.";
+
+class Observation : public ::testing::Test {
+public:
+    CaseRecord record{"", "", "C", {{"ssbroute_case_Sales", "", {{"C", "H", true, "", ""}}, {}, {}}}, {}};
+
+    DatabaseRecord& sales() { return record.databases.front(); }
+    void queue(std::string const& status) { sales().transmission_queue = {{"H", "DEFAULT", status, ""}}; }
+    void classify(std::map<std::string, std::string> fields) {
+        record.events.push_back({"broker_message_classify", std::move(fields)});
+    }
+
+    Response response(std::string const& case_id) {
+        auto const& golden = test::golden_case(case_id);
+        record.fingerprint = scenario_fingerprint(golden);
+        return observe(golden, {"0", true, {{case_id, record}}});
+    }
+    void expect(std::string const& case_id, Outcome const& outcome) {
+        EXPECT_EQ(write_response(response(case_id)).dump(), write_response(OneOutcome{outcome}).dump());
+    }
+    void expect_not_observed(std::string const& case_id, std::string const& reason) {
+        EXPECT_THAT(write_response(response(case_id)).dump(),
+                    ::testing::HasSubstr("not observed: " + reason));
+    }
+};
+
+TEST_F(Observation, DeliveryNeedsATargetEndpointOfThisConversation) {
+    sales().conversation_endpoints.push_back({"other", "T", false, "", ""});
+    expect_not_observed(absent_service, "neither");
+    sales().conversation_endpoints.back().conversation_id = "C";
+    expect(absent_service, Deliver{"Sales"});
+    record.databases.push_back({"ssbroute_case_Shop", "", {{"C", "U", false, "", ""}}, {}, {}});
+    expect_not_observed(absent_service, "the evidence is contradictory");
+}
+
+TEST_F(Observation, ADatabaseThatReportsAMissingServiceWasReached) {
+    sales().received = {{"H", "Error", "", "<Error><Code>-8490</Code></Error>"}};
+    expect_not_observed(absent_service, "neither");
+    sales().service_broker_guid = "A1000000-0000-4000-8000-000000000001";
+    sales().conversation_endpoints.front().far_broker_instance = "a1000000-0000-4000-8000-000000000001";
+    expect(absent_service, Deliver{"Sales"});
+}
+
+TEST_F(Observation, OnlyARoutingStatusIsADelay) {
+    for (auto const* status :
+         {"", "An exception occurred while enqueueing a message in the target queue. Error: 916",
+          "Classification has been delayed because the routing information is currently being updated."}) {
+        queue(status);
+        expect_not_observed(absent_service, "queued");
+    }
+    queue(not_found);
+    expect(absent_service, Delay{});
+    classify({{"route_type", "Remote"}});
+    expect_not_observed(absent_service, "the evidence is contradictory");
+}
+
+TEST_F(Observation, TheEventSettlesADelayInAnyLanguage) {
+    queue("Der Zieldienstname wurde nicht gefunden.");
+    classify({{"route_type", "Delayed"}, {"delayed_error_number", "9793"}});
+    expect(absent_service, Delay{});
+}
+
+TEST_F(Observation, ARouteRequestMustNameTheTargetService) {
+    queue(not_found);
+    sales().conversation_endpoints.push_back({"other", "R", true, dynamic_routing_service, ""});
+    sales().received = {{"R", "Notice/MissingRemoteServiceBinding", "", "<S>ssbroute_case_OrderParts</S>"},
+                        {"R", "Notice/MissingRoute", "", "<S>ssbroute_case_OrderParts2</S>"}};
+    expect_not_observed(one_destination, "no route request");
+    sales().received.back().body = "<S>ssbroute_case_OrderParts</S>";
+    expect(one_destination, Delay{RouteRequest::made});
+}
+
+TEST_F(Observation, ASendNeedsItsAddress) {
+    queue("");
+    classify({{"route_type", "Remote"}});
+    expect(one_destination, Send{Address("TCP://host2.Adventure-Works.com:4022/")});
+    expect(absent_service, Send{Address("(address not recorded)")});
+    expect_not_observed(two_destinations, "sent, but");
+    classify({{"route_type", "Remote"}, {"next_hop", "tcp://server2.Adventure-Works.com.example:4022"}});
+    expect(two_destinations, Send{Address("TCP://server2.Adventure-Works.com:4022/")});
+    expect_not_observed(one_destination, "sent, but");
+}
+
+TEST_F(Observation, AnAcknowledgmentIsNotTheMessage) {
+    queue("");
+    classify({{"route_type", "Remote"}, {"to_service_name", "ssbroute_case_sender"}});
+    expect_not_observed(one_destination, "queued");
+}
+
+TEST_F(Observation, ARejectionByTheTargetIsNotADrop) {
+    record.events.push_back({"broker_message_undeliverable", {}});
+    expect(absent_service, Drop{});
+    classify({{"route_type", "Local"}});
+    expect_not_observed(absent_service, "neither");
+}
+
+TEST_F(Observation, TheSendersQueueSaysNothingAboutAnIncomingMessage) {
+    queue(not_found);
+    expect_not_observed("examples/1-default-configuration/incoming-service-in-one-database",
+                        "only deliveries");
+}
+
+TEST_F(Observation, AFailedSetupSettlesNothing) {
+    queue(not_found);
+    record.error = "9744: The address is not valid.";
+    expect_not_observed(absent_service, "error 9744");
+    record = {};
+    expect_not_observed(absent_service, "the conversation was not recorded");
+}
+
+}  // namespace
+}  // namespace ssbroute::conformance::sql_server

@@ -1,0 +1,91 @@
+#!/usr/bin/env bats
+# `cases` and `conform --results`. No server produced synthetic-results.txt.
+load ../../tests/conform
+
+results=$BATS_TEST_DIRNAME/synthetic-results.txt
+
+@test "cases prints decisions or timelines, one per line" {
+    "$SSBROUTE" cases >scenario.jsonl
+    "$SSBROUTE" cases --timelines >timeline.jsonl
+    ids='import json, sys; print(*(c["id"] for c in map(json.loads, sys.stdin) if c[sys.argv[1]] and c["permitted"]), sep="\n")'
+    diff <(python3 -c "$ids" scenario <scenario.jsonl) <(conform --list)
+    diff <(python3 -c "$ids" timeline <timeline.jsonl) <(conform --list --timelines)
+}
+
+@test "the script states what is expected and why a case is skipped" {
+    run -0 "$SSBROUTE" cases --format tsql --filter 'readings/*'
+    shows '^-- Expected: delay \('
+    shows '^-- Or, if absent-service-outgoing is drop: drop$'
+    shows '^-- Skipped readings/identical-routes/outgoing-third-route: .*DEFINE-3'
+    shows_not 'CREATE ENDPOINT'
+    run -0 "$SSBROUTE" cases --format tsql --filter 'readings/*' --instance-wide
+    shows 'CREATE ENDPOINT'
+    run -0 "$SSBROUTE" cases --format tsql --cleanup
+    shows 'DROP DATABASE ssbroute_case_Sales'
+    shows_not 'CREATE DATABASE'
+}
+
+@test "conflicting options are rejected" {
+    run -2 "$SSBROUTE" cases --filter 'nothing/*'
+    run -2 "$SSBROUTE" cases --cleanup
+    run -2 "$SSBROUTE" cases --instance-wide
+    run -2 "$SSBROUTE" cases --format tsql --timelines
+    for option in --timelines --errors --laws --exhaustive --impl=true --repeat=2; do
+        run -2 conform --results "$results" "$option"
+    done
+}
+
+@test "results get verdicts, readings and reports" {
+    run -0 conform --results "$results" --report json=report.json --report html=report.html
+    shows '^Synthetic results for SQL Server 0.0: .* 2 conforms'
+    shows 'absent-service-outgoing: delay'
+    shows 'not observed: sent, but the address is unknown'
+    run -0 "$SSBROUTE" report merge report.json
+    shows '^Synthetic results'
+    run -1 conform --results "$results" --strict
+    run -0 conform --results "$results" --update-known known.txt
+    run -0 conform --results "$results" --known known.txt --strict
+}
+
+@test "a wrong outcome fails" {
+    sed 's/"Delayed"/"Remote"/; s/The target service name could not be found.//' "$results" >wrong.txt
+    run -1 conform --results wrong.txt
+    shows '^violates readings/absent-service-outgoing/outgoing-service-absent'
+}
+
+@test "a run that settles nothing fails" {
+    sed 's/"fingerprint":"/&0/' "$results" >stale.txt
+    run -1 conform --results stale.txt
+    shows 'the case has changed since the run'
+    shows 'the results settle 0 of'
+}
+
+@test "a file that is truncated or lacks any line is refused" {
+    grep '^ssbroute' "$results" >whole.txt
+    for line in $(seq "$(wc -l <whole.txt)"); do
+        head -n "$((line - 1))" whole.txt >cut.txt
+        sed "${line}d" whole.txt >gap.txt
+        for file in cut.txt gap.txt; do
+            run -2 conform --results "$file" --cases "$BATS_TEST_DIRNAME/../../../golden/readings/only-route.json"
+            shows "^ssbroute: $file: "
+        done
+    done
+}
+
+@test "other unusable files are explained" {
+    printf 'Msg 50000, Level 16, State 1, Server TEST, Line 9\nNothing was changed.\n' >refused.txt
+    run -2 conform --results refused.txt
+    shows 'did not start. The server reported: Nothing was changed'
+    cat "$results" "$results" >twice.txt
+    run -2 conform --results twice.txt
+    shows 'more than one run'
+    sed 's/"is_initiator":true/"is_initiator":"yes"/' "$results" >edited.txt
+    run -2 conform --results edited.txt
+    shows '"is_initiator" has the wrong type'
+}
+
+@test "Windows output reads the same" {
+    sed 's/$/ \r/' "$results" | iconv -t UTF-16 >windows.txt
+    run -0 conform --results windows.txt
+    [ "$output" = "$(conform --results "$results")" ]
+}

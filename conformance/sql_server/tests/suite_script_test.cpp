@@ -1,0 +1,241 @@
+// No server is available, so the importer executes the scripts.
+#include "conformance/sql_server/suite_script.hpp"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <regex>
+#include <set>
+#include <sstream>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/sql_server/recorder.hpp"
+#include "conformance/sql_server/tests/golden_cases.hpp"
+#include "model/ascii.hpp"
+#include "model/outcome_words.hpp"
+#include "oracle/answer.hpp"
+#include "test_support/imports.hpp"
+
+namespace ssbroute::conformance::sql_server {
+namespace {
+
+using formats::GoldenCase;
+using test::golden_case;
+using test::golden_cases;
+using ::testing::Contains;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+constexpr auto empty_instance =
+    R"({"databases": [{"name": "msdb", "routes": [{"name": "AutoCreatedLocal", "address": "LOCAL"}]}]})";
+constexpr auto production = R"(
+CREATE DATABASE Sales;
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER (MESSAGE_FORWARDING = ENABLED);
+GO
+USE Sales;
+CREATE QUEUE Orders;
+CREATE SERVICE OrderParts ON QUEUE Orders ([DEFAULT]);
+CREATE ROUTE Stock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://stock.test:4022';
+USE msdb;
+DROP ROUTE AutoCreatedLocal;
+CREATE ROUTE Inbound WITH SERVICE_NAME = 'OrderParts', ADDRESS = 'LOCAL';)";
+constexpr auto local_case = "rules/enabled/outgoing-sender-disabled";
+constexpr auto incoming_case = "examples/1-default-configuration/incoming-service-in-one-database";
+
+formats::Import after_running(std::vector<std::string> const& scripts) {
+    std::vector<formats::Source> sources{{"instance.json", empty_instance}};
+    for (auto const& script : scripts) sources.push_back({fmt::format("{}.sql", sources.size()), script});
+    return formats::import({{"(local)", sources}}, test::import_options()).value();
+}
+
+// A line for each object that routing depends on. The importer lists system databases once they are
+// mentioned.
+std::set<std::string> objects_of(formats::Import const& imported) {
+    auto const& instance = imported.instances.front().instance;
+    std::set<std::string> objects{
+        fmt::format("forwarding {}", instance.message_forwarding() == MessageForwarding::enabled)};
+    for (auto const& database : instance.databases()) {
+        if (database.name == "master" || database.name == "model") continue;
+        objects.insert(fmt::format("{} {}", database.name, database.broker == Broker::enabled));
+        for (auto const& service : database.services) objects.insert(database.name + " " + service.text());
+        for (auto const* route : database.routes.as_given())
+            objects.insert(fmt::format("{} {} {}", database.name, route->name, route->address.text()));
+    }
+    return objects;
+}
+
+void expect_clean_run(formats::Import const& imported) {
+    for (auto const& line : test::said(imported))
+        for (auto const* problem : {": error: ", ": warning: ", "CATCH", "NOEXEC"})
+            ASSERT_THAT(line, Not(HasSubstr(problem)));
+}
+
+std::string script_for(GoldenCase const& golden) {
+    return suite_script({&golden, 1}, Reach::instance_wide).text;
+}
+
+std::string interrupted(GoldenCase const& golden) {
+    auto const script = script_for(golden);
+    return script.substr(0, script.find("-- Teardown"));
+}
+
+std::string without(std::string text, std::string_view part) {
+    for (auto at = text.find(part); at != std::string::npos; at = text.find(part))
+        text.erase(at, part.size());
+    return text;
+}
+
+// Undoes the renaming of databases and hosts.
+std::set<std::string> comparable(std::vector<Outcome> const& outcomes, Instance const& instance) {
+    auto const rename = [&](auto* hop) {
+        if (hop == nullptr) return;
+        if (instance.is_own_address(hop->address)) hop->address = Address("self");
+        if (hop->mirror_address && instance.is_own_address(*hop->mirror_address))
+            hop->mirror_address = Address("self");
+    };
+    std::set<std::string> texts;
+    for (auto outcome : outcomes) {
+        rename(std::get_if<Send>(&outcome));
+        rename(std::get_if<Forward>(&outcome));
+        texts.insert(without(without(ascii::lower(by_members(outcome)), reserved_prefix), ".example"));
+    }
+    return texts;
+}
+
+template <typename Contested>
+std::vector<Outcome> outcomes_in(std::vector<Contested> const& contested) {
+    std::vector<Outcome> outcomes;
+    outcomes.reserve(contested.size());
+    for (auto const& one : contested) outcomes.push_back(one.outcome);
+    return outcomes;
+}
+
+// The time at which the script reaches a statement, from the WAITFORs before it.
+UtcTime time_at(std::string const& script, std::string_view statement) {
+    constexpr std::string_view wait = "WAITFOR DELAY '00:00:";
+    auto now = test::import_options().now;
+    for (auto at = script.find(wait); at < script.find(statement); at = script.find(wait, at + 1))
+        now = now.after_seconds(std::stoi(script.substr(at + wait.size(), 2)));
+    return now;
+}
+
+Scenario scenario_set_up_by(std::string const& script) {
+    auto const imported = after_running({script});
+    expect_clean_run(imported);
+    auto parts = generation::ScenarioParts::of(Scenario::create(imported.instances.front().instance,
+                                                                imported.messages.at(0).message,
+                                                                time_at(script, "SEND ON"))
+                                                   .value());
+    parts.message.conversation_begun_at = time_at(script, "BEGIN DIALOG");
+    parts.addresses = {Address("TCP://127.0.0.1:14022")};
+    return parts.built();
+}
+
+TEST(SuiteScript, EachSetupHasTheOutcomesOfItsCase) {
+    for (auto const& golden : golden_cases()) {
+        if (!stage(golden.scenario)) continue;
+        SCOPED_TRACE(golden.id);
+        auto const script = interrupted(golden);
+        auto const scenario = scenario_set_up_by("USE master;\n" + script.substr(script.find("-- Case")));
+        RoutingProcess process(scenario);
+        auto const actual = answer(process);
+        auto const& original = golden.scenario.instance();
+        EXPECT_EQ(comparable(actual.permitted, scenario.instance()), comparable(golden.permitted, original));
+        EXPECT_EQ(comparable(outcomes_in(actual.contested), scenario.instance()),
+                  comparable(outcomes_in(golden.contested), original));
+    }
+}
+
+TEST(SuiteScript, LeavesAProductionInstanceAsItWas) {
+    auto const script = suite_script(golden_cases(), Reach::own_databases);
+    EXPECT_GE(script.cases_run, 170U);
+    for (auto const* statement : {"USE msdb", "DATABASE msdb", " ENDPOINT ", "GRANT ", "127.0.0.1"})
+        EXPECT_EQ(script.text.find(statement), std::string::npos) << statement;
+    auto const imported = after_running({production, script.text});
+    expect_clean_run(imported);
+    EXPECT_EQ(objects_of(imported), objects_of(after_running({production})));
+}
+
+TEST(SuiteScript, InstanceWideCasesRestoreAnEmptyInstance) {
+    auto const imported = after_running({suite_script(golden_cases(), Reach::instance_wide).text});
+    expect_clean_run(imported);
+    EXPECT_EQ(objects_of(imported), objects_of(after_running({})));
+}
+
+TEST(SuiteScript, ARefusedRunExecutesNothingEvenIfTheClientContinues) {
+    for (auto const& [case_id, existing] : std::vector<std::pair<std::string, std::string>>{
+             {local_case, "CREATE DATABASE ssbroute_case_Sales;"},
+             {local_case, "USE model; CREATE ROUTE Hub WITH ADDRESS = 'TCP://hub.test:4022';"},
+             {incoming_case, "CREATE DATABASE Sales;"},
+             {incoming_case, "USE msdb; DROP ROUTE AutoCreatedLocal;"},
+             {incoming_case, "USE msdb; CREATE ROUTE Hub WITH ADDRESS = 'TCP://hub.test:4022';"},
+             {incoming_case, "CREATE ENDPOINT Broker AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;"}}) {
+        auto const script = interrupted(golden_case(case_id));
+        auto const before = objects_of(after_running({existing}));
+        EXPECT_EQ(objects_of(after_running({existing, script})), before) << existing;
+        EXPECT_EQ(objects_of(after_running({existing, without(script, ":on error exit")})), before)
+            << existing;
+    }
+}
+
+TEST(SuiteScript, CleanupUndoesAnInterruptedRun) {
+    auto const cleanup = cleanup_script(golden_cases());
+    auto const before = objects_of(after_running({}));
+    for (auto const* case_id : {local_case, incoming_case}) {
+        auto const script = interrupted(golden_case(case_id));
+        EXPECT_NE(objects_of(after_running({script})), before);
+        auto const imported = after_running({script, cleanup, cleanup});
+        expect_clean_run(imported);
+        EXPECT_EQ(objects_of(imported), before);
+    }
+}
+
+TEST(SuiteScript, CleanupKeepsWhatTheScriptDidNotCreate) {
+    std::string const namesake = "CREATE DATABASE ssbroute_case_Sales;";
+    EXPECT_EQ(objects_of(after_running({production, namesake, cleanup_script(golden_cases())})),
+              objects_of(after_running({production, namesake})));
+}
+
+TEST(SuiteScript, UsesOnlyReservedHosts) {
+    std::regex const reserved(R"(tcp://([^:]+\.example|127\.0\.0\.1|\[2001:db8:.*\]):\d+)");
+    std::istringstream lines(ascii::lower(suite_script(golden_cases(), Reach::instance_wide).text));
+    std::set<std::string> addresses;
+    for (std::string line; std::getline(lines, line);)
+        for (auto at = line.find("tcp://"); at != std::string::npos && !line.starts_with("--");
+             at = line.find("tcp://", at + 1))
+            if (auto const address = Address::that_begins(line.substr(at, line.find('\'', at) - at)))
+                addresses.insert(address->text());
+    EXPECT_THAT(addresses, Contains("tcp://host2.adventure-works.com.example:4022"));
+    for (auto const& address : addresses) EXPECT_TRUE(std::regex_match(address, reserved)) << address;
+}
+
+// sql::Script moves a line that a client could misread into dynamic SQL, where variables are out of scope.
+TEST(SuiteScript, NoLineNeedsEscaping) {
+    auto const script = suite_script(golden_cases(), Reach::instance_wide).text;
+    EXPECT_EQ(script.find("@sql1"), std::string::npos);
+    EXPECT_NE(script.find(embedded::sql_server_recorder()), std::string::npos);
+}
+
+TEST(SuiteScript, EveryReadingThatAServerCanShowHasACase) {
+    std::set<std::string_view> missing;
+    for (auto const& reading : readings) missing.insert(reading.id);
+    for (auto const& golden : golden_cases()) {
+        if (!stage(golden.scenario)) continue;
+        for (auto const& other : golden.contested)
+            std::erase_if(missing, [&](std::string_view name) {
+                return other.readings.contains(*reading_with_id(name));
+            });
+    }
+    EXPECT_THAT(missing, ::testing::ElementsAre("expiry-instant", "identifier-only-route",
+                                                "pending-request-for", "pending-route-request"));
+}
+
+TEST(SuiteScript, EveryDocumentedExampleHasACase) {
+    auto const script = suite_script(golden_cases(), Reach::own_databases).text;
+    for (int number = 1; number <= 7; ++number)
+        EXPECT_NE(script.find(fmt::format("print_case 'examples/{}-", number)), std::string::npos) << number;
+}
+
+}  // namespace
+}  // namespace ssbroute::conformance::sql_server
