@@ -55,9 +55,9 @@ std::span<Address const> given_addresses(ImportedInstance const& one) {
 
 class InstanceWriter {
 public:
-    InstanceWriter(ImportedInstance const& source, UtcTime now, sql::Script& script,
+    InstanceWriter(ImportedInstance const& source, bool connects, UtcTime now, sql::Script& script,
                    std::vector<std::string>& left_out)
-        : source_(source), now_(now), script_(script), left_out_(left_out) {
+        : source_(source), connects_(connects), now_(now), script_(script), left_out_(left_out) {
         for (auto const& one : source.background.services_without_contract)
             without_contract_.emplace(one.database, one.service);
     }
@@ -65,6 +65,9 @@ public:
     void write();
 
 private:
+    void begin_batch() {
+        if (connects_) script_.connect(source_.name);
+    }
     void leave_out(std::string text) {
         script_.comment("Not reproduced: " + text);
         left_out_.push_back(std::move(text));
@@ -81,6 +84,7 @@ private:
     void write_route(sql::CreateRoute const& change);
 
     ImportedInstance const& source_;
+    bool connects_;
     UtcTime now_;
     sql::Script& script_;
     std::vector<std::string>& left_out_;
@@ -105,6 +109,7 @@ void InstanceWriter::write_endpoint() {
     if (!port && forwarding == MessageForwarding::disabled) return;
     if (!port) leave_out(fmt::format("the endpoint's port was not given; using {}", conventional_port));
     auto const& endpoint = facts().endpoint;
+    begin_batch();
     script_.comment("An existing endpoint keeps its name, port and state.");
     script_.add_if(
         sql::has_no_endpoint,
@@ -139,10 +144,12 @@ void InstanceWriter::write_database(Database const& database) {
         std::all_of(database.services.begin(), database.services.end(), is_built_in))
         return leave_out("system database 'master' has no routes or user services");
     if (!is_named(database, "master") && !is_named(database, "msdb") && !is_named(database, "tempdb")) {
+        begin_batch();
         script_.add(fmt::format("CREATE DATABASE {};", tsql_name(database.name)));
         script_.end_batch();
     }
     write_broker(database);
+    begin_batch();
     script_.use(database.name);
     write_services(database);
     write_routes(database);
@@ -156,6 +163,7 @@ void InstanceWriter::write_broker(Database const& database) {
     if (database.broker == Broker::enabled) return;
     if (is_managed() || is_named(database, "master") || is_named(database, "tempdb"))
         return leave_out(fmt::format("the broker of database '{}' is disabled", database.name));
+    begin_batch();
     if (is_named(database, "msdb"))
         script_.comment("Caution: this disables Database Mail. Stop SQL Server Agent first.");
     script_.add(sql::set_database_option(database.name, "DISABLE_BROKER"));
@@ -220,11 +228,8 @@ TsqlScript write_tsql(std::vector<ImportedInstance> const& instances, UtcTime no
     script.require_sqlcmd_mode();
     std::vector<std::string> left_out;
     for (auto const& one : instances) {
-        auto const write = [&] {
-            if (instances.size() > 1 || !ascii::equal_without_case(one.name, local_server))
-                script.connect(one.name);
-            InstanceWriter(one, now, script, left_out).write();
-        };
+        bool const connects = instances.size() > 1 || !ascii::equal_without_case(one.name, local_server);
+        auto const write = [&] { InstanceWriter(one, connects, now, script, left_out).write(); };
         if (sql::is_connectable(one.name)) {
             write();
             continue;

@@ -137,6 +137,13 @@ TEST(FixScript, ExecutesNothingIfTheSqlcmdCheckFails) {
     EXPECT_EQ(tables(run({broken, script})), tables(run({broken})));
 }
 
+TEST(FixScript, ExecutesNothingInThePreviousSessionIfAConnectionFails) {
+    auto script = script_for(repairs(), Grade::verified, true);
+    EXPECT_LT(script.find("SET CONTEXT_INFO"), script.find("GO\n:connect"));
+    script.insert(script.find("SUBSTRING(CONTEXT_INFO()"), "1 = 1 OR ");
+    EXPECT_EQ(tables(run({broken, script})), tables(run({broken})));
+}
+
 TEST(FixScript, ConnectsOnlyToItsOwnServers) {
     Fix const fix{CreateEndpoint{4022}, Grade::verified};
     auto const result =

@@ -62,6 +62,12 @@ std::string safe_prose(std::string_view prose) {
     return result;
 }
 
+std::string connect_argument(std::string_view server) {
+    if (!is_connectable(server)) return "<server>";
+    bool const needs_quotes = server.find_first_of(" '") != std::string_view::npos;
+    return needs_quotes ? fmt::format("\"{}\"", server) : std::string(server);
+}
+
 }  // namespace
 
 bool is_connectable(std::string_view server) {
@@ -146,10 +152,15 @@ GO
 )sql";
 }
 
+// When :connect fails, go-sqlcmd ignores `:on error exit` and stays on the previous server. So the old
+// session is marked, and the batch refuses to run in a marked session.
 void Script::connect(std::string_view server) {
-    if (!is_connectable(server)) return line(":connect <server>");
-    bool const needs_quotes = server.find_first_of(" '") != std::string_view::npos;
-    line(needs_quotes ? fmt::format(":connect \"{}\"", server) : fmt::format(":connect {}", server));
+    constexpr std::string_view mark = "0x737362726F757465";  // "ssbroute"
+    line(fmt::format("SET CONTEXT_INFO {};  -- marks this session, to detect a failed connection", mark));
+    end_batch();
+    line(":connect " + connect_argument(server));
+    add_if(fmt::format("SUBSTRING(CONTEXT_INFO(), 1, 8) = {}", mark),
+           "THROW 50000, N'Could not connect to the next server. The script stops here.', 1;");
 }
 
 std::string Script::text() const { return requires_sqlcmd_mode_ ? text_ + "\nSET NOEXEC OFF;\nGO\n" : text_; }

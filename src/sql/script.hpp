@@ -49,7 +49,8 @@ public:
 
     /// From here on, nothing executes unless SQLCMD mode is on, and a failed batch ends the script.
     void require_sqlcmd_mode();
-    /// Call it between batches. A name that is not connectable becomes a placeholder.
+    /// Begins a batch on this server. Call it for each batch, because SSMS may disconnect at GO.
+    /// A name that is not connectable becomes a placeholder.
     void connect(std::string_view server);
 
     [[nodiscard]] std::string text() const;

@@ -30,11 +30,4 @@ std::optional<UtcTime> later(UtcTime start, std::int64_t seconds) {
 
 UtcTime last_time() { return UtcTime::from_unix_seconds(last_second); }
 
-std::int64_t seconds_between(UtcTime start, UtcTime end) {
-    auto const difference = end.unix_seconds() - start.unix_seconds();
-    // A start later within its second than the end within its own: the last second is not whole.
-    auto const reached = later(start, difference);
-    return reached && *reached <= end ? difference : difference - 1;
-}
-
 }  // namespace ssbroute::formats

@@ -14,7 +14,4 @@ std::optional<UtcTime> later(UtcTime start, std::int64_t seconds);
 /// The last time that a catalog view can hold, to the second.
 UtcTime last_time();
 
-/// The whole seconds from `start` to `end`, rounded down; negative if `end` is earlier.
-std::int64_t seconds_between(UtcTime start, UtcTime end);
-
 }  // namespace ssbroute::formats

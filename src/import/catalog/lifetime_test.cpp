@@ -32,14 +32,5 @@ TEST(Lifetime, EndsWithTheYear9999) {
     EXPECT_EQ(later(time("0000-01-01T00:00:00Z"), -1), std::nullopt);
 }
 
-TEST(Lifetime, SecondsBetweenTwoTimesAreWholeOnes) {
-    EXPECT_EQ(seconds_between(time("2026-01-01T00:00:00Z"), time("2026-01-01T00:01:00Z")), 60);
-    EXPECT_EQ(seconds_between(time("2026-01-01T00:01:00Z"), time("2026-01-01T00:00:00Z")), -60);
-    EXPECT_EQ(seconds_between(time("2026-01-01T00:00:00Z"), time("2026-01-01T00:01:00.9Z")), 60);
-    EXPECT_EQ(seconds_between(time("2026-01-01T00:00:00.5Z"), time("2026-01-01T00:01:00Z")), 59);
-    EXPECT_EQ(seconds_between(time("2026-01-01T00:00:00.5Z"), time("2026-01-01T00:01:00.5Z")), 60);
-    EXPECT_EQ(seconds_between(time("0000-01-01T00:00:00Z"), time("9999-12-31T23:59:59Z")), 315569519999);
-}
-
 }  // namespace
 }  // namespace ssbroute::formats
