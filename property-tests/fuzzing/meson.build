@@ -6,6 +6,7 @@ fuzz_targets = {
     'protocol-line': 'protocol_line.cpp',
     'decision': 'decision.cpp',
     'import-reader': 'import_reader.cpp',
+    'project-reader': 'project_reader.cpp',
     'network': 'network.cpp',
     'timeline-reader': 'timeline_reader.cpp',
 }

@@ -5,7 +5,7 @@
 namespace ssbroute::formats {
 
 std::string too_large() {
-    return "expected at most 32 MB, found more; leave out what has nothing to do with Service Broker";
+    return "expected at most 32 MB, found more; remove the parts that are unrelated to Service Broker";
 }
 
 std::string known_as(std::string const& path) { return path == "-" ? "standard input" : path; }

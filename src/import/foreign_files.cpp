@@ -25,14 +25,14 @@ struct Signature {
 constexpr std::array signatures = {
     Signature{"PK\x03\x04"sv, "a ZIP archive, perhaps an Excel workbook (.xlsx); save the sheet as CSV"sv},
     Signature{"\xD0\xCF\x11\xE0"sv,
-              "an Excel workbook (.xls) or another file of Office; save the sheet as CSV"sv},
+              "an Excel workbook (.xls) or another Office file; save the sheet as CSV"sv},
     Signature{"%PDF"sv, "a PDF"sv},
-    Signature{"\x1F\x8B"sv, "a file that gzip has compressed"sv},
+    Signature{"\x1F\x8B"sv, "a gzip archive"sv},
     Signature{"7z\xBC\xAF"sv, "a 7z archive"sv},
     Signature{"\x89PNG"sv, "a picture (PNG)"sv},
     Signature{"\xFF\xD8\xFF"sv, "a picture (JPEG)"sv},
-    Signature{"TAPE\0"sv, "a backup of SQL Server"sv},
-    Signature{"{\\rtf"sv, "a document in RTF; save it as plain text"sv},
+    Signature{"TAPE\0"sv, "a SQL Server backup"sv},
+    Signature{"{\\rtf"sv, "an RTF document; save it as plain text"sv},
 };
 
 constexpr auto without_headers =

@@ -121,7 +121,7 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
 
 std::optional<Error> Importer::read_json(std::string const& file, Json const& json,
                                          std::string const& instance) {
-    current().read_as = "JSON of ssbroute";
+    current().read_as = "ssbroute JSON";
     if (json.contains("instances")) {
         auto import = read_import(json);
         if (!import) return std::move(import.error());
@@ -188,6 +188,7 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
         auto reported = apply_rows(rows.servers[i], server);
         if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
         report(std::move(reported));
+        if (result_.messages.empty()) result_.messages.reserve(rows.servers[i].messages.size());
         for (auto& one : rows.servers[i].messages)
             result_.messages.push_back({server.name(), std::move(one.message),
                                         std::move(one.transmission_status), std::move(one.place),

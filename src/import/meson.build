@@ -33,6 +33,7 @@ import_tests = executable(
         'import_json_test.cpp',
         'import_test.cpp',
         'sets/disk_test.cpp',
+        'sets/sets_test.cpp',
         'recogniser_test.cpp',
         'script_facts_test.cpp',
         'scripts_test.cpp',

@@ -103,8 +103,8 @@ tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
     if (tables.end) return refusal(at(tables.end->position, tables.end->message));
     if (!tables.of_views.empty() && tables.changed_at)
         return refusal(at(*tables.changed_at,
-                          "expected T-SQL or an export, found statements beside the rows of a "
-                          "catalog view; save them in two files, the rows first"));
+                          "expected T-SQL or an export, found statements mixed with the rows of a "
+                          "catalog view; save them in two files and list the export first"));
     if (!tables.of_views.empty()) return recognised(std::move(tables));
 
     auto script = is_markdown(source.name, text) ? fenced_tsql(text) : text;

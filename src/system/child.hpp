@@ -7,20 +7,23 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/error.hpp"
 
 namespace ssbroute::system {
 
-/// A command of the system's shell in a process group of its own, all of which ends with this object. Reading
+/// A process in a process group of its own, all of which ends with this object. Reading
 /// and writing never wait.
 class Child {
 public:
     enum class Stream : std::uint8_t { output, errors };
     enum class Writing : std::uint8_t { no, yes };
 
-    /// An Error if the system has no more processes or pipes.
+    /// Runs a command of the system's shell. An Error if the system has no more processes or pipes.
     static Expected<Child> start(std::string const& command);
+    /// Starts a program without a shell. A name without a folder is looked up in PATH.
+    static Expected<Child> start(std::string const& program, std::vector<std::string> arguments);
 
     /// Returns when there is something to read, or room for what is to be written, or after `longest`.
     void wait(Writing writing, std::chrono::milliseconds longest);
@@ -35,6 +38,8 @@ public:
     [[nodiscard]] bool is_open(Stream stream) const;
 
     [[nodiscard]] bool has_ended();
+    /// Whether it has exited with status 0. Call this before `end`.
+    [[nodiscard]] bool has_succeeded();
     /// Kills what is left of the group, and says how the child ended.
     std::string end();
 

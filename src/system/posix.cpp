@@ -168,7 +168,9 @@ Child::Child(Child&& other) noexcept = default;
 Child& Child::operator=(Child&& other) noexcept = default;
 Child::~Child() = default;
 
-Expected<Child> Child::start(std::string const& command) {
+Expected<Child> Child::start(std::string const& command) { return start("/bin/sh", {"-c", command}); }
+
+Expected<Child> Child::start(std::string const& program, std::vector<std::string> arguments) {
     auto input = open_pipe();
     if (!input) return tl::unexpected(input.error());
     auto output = open_pipe();
@@ -181,14 +183,14 @@ Expected<Child> Child::start(std::string const& command) {
     actions.put(output->writing, STDOUT_FILENO);
     actions.put(errors->writing, STDERR_FILENO);
     SpawnAttributes const attributes;
-    std::string shell = "sh";
-    std::string option = "-c";
-    std::string text = command;
-    std::array<char*, 4> const arguments = {shell.data(), option.data(), text.data(), nullptr};
+    arguments.insert(arguments.begin(), program);
+    std::vector<char*> pointers(arguments.size() + 1);
+    std::transform(arguments.begin(), arguments.end(), pointers.begin(),
+                   [](std::string& one) { return one.data(); });
     pid_t id = 0;
     int const failed =
-        posix_spawn(&id, "/bin/sh", actions.get(), attributes.get(), arguments.data(), environ);
-    if (failed != 0) return tl::unexpected(fault("no process can be started", failed));
+        posix_spawnp(&id, program.c_str(), actions.get(), attributes.get(), pointers.data(), environ);
+    if (failed != 0) return tl::unexpected(fault("cannot start the program", failed));
 
     for (auto const* pipe : {&input->writing, &output->reading, &errors->reading}) pipe->do_not_block();
     return Child(std::make_unique<Parts>(id, std::move(input->writing), std::move(output->reading),
@@ -231,6 +233,12 @@ bool Child::has_ended() {
     siginfo_t info{};
     int const found = waitid(P_PID, static_cast<id_t>(parts_->id), &info, WEXITED | WNOHANG | WNOWAIT);
     return found != 0 ? errno != EINTR : info.si_pid == parts_->id;
+}
+
+bool Child::has_succeeded() {
+    siginfo_t info{};
+    int const found = waitid(P_PID, static_cast<id_t>(parts_->id), &info, WEXITED | WNOHANG | WNOWAIT);
+    return found == 0 && info.si_code == CLD_EXITED && info.si_status == 0;
 }
 
 std::string Child::end() { return how_it_ended(parts_->kill()); }

@@ -67,6 +67,19 @@ namespace process = boost::process;
 
 constexpr std::size_t piece = 1U << 16U;
 
+// The C runtime's rule: backslashes are doubled before a quotation mark, and nowhere else.
+std::string quoted_argument(std::string const& argument) {
+    if (!argument.empty() && argument.find_first_of(" \t\"") == std::string::npos) return argument;
+    std::string result = "\"";
+    std::size_t backslashes = 0;
+    for (char const c : argument) {
+        if (c == '"') result.append(backslashes + 1, '\\');
+        backslashes = c == '\\' ? backslashes + 1 : 0;
+        result += c;
+    }
+    return result.append(backslashes, '\\') + '"';
+}
+
 // What a child says. Until it is closed one read is under way, or its result waits to be taken.
 struct Incoming {
     explicit Incoming(asio::io_context& context) : pipe(context) {}
@@ -112,6 +125,8 @@ struct Child::Parts {
         child.wait(no_matter);
     }
 
+    static Expected<Child> launch(std::string const& command_line);
+
     Parts() = default;
     Parts(Parts const&) = delete;
     Parts& operator=(Parts const&) = delete;
@@ -131,20 +146,37 @@ Child& Child::operator=(Child&& other) noexcept = default;
 Child::~Child() = default;
 
 Expected<Child> Child::start(std::string const& command) {
+    return Parts::launch(fmt::format("cmd /d /s /c \"{}\"", command));
+}
+
+Expected<Child> Child::start(std::string const& program, std::vector<std::string> arguments) {
+    // CreateProcess alone would also search the working directory.
+    std::array<char, MAX_PATH> path{};
+    bool const has_folder = program.find_first_of("/\\") != std::string::npos;
+    auto const length = SearchPathA(has_folder ? "." : std::getenv("PATH"), program.c_str(), ".exe", MAX_PATH,
+                                    path.data(), nullptr);
+    if (length == 0 || length >= MAX_PATH)
+        return tl::unexpected(Error{"", "cannot start the program: not found"});
+    auto command_line = quoted_argument(path.data());
+    for (auto const& argument : arguments) command_line += " " + quoted_argument(argument);
+    return Parts::launch(command_line);
+}
+
+Expected<Child> Child::Parts::launch(std::string const& command_line) {
     // A child inherits what is inherited at that moment: also the ends of pipes that are meant for another
     // one.
     static std::mutex one_at_a_time;
     std::lock_guard const lock(one_at_a_time);
     try {
         auto parts = std::make_unique<Parts>();
-        parts->child = process::child(fmt::format("cmd /d /s /c \"{}\"", command),
+        parts->child = process::child(std::string(command_line),
                                       process::std_in<parts->input, process::std_out> parts->output.pipe,
                                       process::std_err > parts->errors.pipe, parts->group);
         parts->output.expect();
         parts->errors.expect();
         return Child(std::move(parts));
     } catch (std::exception const& fault) {
-        return tl::unexpected(Error{"", fmt::format("no process can be started: {}", fault.what())});
+        return tl::unexpected(Error{"", fmt::format("cannot start the program: {}", fault.what())});
     }
 }
 
@@ -183,6 +215,8 @@ bool Child::has_ended() {
     std::error_code no_matter;
     return !parts_->child.running(no_matter);
 }
+
+bool Child::has_succeeded() { return has_ended() && parts_->child.exit_code() == 0; }
 
 std::string Child::end() {
     parts_->kill();

@@ -34,31 +34,58 @@ private:
     std::unordered_map<std::string, std::size_t> indexes_;
 };
 
+void add_live_options(CLI::App& command, LiveOptions& live) {
+    auto* server =
+        command.add_option("--server", live.servers, "Query a live server through sqlcmd (repeatable)")
+            ->type_name("SERVER")
+            ->take_all()
+            ->expected(1)
+            ->allow_extra_args(false);
+    command
+        .add_option("--user", live.user,
+                    "SQL login, with the password in SQLCMDPASSWORD (default: integrated authentication)")
+        ->type_name("LOGIN")
+        ->needs(server);
+    command
+        .add_flag("--trust-server-certificate", live.trusts_certificate,
+                  "Accept the server's certificate without validating it")
+        ->needs(server);
+    command
+        .add_option("--server-timeout", live.timeout_seconds,
+                    fmt::format("Time limit for each server (default: {})", live.timeout_seconds))
+        ->type_name("SECONDS")
+        ->check(CLI::Range(1, 86'400).description(""))
+        ->needs(server);
+    command.add_option("--sqlcmd", live.sqlcmd, "The sqlcmd program (default: found in PATH)")
+        ->type_name("PATH")
+        ->needs(server);
+}
+
 }  // namespace
 
 // Of the options that may be given several times each takes one value: what stands behind it is a FILE.
 void ImportOptions::add_to(CLI::App& command) {
-    command.add_option("FILE", files,
-                       "T-SQL scripts, exports of catalog views, instances as JSON; - is standard input");
+    command.add_option("FILE", files, "Scripts, exports, database projects or folders; - is standard input");
     command
         .add_option("--instance", files_of_instances,
-                    "A file of the instance NAME; repeat it for more files or instances")
+                    "Read a file, folder or wildcard as the server NAME (repeatable)")
         ->type_name("NAME=FILE")
         ->take_all()
         ->expected(1)
         ->allow_extra_args(false);
+    add_live_options(command, live);
     add_reading_to(command);
 }
 
 void ImportOptions::add_reading_to(CLI::App& command) {
-    command.add_option("-v", variables, "Give the sqlcmd variable NAME a value")
+    command.add_option("-v", variables, "Set a SQLCMD variable (repeatable)")
         ->type_name("NAME=VALUE")
         ->take_all()
         ->expected(1)
         ->allow_extra_args(false);
     command.add_option("--database", database, "Database to use when the input names none")
         ->type_name("DATABASE");
-    command.add_option("--now", now, "The time of the decision (RFC 3339); by default the system's clock")
+    command.add_option("--now", now, "Time at which route lifetimes are evaluated (RFC 3339; default: now)")
         ->type_name("TIME");
     command.add_flag("--lenient", lenient,
                      "Accept statements that SQL Server would reject, and skip unreadable rows");
@@ -89,8 +116,9 @@ Expected<formats::ImportOptions> ImportOptions::reading() const {
 }
 
 Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
-    if (files.empty() && files_of_instances.empty())
-        return tl::unexpected(Error{"FILE", "no input; give a file or folder, or --instance NAME=FILE"});
+    if (files.empty() && files_of_instances.empty() && live.servers.empty())
+        return tl::unexpected(
+            Error{"FILE", "no input; give a file or folder, --instance NAME=FILE, or --server SERVER"});
     SourceGroups groups;
     for (auto const& path : files)
         if (auto fault = groups.add(std::string(local_instance), path))
@@ -100,7 +128,11 @@ Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
         if (!named) return tl::unexpected(named.error());
         if (auto fault = groups.add(named->name, named->value)) return tl::unexpected(std::move(*fault));
     }
-    return groups.take();
+    auto from_files = groups.take();
+    if (live.servers.empty()) return from_files;
+    auto all = export_servers(live);
+    if (all) std::move(from_files.begin(), from_files.end(), std::back_inserter(*all));
+    return all;
 }
 
 void tell(std::vector<formats::Reported> const& reported, Severity least) {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/live/live_servers.hpp"
 #include "import/catalog/reported.hpp"
 #include "import/import.hpp"
 #include "model/error.hpp"
@@ -16,7 +17,7 @@ namespace ssbroute::cli {
 /// The instance that files are of where nothing says so: the one that sqlcmd connects to by itself.
 inline constexpr std::string_view local_instance = "(local)";
 
-/// `FILE...`, `--instance`, `-v`, `--database`, `--now`, `--lenient`.
+/// `FILE...`, `--instance`, `--server` and its options, `-v`, `--database`, `--now`, `--lenient`.
 struct ImportOptions {
     std::vector<std::string> files;
     std::vector<std::string> files_of_instances;  // NAME=FILE
@@ -24,6 +25,7 @@ struct ImportOptions {
     std::optional<std::string> database;
     std::optional<std::string> now;
     bool lenient = false;
+    LiveOptions live;
 
     /// All of them.
     void add_to(CLI::App& command);
@@ -32,7 +34,8 @@ struct ImportOptions {
 
     /// How files are read. Without `--now` this asks the system's clock.
     [[nodiscard]] Expected<formats::ImportOptions> reading() const;
-    /// The files by instance: FILE... is `(local)`, then the instances in the order in which they are named.
+    /// Reads the input: live servers, then FILE... as `(local)`, then the instances in the order in which
+    /// they are named.
     [[nodiscard]] Expected<std::vector<formats::InstanceSources>> sources() const;
 };
 

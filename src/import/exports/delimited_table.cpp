@@ -35,7 +35,7 @@ public:
         do record_.values.push_back(value());
         while (take_if(separator_));
         if (!at_end_of_line() && !record_.fault)
-            record_.fault = {here_, "expected a separator or the end of the line behind the quotation mark"};
+            record_.fault = {here_, "expected a separator or the end of the line after the closing quote"};
         while (!at_end_of_line()) take();
         return std::move(record_);
     }
@@ -94,7 +94,7 @@ private:
                 return;
         }
         record_.fault = {value.position,
-                         "expected a quotation mark that ends the text begun here, found none"};
+                         "this quoted value has no closing quote"};
     }
 
     std::string_view text_;

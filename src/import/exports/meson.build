@@ -35,6 +35,7 @@ exports_tests = executable(
     files(
         'exports_test.cpp',
         'queries_test.cpp',
+        'server_rows_test.cpp',
         'tables_test.cpp',
         'times_test.cpp',
     ),

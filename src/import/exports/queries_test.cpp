@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
+#include <vector>
 
 #include "import/exports/exports.hpp"
 
@@ -15,8 +16,8 @@ using testing::IsEmpty;
 using testing::Not;
 using testing::SizeIs;
 
-// What the query would return: a server with databases master, msdb and Sales, whose AutoCreatedLocal is
-// dropped. FOR JSON leaves NULL out and writes / as \/.
+// What the query of the first releases returns: a server with databases master, msdb and Sales, whose
+// AutoCreatedLocal is dropped. FOR JSON leaves NULL out and writes / as \/.
 std::string const output =
     R"({"sys":{"databases":[)"
     R"({"name":"master","service_broker_guid":"00000000-0000-0000-0000-000000000000",)"
@@ -100,17 +101,23 @@ TEST(CatalogueQueries, GiveWhatIsReadBackFromSsms) {
 
 TEST(CatalogueQueries, ReadAllFiveViewsAndWriteNothing) {
     auto const query = embedded::catalogue_queries();
-    for (auto const* view : {"sys.databases", "{database}.sys.routes", "{database}.sys.services",
-                             "sys.service_broker_endpoints", "{database}.sys.transmission_queue"})
+    for (auto const* view : {"sys.databases", "sys.routes", "sys.services", "sys.service_broker_endpoints",
+                             "sys.transmission_queue"})
         EXPECT_THAT(query, HasSubstr(view));
-    for (auto const* word : {"INSERT", "UPDATE", "DELETE", "CREATE", "ALTER", "DROP", "$("})
+    for (auto const* word : {"INSERT", "UPDATE", "DELETE", "CREATE", "ALTER", "DROP", "$(", "message_body"})
         EXPECT_THAT(query, Not(HasSubstr(word)));
 }
 
-TEST(CatalogueQueries, LeaveOutSnapshots) {
+TEST(CatalogueQueries, UseOnlyNamesThatTheReaderKnows) {
     auto const query = embedded::catalogue_queries();
-    auto const first = query.find("source_database_id IS NULL");
-    EXPECT_NE(query.find("source_database_id IS NULL", first + 1), std::string::npos);
+    std::vector<std::string> unknown;
+    for (auto at = query.find(" AS "); at != std::string::npos; at = query.find(" AS ", at)) {
+        at = query.find_first_not_of('[', at + 4);
+        auto const alias = query.substr(at, query.find_first_of(" ,)]\n", at) - at);
+        bool const is_table_alias = alias.size() == 1 || alias.starts_with("one");
+        if (!is_table_alias && !column_named(alias) && !view_named(alias)) unknown.push_back(alias);
+    }
+    EXPECT_THAT(unknown, ElementsAre("enqueue_time"));
 }
 
 TEST(CatalogueQueries, AreNoExportThemselves) {

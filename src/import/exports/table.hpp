@@ -11,7 +11,7 @@ namespace ssbroute::formats {
 inline constexpr std::size_t most_columns = 4096;
 inline constexpr std::size_t most_rows = 500'000;
 inline constexpr auto too_many_rows =
-    "expected at most 500,000 rows; leave out what has nothing to do with Service Broker";
+    "expected at most 500,000 rows; group waiting messages with COUNT(*) AS message_count";
 inline constexpr auto too_many_columns =
     "expected at most 4,096 columns; export only the Service Broker views";
 inline constexpr auto too_many_tables = "expected at most 4,096 tables in one file; split the file";

@@ -166,7 +166,7 @@ private:
             found_.end = {
                 lines_.here().position(),
                 fmt::format("expected each row on one line, found lines broken after {} characters; with "
-                            "-w 65535 sqlcmd leaves them whole",
+                            "-w 65535 sqlcmd does not wrap them",
                             width_of(lines_.here().text))};
         return true;
     }

@@ -324,12 +324,12 @@ TEST(JsonTable, WarnsWhereALineMayHaveLostSpaces) {
 }
 
 TEST(JsonTable, TellsWhereItIsWrongOrCutOff) {
-    EXPECT_THAT(end_of("[{\"name\":\"A\"},\n {\"name\" \"B\"}]"), HasSubstr("no valid JSON"));
+    EXPECT_THAT(end_of("[{\"name\":\"A\"},\n {\"name\" \"B\"}]"), HasSubstr("invalid JSON"));
     for (std::string const cut :
          {"[{\"name\":\"A\"", "{\"sys\":{\"databases\":[{\"na",
           "[{\"name\":\"A\",\"addr\n\n(1 row affected)\n", "[{\"name\":\"A\"\n\n(1 row affected)\n",
           "x\n-\n{\"sys\":{\"databases\":[{\"na"})
-        EXPECT_THAT(end_of(cut), HasSubstr("the JSON is cut off here; sqlcmd prints it whole with -y 0"))
+        EXPECT_THAT(end_of(cut), HasSubstr("the JSON is cut off here; run sqlcmd with -y 0"))
             << cut;
 }
 
@@ -405,7 +405,7 @@ TEST(HostileTables, MayHaveMoreThanAnyServer) {
     EXPECT_THAT(faults("name,address\n" + repeated("A,L\n", most_rows + 10)),
                 ElementsAre(HasSubstr("at most 500,000 rows")));
     EXPECT_THAT(end_of("[" + repeated("{\"name\":1},", most_rows + 10)), HasSubstr("at most 500,000 rows"));
-    EXPECT_THAT(end_of(repeated("name,address\n", 10'000)), HasSubstr("at most 500,000 rows"));
+    EXPECT_THAT(end_of(repeated("name,address\n", 10'000)), HasSubstr("at most 4,096 tables"));
     EXPECT_THAT(find_tables("name,address" + repeated(",c", most_columns)).of_views, IsEmpty());
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <unordered_map>
 
 #include "import/exports/delimited_table.hpp"
 #include "import/exports/text_lines.hpp"
@@ -100,19 +101,13 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::port, "listener_port"},
 };
 
-// Whether a header has the letters of a name. What people and tools put between or around them is passed
-// over.
-bool means(std::string_view header, std::string_view name) {
-    constexpr std::string_view passed_over = "_ \t[]\"`*\\";
-    auto const is_letter = [&](char c) { return passed_over.find(c) == std::string_view::npos; };
-    std::size_t at = 0;
-    for (char const c : header) {
-        if (!is_letter(c)) continue;
-        while (at < name.size() && name[at] == '_') ++at;
-        if (at == name.size() || ascii::lower(c) != name[at]) return false;
-        ++at;
-    }
-    return at == name.size();
+// In lower case, and without the punctuation that people and tools put between or around the words.
+std::string header_key(std::string_view header) {
+    constexpr std::string_view punctuation = "_ \t[]\"`*\\";
+    std::string key;
+    for (char const c : header)
+        if (punctuation.find(c) == std::string_view::npos) key += ascii::lower(c);
+    return key;
 }
 
 // Every header of a view has one of these in it. Most lines have none, and need no closer look.
@@ -121,7 +116,7 @@ bool may_be_header(std::string_view line) {
         return std::search(line.begin(), line.end(), word.begin(), word.end(),
                            [](char a, char b) { return ascii::lower(a) == b; }) != line.end();
     };
-    return has("name") || has("forwarding") || has("broker");
+    return has("name") || has("forwarding") || has("enabled") || has("guid");
 }
 
 }  // namespace
@@ -146,9 +141,13 @@ std::string_view name(Column column) {
 }
 
 std::optional<Column> column_named(std::string_view header) {
-    for (auto const& entry : known_columns)
-        if (means(header, entry.name)) return entry.column;
-    return std::nullopt;
+    static auto const by_key = [] {
+        std::unordered_map<std::string, Column> columns;
+        for (auto const& entry : known_columns) columns.emplace(header_key(entry.name), entry.column);
+        return columns;
+    }();
+    auto const found = by_key.find(header_key(header));
+    return found == by_key.end() ? std::nullopt : std::optional(found->second);
 }
 
 KnownColumns::KnownColumns(std::vector<std::string> const& headers) : columns_(headers.size()) {

@@ -123,13 +123,21 @@ private:
                 fmt::format("this export is from {}, but {} under the same name is from {}", part.rows.name(),
                             first.file, first.rows.name()),
                 option_names_));
-        if (auto const others = servers_matching(identity); part.group.is_live && !others.empty())
-            fail({part.file, fmt::format("this is the same server as {} ({}); give it only once",
-                                         others.front(), part.rows.name())});
+        if (part.group.is_live) refuse_second_name(part);
         add_identity(identity, part.server);
         auto given = ServerIdentity::parse(part.server);
         given.broker_port = identity.broker_port;
         add_identity(given, part.server);
+    }
+
+    // A listener and its primary replica, for example. Servers in two domains can share a name, but not all
+    // GUIDs.
+    void refuse_second_name(ExportPart const& part) {
+        auto fingerprint = part.rows.name();
+        for (auto const& database : part.rows.databases)
+            if (database.service_broker_guid) fingerprint += database.service_broker_guid->text();
+        if (auto const [first, is_new] = live_servers_.emplace(fingerprint, part.server); !is_new)
+            fail({part.file, fmt::format("this is the same server as {}; give it only once", first->second)});
     }
 
     void add_identity(ServerIdentity const& identity, std::string const& server) {
@@ -218,6 +226,7 @@ private:
         identities_;  // by key
     std::map<std::string, ExportPart const*, LessWithoutCase> first_exports_;
     std::map<std::string, ExportPart const*, LessWithoutCase> whole_exports_;
+    std::unordered_map<std::string, std::string> live_servers_;  // by fingerprint
     bool has_unnamed_configuration_ = false;
     ServerAssignment result_;
     std::optional<Error> fault_;

@@ -37,6 +37,11 @@ bool is_hidden_in_folder(Source const& source) {
     return std::any_of(names.begin(), names.end(), is_ignored_name);
 }
 
+// It is often saved beside its results. Every release has this line in its header.
+bool is_collection_query(std::string_view script) {
+    return script.find("-i queries.sql -o export.json\n--   ssbroute ") != std::string_view::npos;
+}
+
 std::vector<InputFile> in_reading_order(std::vector<Source> const& sources) {
     std::vector<InputFile> inputs;
     for (auto const& source : sources)
@@ -143,7 +148,10 @@ private:
             reported_.push_back({{source.name}, Severity::warning, std::string(taken_for_windows_1252)});
         if (auto const* tables = std::get_if<Tables>(&recognised->content))
             return parse_export(input, *tables);
-        if (auto* script = std::get_if<ScriptText>(&recognised->content))
+        auto* script = std::get_if<ScriptText>(&recognised->content);
+        if (script != nullptr && inputs_.size() > 1 && is_collection_query(script->text))
+            input.content = Skipped{"the collection query itself"};
+        else if (script != nullptr)
             input.content.emplace<ScriptText>(std::move(*script));
         else
             input.content.emplace<Json>(std::move(std::get<Json>(recognised->content)));

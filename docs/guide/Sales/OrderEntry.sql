@@ -1,0 +1,3 @@
+CREATE QUEUE dbo.Inbox;
+GO
+CREATE SERVICE OrderEntry ON QUEUE dbo.Inbox ([DEFAULT]);
