@@ -129,7 +129,7 @@ static void test_routing_tables(void) {
     check(
         contains(ssbroute_emit_sql(TEXT("{\"databases\": [{\"name\": \"msdb\"}]}"), NULL, 0), "{\"text\":\""),
         "a script is written");
-    check(contains(ssbroute_import_sql(TEXT(":r other.sql"), NULL, 0), "here none can be read"),
+    check(contains(ssbroute_import_sql(TEXT(":r other.sql"), NULL, 0), "was not given"),
           "other files are not read");
     check(contains(
               ssbroute_where(TEXT("CREATE DATABASE Sales"), TEXT("{\"to\": \"Parts\", \"from\": \"Sales\"}")),

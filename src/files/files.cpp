@@ -27,6 +27,7 @@ Expected<std::string> read_all(std::istream& stream, std::string const& name, st
         text.resize(size + static_cast<std::size_t>(stream.gcount()));
     }
     if (stream.bad()) return tl::unexpected(Error{name, "expected readable text: " + reason(errno)});
+    text.shrink_to_fit();
     return text;
 }
 

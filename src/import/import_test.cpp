@@ -79,7 +79,7 @@ TEST(Import, SaysWhatItTookItsSourcesFor) {
         import_all({{"i.json", an_instance}, {"a.sql", one_route}, {"queue.json", queue}}).value();
     std::vector<std::string> read_as;
     for (auto const& source : result.sources) read_as.push_back(source.file + ": " + source.read_as);
-    EXPECT_THAT(read_as, ElementsAre("i.json: JSON of ssbroute", "a.sql: T-SQL",
+    EXPECT_THAT(read_as, ElementsAre("i.json: ssbroute JSON", "a.sql: T-SQL",
                                      "queue.json: rows of sys.transmission_queue"));
 }
 

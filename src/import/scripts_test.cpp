@@ -239,7 +239,7 @@ TEST(Scripts, AGuardTestsForOneNameAndMakesAnother) {
 IF NOT EXISTS (SELECT * FROM sys.routes WHERE name = N'OrdersRoute')
     CREATE ROUTE OrderRoute WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://a:1')"};
     EXPECT_THAT(errors(imported({script})), SizeIs(0));
-    auto const twice = imported({script, script});
+    auto const twice = imported({script, {"again.sql", script.text}});
     EXPECT_THAT(errors(twice), ElementsAre(HasSubstr("3: message 2714: DEFINE-11: route 'OrderRoute'")));
     EXPECT_EQ(instance(twice).database("Sales")->routes.size(), 2U);
 }

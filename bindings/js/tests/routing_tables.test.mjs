@@ -75,7 +75,7 @@ test('other files are not read', () => {
     const { reported } = importSql('USE Sales\n:r other.sql\n', { name: 'main.sql', now });
     const about = reported.filter(({ line }) => line === 2);
     assert.deepEqual(about.map(({ file, severity }) => [file, severity]), [['main.sql', 'error']]);
-    assert.match(about[0].message, /^other\.sql: .*here none can be read/);
+    assert.match(about[0].message, /^other\.sql: .*was not given/);
 });
 
 test('rules are those that the program lists', () => {

@@ -93,8 +93,7 @@ private:
             else
                 return;
         }
-        record_.fault = {value.position,
-                         "this quoted value has no closing quote"};
+        record_.fault = {value.position, "this quoted value has no closing quote"};
     }
 
     std::string_view text_;

@@ -182,10 +182,9 @@ TEST(ExportedRoutes, ThatCannotBeAreReportedAndLeftOut) {
     EXPECT_THAT(
         faults_of_export("name,address,lifetime,remote_service_name,broker_instance\nR,NULL,NULL\nNULL,LOCAL,"
                          "NULL\nS,LOCAL,tomorrow\n"),
-        ElementsAre(
-            "2:1 error: sys.routes, address: expected a value, found none",
-            "3:1 error: sys.routes, name: expected a value, found none",
-            "4:9 error: sys.routes, lifetime: 'tomorrow' is no time in UTC like 2026-01-01T00:00:00"));
+        ElementsAre("2:1 error: sys.routes, address: expected a value, found none",
+                    "3:1 error: sys.routes, name: expected a value, found none",
+                    "4:9 error: sys.routes, lifetime: 'tomorrow' is not a time such as 2026-01-01T00:00:00"));
     EXPECT_THAT(routes(read("name,address,remote_service_name,broker_instance\nR,NULL\nS,LOCAL\n", "A"), "A"),
                 ElementsAre("S: NULL NULL NULL LOCAL NULL"));
 }

@@ -30,6 +30,11 @@ bool has_same_definition(Route const& a, Route const& b) {
            a.lifetime == b.lifetime && a.address == b.address && a.mirror_address == b.mirror_address;
 }
 
+bool is_standby(DatabaseRow const& row) {
+    return is_known_to_be(row.facts.role, ReplicaRole::mirror) ||
+           is_known_to_be(row.facts.role, ReplicaRole::secondary);
+}
+
 class RowWriter {
 public:
     RowWriter(ServerRows const& rows, Server& server)
@@ -97,8 +102,8 @@ private:
         auto& facts = server_.facts(row.name);
         facts.place = row.facts.place;
         facts.is_unreadable = row.read_error.has_value();
-        // The flag of a database that is not running says nothing about its state after recovery.
-        if (!row.read_error) update(facts.broker, row.facts.broker);
+        // The flag of a database that is not running says nothing about its state after recovery or failover.
+        if (!row.read_error && !is_standby(row)) update(facts.broker, row.facts.broker);
         update(facts.role, row.facts.role);
         update(facts.has_master_key, row.facts.has_master_key);
         update(facts.is_trustworthy, row.facts.is_trustworthy);
@@ -106,10 +111,8 @@ private:
     }
 
     void report_unread(DatabaseRow const& row) {
-        bool const is_standby = is_known_to_be(row.facts.role, ReplicaRole::mirror) ||
-                                is_known_to_be(row.facts.role, ReplicaRole::secondary);
         if (row.read_error)
-            reported_.push_back({row.facts.place, is_standby ? Severity::note : Severity::warning,
+            reported_.push_back({row.facts.place, is_standby(row) ? Severity::note : Severity::warning,
                                  fmt::format("database '{}' could not be read, so its routes, services and "
                                              "waiting messages are unknown: {}",
                                              row.name, *row.read_error)});

@@ -97,6 +97,13 @@ TEST_F(ExportedFacts, WarnOfAnUnknownDatabaseColumn) {
                 ElementsAre(Field(&Reported::message, HasSubstr("column 'SourceDb' has 'E'"))));
 }
 
+TEST_F(ExportedFacts, HaveCountsAsSpreadsheetsWriteThem) {
+    for (std::string const count : {"30,000", "30.000", "30\u202F000", "30000.0"}) {
+        load("to_service_name;message_count\nS;" + count + "\n");
+        EXPECT_EQ(export_.servers[0].messages.at(0).dialog.count, 30'000U) << count;
+    }
+}
+
 TEST(Footers, AreNotRows) {
     for (std::string const table :
          {"db,name,service_id\nD,S,1\n",

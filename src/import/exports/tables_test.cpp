@@ -135,7 +135,7 @@ TEST(DelimitedTable, TellsOfRowsThatDoNotFit) {
                 ElementsAre("2:1 expected 2 values, as the header has, found 1",
                             "4:1 expected 2 values, as the header has, found 3"));
     EXPECT_THAT(faults("name,address\nA,\"L\nB,L\n"),
-                ElementsAre(HasSubstr("2:3 expected a quotation mark that ends")));
+                ElementsAre(HasSubstr("2:3 this quoted value has no closing")));
     EXPECT_THAT(faults("name,address\nA,\"L\"x\nB,L\n"), ElementsAre(HasSubstr("2:6 expected a separator")));
 }
 
@@ -329,8 +329,7 @@ TEST(JsonTable, TellsWhereItIsWrongOrCutOff) {
          {"[{\"name\":\"A\"", "{\"sys\":{\"databases\":[{\"na",
           "[{\"name\":\"A\",\"addr\n\n(1 row affected)\n", "[{\"name\":\"A\"\n\n(1 row affected)\n",
           "x\n-\n{\"sys\":{\"databases\":[{\"na"})
-        EXPECT_THAT(end_of(cut), HasSubstr("the JSON is cut off here; run sqlcmd with -y 0"))
-            << cut;
+        EXPECT_THAT(end_of(cut), HasSubstr("the JSON is cut off here; run sqlcmd with -y 0")) << cut;
 }
 
 TEST(JsonTable, IsNotWhatThisProgramWrites) {

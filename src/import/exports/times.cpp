@@ -153,7 +153,7 @@ tl::expected<UtcTime, std::string> read_time(std::string_view text) {
         dates.size() == 1 && time_of_day
             ? UtcTime::parse(fmt::format("{}T{}{}", text_of(dates[0]), *time_of_day, pieces.rest()))
             : std::nullopt;
-    if (!time) return tl::unexpected(std::string("is no time in UTC like 2026-01-01T00:00:00"));
+    if (!time) return tl::unexpected(std::string("is not a time such as 2026-01-01T00:00:00"));
     return *time;
 }
 

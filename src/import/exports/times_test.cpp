@@ -46,7 +46,7 @@ TEST(ReadTime, RefusesWhatIsNone) {
     for (std::string_view const text :
          {"", "tomorrow", "31.12.31 13:00", "2031-13-01 00:00", "32/13/2031", "12/31/2031 13:00 PM",
           "2031-12-31 25:00", "2031-12-31 13:00 x", "48213.5", "/Date(99999999999999999)/", "00:00.0"})
-        EXPECT_THAT(time_or_fault(text), HasSubstr("is no time")) << text;
+        EXPECT_THAT(time_or_fault(text), HasSubstr("is not a time")) << text;
 }
 
 }  // namespace

@@ -45,6 +45,18 @@ bool ends_with(std::string_view text, std::string_view end) {
     return text.size() > end.size() && text.substr(text.size() - end.size()) == end;
 }
 
+// Spreadsheets write 30000 as `30,000`, `30 000` or `30000.0`.
+std::string without_number_format(std::string_view number) {
+    constexpr std::u32string_view group_separators = U",. '\u00A0\u202F";
+    if (number.ends_with(".0")) number.remove_suffix(2);
+    auto const letters = letters_of(number);
+    std::string digits;
+    for (std::size_t i = 0; i < letters.size(); ++i)
+        if ((letters.size() - i) % 4 != 0 || group_separators.find(letters[i]) == std::u32string_view::npos)
+            append(digits, letters[i]);
+    return digits;
+}
+
 }  // namespace
 
 RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns)
@@ -93,12 +105,7 @@ Read<std::optional<bool>> RowValues::bit(Column column) const {
 Read<std::optional<std::uint32_t>> RowValues::count(Column column) const {
     return parsed<std::uint32_t>(
         column, "a whole number", [](std::string_view word) -> std::optional<std::uint32_t> {
-            // Spreadsheets add thousands separators.
-            std::string digits;
-            for (std::size_t i = 0; i < word.size(); ++i)
-                if ((word.size() - i) % 4 != 0 ||
-                    std::string_view(",. '").find(word[i]) == std::string_view::npos)
-                    digits += word[i];
+            auto const digits = without_number_format(word);
             std::uint32_t number = 0;
             auto const* const end = digits.data() + digits.size();
             auto const result = std::from_chars(digits.data(), end, number);
