@@ -5,7 +5,11 @@
 --   sqlcmd -S SERVER -E -N -b -y 0 -w 65535 -u -i queries.sql -o export.json
 --   ssbroute where export.json
 --
--- Add -C to trust a self-signed certificate. In SSMS, send the results to a grid and save the grid.
+-- A default installation has a self-signed certificate. To trust it, add -C:
+--
+--   sqlcmd -S SERVER -E -C -N -b -y 0 -w 65535 -u -i queries.sql -o export.json
+--
+-- In SSMS, send the results to a grid and save the grid.
 SET NOCOUNT ON;
 -- Open transactions that send or receive can block the conversation views.
 SET LOCK_TIMEOUT 5000;

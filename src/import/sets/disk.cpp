@@ -58,7 +58,8 @@ Expected<std::vector<std::string>> entries_below(std::string const& folder, std:
                                            fs::directory_options::follow_directory_symlink, fault);
     for (; !fault && entry != fs::recursive_directory_iterator(); entry.increment(fault)) {
         bool const is_ignored = is_ignored_name(entry->path().filename().string());
-        auto const real = entry->is_directory(no_matter) ? fs::canonical(entry->path(), no_matter) : fs::path();
+        auto const real =
+            entry->is_directory(no_matter) ? fs::canonical(entry->path(), no_matter) : fs::path();
         bool const is_at_limit = static_cast<std::size_t>(entry.depth()) + 1 >= depth;
         if (is_ignored || is_at_limit || (!real.empty() && !visited.insert(real).second))
             entry.disable_recursion_pending();
