@@ -48,7 +48,7 @@ std::vector<OrderedJson> outcomes_of(OrderedJson const& response) {
 
 // What differs between reports that cannot be shards of one run; nothing if they can.
 std::string difference(Report const& a, Report const& b) {
-    if (a.suite != b.suite) return "what was asked";
+    if (a.suite != b.suite) return "the suite";
     if (a.suite_version != b.suite_version) return "the version of the suite";
     if (a.implementation.name != b.implementation.name ||
         a.implementation.version != b.implementation.version)
@@ -56,7 +56,7 @@ std::string difference(Report const& a, Report const& b) {
     if (a.shard.of != b.shard.of) return "the number of shards";
     if (a.repeat != b.repeat) return "the number of repetitions";
     if (!(a.declared == b.declared)) return "the declared profile";
-    if (a.selection.has_value() != b.selection.has_value()) return "what chose the cases";
+    if (a.selection.has_value() != b.selection.has_value()) return "the case selection";
     if (a.selection && a.selection->filters != b.selection->filters) return "--filter";
     if (a.selection != b.selection) return "the corpus";
     return "";
@@ -152,8 +152,8 @@ bool fails(Report const& report, CaseReport const& one) {
 
 std::span<AnyReading const> readings_of(Report const& report) {
     if (report.suite == Suite::errors) return {};
-if (report.suite == Suite::timelines) return all_readings;
-return decision_readings;
+    if (report.suite == Suite::timelines) return all_readings;
+    return decision_readings;
 }
 
 bool passes(Report const& report, Summary const& summary) {
@@ -199,7 +199,8 @@ Expected<Report> merge(std::vector<Report> shards) {
     std::set<std::size_t> numbers = {result.shard.number};
     for (auto one = std::next(shards.begin()); one != shards.end(); ++one) {
         if (auto const what = difference(result, *one); !what.empty())
-            return tl::unexpected(Error{"", fmt::format("expected shards of one run, and {} differs", what)});
+            return tl::unexpected(
+                Error{"", fmt::format("these reports are not from the same run: {} differs", what)});
         if (!numbers.insert(one->shard.number).second)
             return tl::unexpected(Error{"", fmt::format("expected shard {} once", one->shard.number)});
         if (one->ending == Ending::interrupted) result.ending = Ending::interrupted;

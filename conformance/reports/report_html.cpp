@@ -30,7 +30,7 @@ std::string about(Report const& report) {
     if (report.shard.of > 1)
         text += entry_of("shard", fmt::format("{}/{}", report.shard.number, report.shard.of));
     if (report.repeat > 1) text += entry_of("each asked", fmt::format("{} times", report.repeat));
-    text += entry_of("again with", report.reproduce);
+    text += entry_of("reproduce with", report.reproduce);
     return text + "</dl>\n";
 }
 
@@ -76,7 +76,7 @@ std::string checks(Report const& report) {
         rows += fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n", escaped(check.id),
                             badge(held ? "good" : "bad", held ? "held" : "failed"), escaped(check.text));
     }
-    return "<h2>Checks of the run itself</h2>\n" + table(rows);
+    return "<h2>Protocol checks</h2>\n" + table(rows);
 }
 
 std::string lines_to_change(Report const& report) {
@@ -135,7 +135,7 @@ std::string profile(Report const& report, Summary const& summary) {
         rows +=
             fmt::format("<tr><th scope=\"row\">{}</th><td>{}</td><td>{}</td></tr>\n", reading.id, answer, by);
     }
-    return "<h2>Readings that it follows</h2>\n" + table(rows);
+    return "<h2>Inferred readings</h2>\n" + table(rows);
 }
 
 OrderedJson without_explanation(OrderedJson outcome) {
@@ -151,7 +151,7 @@ std::string outcome_line(OrderedJson const& outcome) {
 std::string trace(OrderedJson const& outcome) {
     auto const steps = list(outcome, "trace");
     if (steps.empty()) return "";
-    std::string rows = header({"rule", "what it left"});
+    std::string rows = header({"rule", "result"});
     for (auto const& step : steps) {
         auto rest = step;
         if (rest.is_object()) rest.erase("rule");
@@ -163,7 +163,7 @@ std::string trace(OrderedJson const& outcome) {
         rows += fmt::format("<tr><th scope=\"row\">{}</th><td>{}</td></tr>\n",
                             escaped(member(step, "rule").value_or("")), escaped(found));
     }
-    return fmt::format("<h4>The way to {}</h4>\n", escaped(formats::to_line(without_explanation(outcome)))) +
+    return fmt::format("<h4>Steps to {}</h4>\n", escaped(formats::to_line(without_explanation(outcome)))) +
            table(rows);
 }
 
@@ -237,7 +237,7 @@ std::string case_section(CaseReport const& one, Report const& report, Opened ope
                     one.known == Known::yes ? " (known)" : "", escaped(one.title), escaped(one.id));
     text += fmt::format("<p>{}</p>\n", escaped(one.explanation));
     if (!one.error_tail.empty())
-        text += fmt::format("<h4>Standard error ends</h4>\n<pre>{}</pre>\n", escaped(one.error_tail));
+        text += fmt::format("<h4>End of standard error</h4>\n<pre>{}</pre>\n", escaped(one.error_tail));
     text += report.suite == Suite::timelines ? timeline_answers(one) : decision_answers(one);
     text += frequencies_of(one, report.repeat);
     text += question_html(one, report.suite);

@@ -112,7 +112,7 @@ TEST(Merge, RefusesPartsThatWereChosenOtherwise) {
     EXPECT_EQ(difference(whole, whole), "");
     EXPECT_THAT(difference(whole, Selection{{"a/*"}, "1"}), HasSubstr("--filter differs"));
     EXPECT_THAT(difference(whole, Selection{{}, "2"}), HasSubstr("the corpus differs"));
-    EXPECT_THAT(difference(whole, std::nullopt), HasSubstr("what chose the cases differs"));
+    EXPECT_THAT(difference(whole, std::nullopt), HasSubstr("the case selection differs"));
 }
 
 TEST(Report, UnsupportedFailsOnlyIfStrict) {
@@ -216,7 +216,7 @@ TEST(HtmlReport, ShowsATimelineAndItsHistories) {
     EXPECT_THAT(html, HasSubstr("<td>&lt;i&gt;</td>"));
     EXPECT_THAT(html, HasSubstr("Nothing happens."));
     EXPECT_THAT(html, HasSubstr("Actual, 2 times"));
-    EXPECT_THAT(html, HasSubstr("Readings that it follows"));
+    EXPECT_THAT(html, HasSubstr("Inferred readings"));
 }
 
 TEST(Merge, RefusesDecisionsWithTimelines) {
@@ -226,7 +226,7 @@ TEST(Merge, RefusesDecisionsWithTimelines) {
     second.shard = {2, 2};
     auto const merged = merge({first, second});
     ASSERT_FALSE(merged);
-    EXPECT_THAT(merged.error().message, HasSubstr("what was asked differs"));
+    EXPECT_THAT(merged.error().message, HasSubstr("the suite differs"));
 }
 
 TEST(Reports, NothingFromOutsideIsTakenForMarkup) {

@@ -70,7 +70,7 @@ std::optional<Fault> Implementation::try_unknown_request() {
 OrFault<std::optional<Response>> Implementation::ask(std::string_view question, IdForm form) {
     if (given_up_after_)
         return tl::unexpected(Fault{.kind = given_up_after_->kind,
-                                    .why = "was not asked any more after it " + given_up_after_->why,
+                                    .why = "was abandoned after it " + given_up_after_->why,
                                     .was_asked = false});
     auto started = start();
     if (!started) return tl::unexpected(std::move(started.error()));
@@ -118,15 +118,13 @@ OrFault<Response> Implementation::check_id(Reply reply, IdForm form) {
     if (reply.id == expected || reply.id.is_null()) return std::move(reply.response);
     auto const answer = shortened(line_);
     if (reply.id == (is_text ? formats::Json(last_id_) : formats::Json(number)))
-        return tl::unexpected(
-            fail(Lost::garbage,
-                 fmt::format("answered under the id {} instead of {}, which has to come back as it was: {}",
-                             reply.id.dump(), expected.dump(), answer)));
+        return tl::unexpected(fail(
+            Lost::garbage, fmt::format("answered with the id {} instead of {}; return the id unchanged: {}",
+                                       reply.id.dump(), expected.dump(), answer)));
     bool const is_repeated =
         reply.id.is_number_integer() && reply.id >= first_id_of_process_ && reply.id < last_id_;
     if (!is_repeated)
-        return tl::unexpected(
-            fail(Lost::garbage, fmt::format("answered under an id that was not asked: {}", answer)));
+        return tl::unexpected(fail(Lost::garbage, fmt::format("answered with an unknown id: {}", answer)));
     auto fault = fail(Lost::garbage, fmt::format("answered twice: {}", answer));
     fault.is_about_previous = true;
     return tl::unexpected(std::move(fault));
@@ -183,7 +181,7 @@ std::string Implementation::silence(std::string_view instead_of) {
     auto const patience = std::min(limits_.timeout, short_wait);
     auto const time = seconds(limits_.timeout);
     if (read(patience) == Waited::line)
-        return fmt::format("took longer than {} s for {}; --timeout gives it more", time, instead_of);
+        return fmt::format("spent more than {} s {}; increase --timeout", time, instead_of);
     process_->finish_input();
     if (read(patience) != Waited::line)
         return fmt::format("wrote nothing for {} s instead of {}", time, instead_of);

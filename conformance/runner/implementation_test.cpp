@@ -17,9 +17,9 @@ using ::testing::IsEmpty;
 // A shell program that speaks the protocol. $id is the id of a question, $n its number in this process,
 // from 1.
 std::string speaking(std::string const& on_question) {
-    return "n=0; while read -r line; do case $line in "
-           "*protocol*) echo '{\"protocol\": 1, \"implementation\": \"shell\", \"version\": \"1\"}';; "
-           "*) n=$((n+1)); id=${line#*: }; id=${id%%,*}; " +
+    return "n=0; while read -r line; do case $line in *protocol*) echo '{\"protocol\": 1, "
+           "\"implementation\": \"shell\", \"version\": \"1\"}';; *) n=$((n+1)); id=${line#*: }; "
+           "id=${id%%,*}; " +
            on_question + ";; esac; done";
 }
 std::string const drop = R"(echo "{\"id\": $id, \"outcome\": {\"outcome\": \"drop\"}}")";
@@ -101,7 +101,7 @@ TEST_F(ImplementationTest, SilenceIsATimeout) {
 TEST_F(ImplementationTest, OneThatNeverAnswersIsGivenUp) {
     auto const told = asked(speaking("continue"), 1000, {milliseconds(20)});
     EXPECT_EQ(told.faults.size(), 1000U);
-    EXPECT_THAT(told.faults.at(999).why, HasSubstr("was not asked any more"));
+    EXPECT_THAT(told.faults.at(999).why, HasSubstr("was abandoned"));
 }
 
 TEST_F(ImplementationTest, OneThatCrashesAtEveryQuestionIsGivenUp) {
@@ -110,7 +110,7 @@ TEST_F(ImplementationTest, OneThatCrashesAtEveryQuestionIsGivenUp) {
     EXPECT_TRUE(told.faults.at(19).was_asked);
     EXPECT_FALSE(told.faults.at(20).was_asked);
     EXPECT_EQ(told.faults.at(20).kind, Lost::crash);
-    EXPECT_THAT(told.faults.at(20).why, AllOf(HasSubstr("was not asked any more"), HasSubstr("status 3")));
+    EXPECT_THAT(told.faults.at(20).why, AllOf(HasSubstr("was abandoned"), HasSubstr("status 3")));
 }
 
 TEST_F(ImplementationTest, OneThatAnswersAtTimesIsAskedEveryQuestion) {
@@ -133,7 +133,7 @@ TEST_F(ImplementationTest, ARepeatedAnswerToTheLastQuestionIsSeenToo) {
 TEST_F(ImplementationTest, AnIdThatWasNotAskedIsGarbage) {
     auto const told = asked(speaking("case $line in *'scenario\": 5}') id=99999;; esac; " + drop), 20);
     ASSERT_THAT(numbers(told.faults), ElementsAre(5U));
-    EXPECT_THAT(told.faults.at(5).why, HasSubstr("not asked"));
+    EXPECT_THAT(told.faults.at(5).why, HasSubstr("unknown id"));
 }
 
 TEST_F(ImplementationTest, AnErrorWithoutIdBelongsToItsQuestion) {
@@ -162,7 +162,7 @@ TEST_F(ImplementationTest, AnAnswerOverSeveralLinesIsNamed) {
 
 TEST_F(ImplementationTest, ANumberThatComesBackAsTextIsNamed) {
     EXPECT_THAT(fault_of(speaking(R"(echo "{\"id\": \"$id\", \"outcome\": {\"outcome\": \"drop\"}}")")),
-                HasSubstr("under the id \"1\" instead of 1"));
+                HasSubstr("with the id \"1\" instead of 1"));
 }
 
 // Both answer too late; only one of them answers once its input has ended.
@@ -170,7 +170,7 @@ TEST_F(ImplementationTest, ABufferIsToldFromASlowAnswer) {
     EXPECT_THAT(fault_of("{ " + speaking(drop) + "; } | tac | tac", milliseconds(200)),
                 HasSubstr("its output is buffered"));
     EXPECT_THAT(fault_of(speaking("sleep 0.6; " + drop), milliseconds(400)),
-                HasSubstr("took longer than 0.4 s"));
+                HasSubstr("spent more than 0.4 s"));
 }
 
 TEST_F(ImplementationTest, SingleQuestionsGoOnAfterAFault) {

@@ -83,7 +83,7 @@ load conform
 @test "zero cases are an error" {
     run --separate-stderr conform --impl "$drops" --cases "$examples" --filter nothing/here
     [ "$status" -eq 2 ]
-    [[ $stderr == *'expected at least one case to run, found none'* ]]
+    [[ $stderr == *'no cases selected; check --cases, --filter and --shard'* ]]
 }
 
 # ---- What leads to the mistake -------------------------------------------------------------------------------
@@ -104,8 +104,8 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
 
 @test "the likely cause comes with what it is like, and with its simplest case" {
     run conform --impl "$router --deviate names-without-case"
-    [ "${lines[0]}" = 'Likely cause, the likeliest first; `ssbroute rules ID` prints a rule:' ]
-    shows '^NAME-1  It answers as if letter case did not count in service names: that explains 6 of 6 failing cases\.$'
+    [ "${lines[0]}" = 'Likely causes, most likely first (`ssbroute rules ID` prints a rule):' ]
+    shows '^NAME-1  It answers as if service names were case-insensitive: that explains 6 of 6 failing cases\.$'
     run conform --impl "$router --deviate send-1-without-mirror"
     shows 'expected send to (TCP[^ ]+) with mirror_address TCP[^ ]+, got send to \1 without mirror_address'
     run conform --impl "$router"

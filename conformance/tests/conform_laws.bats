@@ -50,7 +50,7 @@ load conform
 @test "laws need whole sets" {
     run conform --timeout 60 --laws --impl "$drops"
     [ "$status" -eq 2 ]
-    shows 'expected an answer with all permitted outcomes, got \{"outcome"'
+    shows '--laws needs answers that list all permitted outcomes, but got \{"outcome"'
 }
 
 @test "a constant answer fails the control cases" {
@@ -61,7 +61,7 @@ load conform
 
 @test "an unsupported scenario skips one check, which fails only with --strict" {
     local partial
-    partial=$(alternating 30 "'$SSBROUTE' serve --no-contested" "$(always '{"unsupported": "this"}')")
+    partial=$(alternating 8 "'$SSBROUTE' serve --no-contested" "$(always '{"unsupported": "this"}')")
     run -0 conform --laws --impl "$partial"
     shows ' laws passed, 0 failed; [0-9]+ of 125 checks skipped as unsupported$'
     run -1 conform --laws --strict --impl "$partial"

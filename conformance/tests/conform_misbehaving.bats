@@ -59,8 +59,8 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     shows 'spread an answer over 6 lines; it has to be one line of JSON'
     sed 's/{"id": request\["id"\]}/{"id": str(request["id"])}/' "$here/test_implementations/always.py" >text.py
     judged 1 "python3 text.py '{\"outcome\": {\"outcome\": \"drop\"}}'"
-    shows 'under the id "[0-9]+" instead of [0-9]+, which has to come back as it was'
-    [ "$(grep -c 'under the id' <<<"$output")" -eq 1 ]
+    shows 'with the id "[0-9]+" instead of [0-9]+; return the id unchanged'
+    [ "$(grep -c 'with the id' <<<"$output")" -eq 1 ]
     shows '^19 more replies violate the protocol'
     shows_not 'Likely cause'
 }
@@ -80,14 +80,14 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     run conform --impl "$misbehaving crash 1" --report json=r.json
     [ "$status" -eq 1 ]
     [ "$(grep -c '^crash ' <<<"$output")" -eq 21 ]
-    shows '^crash [0-9]+ cases: the implementation was not asked any more after it closed its output .*status 3$'
+    shows '^crash [0-9]+ cases: the implementation was abandoned after it closed its output .*status 3$'
     [ "$(grep -c '"verdict": "crash"' r.json)" -gt 400 ]
 }
 
 @test "one that cannot be started again is given up" {
     judged 1 "[ ! -e gone ] || { echo no licence >&2; exit 4; }; $misbehaving crash || touch gone" --report tap=r.tap
     [ "$(grep -c '^crash examples/' <<<"$output")" -eq 4 ]
-    shows '^crash 13 cases: the implementation was not asked any more after it .*handshake: the process ended with status 4$'
+    shows '^crash 13 cases: the implementation was abandoned after it .*handshake: the process ended with status 4$'
     [ "$(grep -c '^not ok [0-9]* - examples/' r.tap)" -ge 17 ]
 }
 
@@ -113,7 +113,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     done
     shows 'answered twice'
     judged 1 "$misbehaving never-asked"
-    shows 'answered under an id that was not asked: .*never asked'
+    shows 'answered with an unknown id: .*never asked'
 }
 
 @test "a gigabyte without the end of a line is garbage, and does not fill the memory" {
@@ -154,7 +154,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 
 @test "an implementation that turns string ids into numbers fails the run" {
     judged 1 "$misbehaving string-ids-as-numbers"
-    shows 'check failed string-id: .*under the id [0-9]+ instead of "[0-9]+"'
+    shows 'check failed string-id: .*with the id [0-9]+ instead of "[0-9]+"'
 }
 
 @test "who passes a case that nobody can pass is not believed" {

@@ -27,8 +27,11 @@ judged_fairly() {
     for answer in $(other_answers); do
         echo "$answer"
         judged_fairly '' "$answer"
-        # Waiting for the request to end looks like a long time-out, which the preferred answer permits too.
-        [ "$answer" = waiting-for-a-request=request-end ] || grep -qx "$answer" inferred
+        case $answer in
+            only-route=taken) ;;                  # shows only together with another reading
+            waiting-for-a-request=request-end) ;; # looks like a long time-out, which is permitted anyway
+            *) grep -qx "$answer" inferred ;;
+        esac
     done
 }
 

@@ -46,7 +46,7 @@ one_timeline() {
     shows '^incomplete timelines/'
     one_timeline 1 nothing
     shows '^violates timelines/'
-    shows 'it stops at /history/0, where permitted is \{.*"what":"send"'
+    shows 'it stops at /history/0, expected \{.*"what":"send"'
     one_timeline 1 outcome
     shows '^garbage timelines/'
     one_timeline 1 error
@@ -61,7 +61,7 @@ one_timeline() {
     run conform --timelines --cases "$golden" --list --filter '*/ring-of-t*'
     [ "$output" = "$(printf '%s\n' timelines/forward-limit/ring-of-two timelines/ring-of-three/ring-of-three)" ]
     over_time 2 "'$SSBROUTE' serve" --filter 'nothing/*'
-    [[ $stderr == *'expected at least one case to run, found none'* ]]
+    [[ $stderr == *'no cases selected; check --cases, --filter and --shard'* ]]
     over_time 0 "'$SSBROUTE' serve" --shard 1/2 --report json=1.json
     over_time 0 "'$SSBROUTE' serve" --shard 2/2 --report json=2.json
     over_time 0 "'$SSBROUTE' serve" --report json=whole.json
@@ -77,12 +77,12 @@ PYTHON
     judged 0 "'$SSBROUTE' serve" --shard 2/2 --report json=2.json
     run --separate-stderr "$SSBROUTE" report merge 1.json 2.json --report json=merged.json
     [ "$status" -eq 2 ]
-    [[ $stderr == *'what was asked differs'* ]]
+    [[ $stderr == *'the suite differs'* ]]
 }
 
 @test "timelines: every report" {
     over_time 1 "$(answering nothing)" --report json=violates.json --report junit=r.xml --report tap=r.tap --report html=r.html
-    grep -q 'where permitted is' r.html
+    grep -q 'it stops at /history/0, expected' r.html
     python3 -c 'import xml.etree.ElementTree as xml; assert len(list(xml.parse("r.xml").getroot().iter("failure"))) > 5'
     [ "$(sed -n '2s/1\.\.//p' r.tap)" -eq "$(grep -cE '^(not )?ok ' r.tap)" ]
     one_timeline 0 all-otherwise --report json=contested.json
@@ -117,7 +117,7 @@ names() {
     local fault=$1 case=$2 told
     shift 2
     over_time 1 "$broker $fault" --filter "timelines/$case"
-    told=$(grep -oE 'not permitted at /history/[0-9]+: \{[^}]*\}|it stops at /history/[0-9]+, where permitted is \{[^}]*\}' <<<"$output" | head -n 1)
+    told=$(grep -oE 'not permitted at /history/[0-9]+: \{[^}]*\}|it stops at /history/[0-9]+, expected \{[^}]*\}' <<<"$output" | head -n 1)
     echo "$fault: $told"
     for event in "$@"; do [[ $told == *"$event"* ]] || return 1; done
 }
@@ -128,7 +128,6 @@ names() {
     names to-the-mirror example-3-mirroring/principal-is-found-and-used '"what":"send","address":"TCP://partner2.example:4022"'
     names asks-the-mirror example-3-mirroring/principal-is-found-and-used '"message":"m2","what":"denies"'
     names forgets-the-target example-5-two-targets/first-acknowledgement-pins '"message":"m2","what":"send"'
-    names old-routes dynamic-routing/created-route-expires '"message":"m2","what":"send"'
     names forwards-always example-6-forwarding-a-service/forwarding-is-off '"instance":"middle"' '"what":"forward"'
     names round-and-round ring-of-three/ring-of-three '"what":"forward"'
     names new-on-failover failover/what-was-received-is-known-to-the-partner '"instance":"south"' '"what":"deliver"'
@@ -137,4 +136,12 @@ names() {
     names gives-up tried-again/never-acknowledged 'it stops at' '"what":"send"'
     names gives-up dynamic-routing/with-a-created-route 'it stops at' '"what":"send"'
     names silent changes/reply-and-its-acknowledgement 'it stops at' '"part":"acknowledgement"'
+}
+
+@test "timelines: keeping an expired route is a reading, which a profile can exclude" {
+    local filter=(--filter timelines/dynamic-routing/created-route-expires)
+    over_time 0 "$broker old-routes" "${filter[@]}"
+    shows 'permitted only under expired-route-existing-conversation=kept$'
+    echo '{"readings": {"expired-route-existing-conversation": "ignored"}}' >profile.json
+    over_time 1 "$broker old-routes" "${filter[@]}" --profile profile.json
 }

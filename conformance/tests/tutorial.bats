@@ -27,6 +27,7 @@ without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
     cd empty
     block python 1 >adapter.py
     block json 1 >profile.json
+    block json 2 >recording.json
 
     # The adapter that knows nothing, and the one that answers something.
     run sh -c "$(block sh 1)"
@@ -46,12 +47,14 @@ without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
         while read -r command; do
             # Laws are for implementations that answer with all permitted outcomes.
             [[ $command == *--laws* ]] && continue
+            command=${command/--every 100/--every 10000}
             run --separate-stderr sh -c "${command/--time 60/--time 1}"
             printf '%s: %s\n' "$command" "$status"
             [ "$status" -le 1 ] || { printf '%s\n' "$output" "$stderr"; return 1; }
             count=$((count + 1))
         done < <(block sh "$number")
     done
+    run -0 ssbroute check-history recording.json
     [ "$count" -ge 10 ]
     for file in report.html found known-failures.txt conformance.xml conformance.json comparison.html; do [ -s "$file" ]; done
 }

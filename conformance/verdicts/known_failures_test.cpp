@@ -41,7 +41,7 @@ TEST(KnownFailures, AreMarkedAndRatchetBothWays) {
     EXPECT_THAT(lines, ElementsAre("k:2: remove `violates a/mended`: the verdict is conforms now",
                                    "k:3: change `violates a/other` to `crash a/other`",
                                    "k:4: remove `violates a/gone`: there is no such case",
-                                   "k: add `error a/new`, or mend it"));
+                                   "k: add `error a/new`, or fix the failure"));
 }
 
 TEST(KnownFailures, WithoutAnUnsupportedLineNothingIsSaidOfUnsupportedCases) {
@@ -58,14 +58,14 @@ TEST(KnownFailures, AnUnsupportedLineStandsForAllOfThem) {
     };
     EXPECT_THAT(lines("a/*", Verdict::unsupported, Verdict::conforms), IsEmpty());
     EXPECT_THAT(lines("a/*", Verdict::unsupported, Verdict::unsupported),
-                ElementsAre("k: add `unsupported b/1`, or mend it"));
+                ElementsAre("k: add `unsupported b/1`, or fix the failure"));
     EXPECT_THAT(lines("a/*", Verdict::conforms, Verdict::conforms),
                 ElementsAre("k:1: narrow `unsupported a/*`: a/2 is answered now"));
     EXPECT_THAT(lines("a/*", Verdict::violates, Verdict::conforms),
-                ElementsAre("k: add `violates a/2`, or mend it"));
+                ElementsAre("k: add `violates a/2`, or fix the failure"));
     EXPECT_THAT(lines("c/*", Verdict::conforms, Verdict::conforms),
                 ElementsAre("k:1: remove `unsupported c/*`: there is no such case",
-                            "k: add `unsupported a/1`, or mend it"));
+                            "k: add `unsupported a/1`, or fix the failure"));
 }
 
 TEST(KnownFailures, AreUpdated) {
@@ -75,15 +75,22 @@ TEST(KnownFailures, AreUpdated) {
                                       {"a/x", Verdict::unsupported}});
     report.is_strict = true;
     CaseIds const existing = {"a/same", "a/mended", "a/new", "a/x", "a/not-run"};
-auto const update = [&](std::string const& text) { return updated(parse_known_failures("k", text).value(), existing, report); };
-auto const text = update("# why\nviolates a/same # a reason\nviolates a/mended\nviolates a/gone\n\nerror a/not-run\n");
-EXPECT_EQ(text, "# why\nviolates a/same # a reason\n\nerror a/not-run\ncomplete decisions\ncrash a/new\nunsupported a/x\n");
-EXPECT_EQ(update(text), text);
+    auto const update = [&](std::string const& text) {
+        return updated(parse_known_failures("k", text).value(), existing, report);
+    };
+    auto const text =
+        update("# why\nviolates a/same # a reason\nviolates a/mended\nviolates a/gone\n\nerror a/not-run\n");
+    EXPECT_EQ(text,
+              "# why\nviolates a/same # a reason\n\nerror a/not-run\ncomplete decisions\ncrash "
+              "a/new\nunsupported a/x\n");
+    EXPECT_EQ(update(text), text);
 }
 
 TEST(KnownFailures, AnUpdateLeavesTheSectionsOfOtherSuitesAlone) {
-auto const known = parse_known_failures("k", "complete decisions\nerror a/gone\ncomplete timelines\nerror mine/t\n");
-EXPECT_EQ(updated(known.value(), {"a/new"}, report_of_verdicts({{"a/new", Verdict::crash}})), "complete decisions\ncrash a/new\ncomplete timelines\nerror mine/t\n");
+    auto const known =
+        parse_known_failures("k", "complete decisions\nerror a/gone\ncomplete timelines\nerror mine/t\n");
+    EXPECT_EQ(updated(known.value(), {"a/new"}, report_of_verdicts({{"a/new", Verdict::crash}})),
+              "complete decisions\ncrash a/new\ncomplete timelines\nerror mine/t\n");
 }
 
 }  // namespace

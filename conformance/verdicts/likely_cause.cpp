@@ -37,7 +37,8 @@ CaseReport const* simplest(std::vector<CaseReport const*> const& cases) {
 
 // Whether the case shows anything new about routing. A protocol mistake does not.
 bool counts(CaseReport const& one) {
-    return one.known == Known::no && one.verdict != Verdict::unsupported && one.verdict != Verdict::garbage && one.was_asked;
+    return one.known == Known::no && one.verdict != Verdict::unsupported && one.verdict != Verdict::garbage &&
+           one.was_asked;
 }
 
 Cause cause_by_cases(std::string_view rule, Report const& report, std::size_t all_failing) {
@@ -137,9 +138,11 @@ std::vector<Cause> likely_causes(Report const& report) {
     auto const all_failing = static_cast<std::size_t>(
         std::count_if(report.cases.begin(), report.cases.end(),
                       [](CaseReport const& one) { return counts(one) && is_failure(one.verdict); }));
-// Errors and crashes point to a rule only in contrast to cases that were answered.
-bool const has_answers = std::any_of(report.cases.begin(), report.cases.end(), [](CaseReport const& one) { return counts(one) && one.verdict < Verdict::error; });
-if (all_failing == 0 || !has_answers) return {};
+    // Errors and crashes point to a rule only in contrast to cases that were answered.
+    bool const has_answers = std::any_of(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
+        return counts(one) && one.verdict < Verdict::error;
+    });
+    if (all_failing == 0 || !has_answers) return {};
     std::vector<Cause> causes;
     for (auto const rule : rule_ids()) causes.push_back(cause_by_cases(rule, report, all_failing));
     auto const cases = answered_cases(report);
@@ -161,8 +164,8 @@ std::string in_words(Cause const& cause) {
     if (!cause.as_if.empty())
         return fmt::format("It answers as if {}: that explains {} of {} failing cases.", cause.as_if,
                            cause.explained, cause.all_failing);
-    return fmt::format("{} of {} failing cases involve this rule; {} of all {} cases that do so fail.",
-                       cause.failing, cause.all_failing, cause.failing, cause.cases);
+    return fmt::format("{} of {} failing cases involve this rule; {} of its {} cases fail.", cause.failing,
+                       cause.all_failing, cause.failing, cause.cases);
 }
 
 }  // namespace ssbroute::conformance

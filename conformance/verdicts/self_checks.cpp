@@ -45,7 +45,7 @@ formats::GoldenTimeline canary_of_timelines() {
 
 Check check(std::string name, std::optional<Fault> const& fault, std::string held) {
     if (!fault) return {std::move(name), Held::yes, std::move(held)};
-    auto const tail = fault->error_tail.empty() ? "" : "; standard error ends: " + fault->error_tail;
+    auto const tail = fault->error_tail.empty() ? "" : "; end of standard error: " + fault->error_tail;
     return {std::move(name), Held::no, "the implementation " + fault->why + tail};
 }
 
@@ -57,7 +57,7 @@ std::optional<Fault> fault_of(OrFault<T> const& result) {
 // An implementation that fails has not passed the case either.
 Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> const& answer) {
     bool const is_passed = answer && *answer && canary.judge(**answer).verdict == Verdict::conforms;
-    if (!is_passed) return {"canary", Held::yes, "a case that nobody can pass was not passed"};
+    if (!is_passed) return {"canary", Held::yes, "an impossible case failed, as it should"};
     return {"canary", Held::no,
             fmt::format("the suite is at fault: it accepts '{}' for a case that nobody can pass",
                         text(**answer))};
@@ -69,16 +69,15 @@ OrFault<SelfChecks> run_with(SuiteCase const& canary, Implementation& implementa
     if (!started) return tl::unexpected(started.error());
     if (!*started) return result;
     result.implementation = **started;
-    result.checks.push_back({"handshake", Held::yes, "the implementation says who it is"});
+    result.checks.push_back({"handshake", Held::yes, "the implementation reports its name and version"});
 
     auto const question = canary.question();
     auto const first = implementation.ask(question);
-result.checks.push_back(check_canary(canary, first));
-// The other checks would only repeat a protocol mistake that the cases report.
-if (stop.requested() || (!first && first.error().kind == Lost::garbage)) return result;
+    result.checks.push_back(check_canary(canary, first));
+    // The other checks would only repeat a protocol mistake that the cases report.
+    if (stop.requested() || (!first && first.error().kind == Lost::garbage)) return result;
     auto const answer = implementation.ask(question, Implementation::IdForm::string);
-    result.checks.push_back(
-        check("string-id", fault_of(answer), "an id that is a string comes back as it was"));
+    result.checks.push_back(check("string-id", fault_of(answer), "a string id is returned unchanged"));
     auto fault = implementation.try_unknown_request();
     if (!fault) fault = fault_of(implementation.ask(question));
     result.checks.push_back(

@@ -83,7 +83,7 @@ void see_small_letters(ScenarioParts& parts) {
         for (auto& route : database.routes)
             if (route.remote_service_name) route.remote_service_name = small(*route.remote_service_name);
     }
-for (auto& service : parts.pending_route_requests) service = small(service);
+    for (auto& service : parts.pending_route_requests) service = small(service);
     parts.message.to_service_name = small(parts.message.to_service_name);
 }
 
@@ -114,13 +114,13 @@ void tell_no_request(Outcome& outcome) {
 
 // In the order of the rules.
 constexpr UsualMistake mistakes[] = {
-    {Rule::scope_1, "outgoing messages went by the routes of msdb", see_the_table_of_msdb},
+    {Rule::scope_1, "outgoing messages used the routes in msdb", see_the_table_of_msdb},
     {Rule::expiry_1, "routes never expired", see_no_lifetimes},
     {Rule::expiry_1, "every route with a lifetime had expired",
      [](ScenarioParts& parts) {
          remove_routes(parts, [](Route const& route, Routes const&) { return route.lifetime.has_value(); });
      }},
-    {Rule::name_1, "letter case did not count in service names", see_small_letters},
+    {Rule::name_1, "service names were case-insensitive", see_small_letters},
     {Rule::enabled_1, "databases with a disabled broker took part",
      [](ScenarioParts& parts) {
          // The broker of the database that is searched first is a matter of ENABLED-2 and ENABLED-3.
@@ -132,8 +132,9 @@ constexpr UsualMistake mistakes[] = {
     {Rule::reply_1, "every message from outside were a reply",
      [](ScenarioParts& parts) { parts.message.sent_by = SentBy::target; }},
     {Rule::match_4, "no route were ever requested", nullptr, tell_no_request},
-{Rule::match_4, "no route request were ever pending", [](ScenarioParts& parts) { parts.pending_route_requests.clear(); }},
-    {Rule::match_5, "routes for any service came first", see_routes_for_any_service_first},
+    {Rule::match_4, "no route request were ever pending",
+     [](ScenarioParts& parts) { parts.pending_route_requests.clear(); }},
+    {Rule::match_5, "catch-all routes came first", see_routes_for_any_service_first},
     {Rule::choose_0, "the first route that matches were taken", see_the_first_route_alone},
     {Rule::choose_2, "a LOCAL route were taken even if the instance does not have the service",
      see_first<Kind::local>},
@@ -145,7 +146,7 @@ constexpr UsualMistake mistakes[] = {
                        [](Route const& route, Routes const&) { return kind_of(route) == Kind::transport; });
      }},
     {Rule::send_1, "the mirror address did not belong to the outcome", nullptr, tell_no_mirror},
-    {Rule::send_1, "address and mirror address had changed places", nullptr, tell_the_mirror_first},
+    {Rule::send_1, "address and mirror address were swapped", nullptr, tell_the_mirror_first},
     {Rule::forward_1, "forwarding were always active",
      [](ScenarioParts& parts) { parts.message_forwarding = MessageForwarding::enabled; }},
     {Rule::loop_1, "the instance did not know its own addresses",

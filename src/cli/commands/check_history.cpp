@@ -61,7 +61,7 @@ Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& pr
     return judged;
 }
 
-constexpr std::string_view goes_on = "--states N looks at more";
+constexpr std::string_view goes_on = "raise the limit with --states N";
 
 OrderedJson to_json(Check const& check) {
     OrderedJson value = {{"verdict", word(check.verdict)}};
@@ -81,11 +81,11 @@ std::string to_text(Judged const& judged) {
     std::string const text(word(check.verdict));
     if (check.verdict == Check::Verdict::permitted) return styled(text, Style::good) + "\n";
     if (check.verdict == Check::Verdict::too_many_states)
-        return fmt::format("{}: nothing is wrong up to /history/{}, where too much is possible; {}\n",
+        return fmt::format("{}: no violation up to /history/{}, where the state limit was reached; {}\n",
                            styled(text, Style::open), check.place, goes_on);
     auto lines = styled(text, Style::bad) + fmt::format(" at /history/{}\n", check.place);
     if (judged.wrong) lines += message_line(*judged.wrong);
-    if (check.instead.empty()) return lines + "nothing more is permitted to happen\n";
+    if (check.instead.empty()) return lines + "no further step is permitted\n";
     lines += check.verdict == Check::Verdict::incomplete ? "missing:\n" : "permitted there:\n";
     for (auto const& one : check.instead) lines += message_line(one);
     return lines;
@@ -94,16 +94,16 @@ std::string to_text(Judged const& judged) {
 }  // namespace
 
 CheckHistory::CheckHistory(CLI::App& program)
-    : command_(program.add_subcommand("check-history", "Say whether a recorded history is permitted")) {
-    command_->add_option("FILE", file_, "An object with timeline and history; - is standard input")
+    : command_(program.add_subcommand("check-history", "Check a recorded history against the rules")) {
+    command_->add_option("FILE", file_, "JSON object with a timeline and a history; - is standard input")
         ->required();
-    add_whole_number(
-        *command_, "--tolerance", "How many seconds a message may take, and clocks may differ (by default 1)",
-        [this](std::uint64_t seconds) {
-            judge_.tolerance = static_cast<delivery::Seconds>(std::min<std::uint64_t>(seconds, 1U << 31U));
-        })
+    add_whole_number(*command_, "--tolerance", "Allowed network latency and clock skew (default: 1)",
+                     [this](std::uint64_t seconds) {
+                         judge_.tolerance =
+                             static_cast<delivery::Seconds>(std::min<std::uint64_t>(seconds, 1U << 31U));
+                     })
         ->type_name("SECONDS");
-    add_whole_number(*command_, "--states", "Look at no more than N states of the network",
+    add_whole_number(*command_, "--states", "Explore at most N network states",
                      [this](std::uint64_t number) { judge_.states = number; });
     command_->add_flag("--json", json_, "Print the verdict as JSON");
     options_.add_to(*command_);
@@ -117,7 +117,7 @@ ExitStatus CheckHistory::run() const {
         errno = 0;
         file.open(file_, std::ios::binary);
         if (!file || file.peek() == std::ifstream::traits_type::eof())
-            return complain({file_, "expected a readable file with something in it" +
+            return complain({file_, "the file is empty or cannot be read" +
                                         (errno != 0 ? ": " + std::generic_category().message(errno) : "")});
     }
     auto const judged = judge(file_ == "-" ? std::cin : file, *profile, judge_);

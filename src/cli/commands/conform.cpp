@@ -95,11 +95,11 @@ Conform::Conform(CLI::App& program)
     : command_(program.add_subcommand("conform", "Test an implementation against the golden cases")) {
     command_
         ->add_option("--impl", implementations_,
-                     "Command that starts the implementation; several are compared side by side")
+                     "Command that starts the implementation; repeat to compare several")
         ->type_name("CMD")
         ->take_all()
         ->expected(1);
-    command_->add_option("--cases", paths_, "Files or folders with cases (default: the built-in ones)")
+    command_->add_option("--cases", paths_, "Case file or directory (default: the built-in cases)")
         ->type_name("PATH")
         ->take_all()
         ->expected(1);
@@ -107,36 +107,43 @@ Conform::Conform(CLI::App& program)
         ->type_name("GLOB")
         ->take_all()
         ->expected(1);
-    command_->add_flag("--list", list_, "Print the ids of the cases and run nothing");
+    command_->add_flag("--list", list_, "List the cases without running them");
     command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
-    command_->add_flag("--errors", errors_, "Test inputs that have to be refused instead of decisions");
-    command_->add_flag("--laws", laws_, "Test with many routes whether the answers agree with each other");
+    command_->add_flag("--errors", errors_, "Test that invalid scenarios are rejected");
+    command_->add_flag("--laws", laws_,
+                       "Test that answers for large routing tables agree with those for small ones");
     auto* exhaustive = command_->add_flag("--exhaustive", exhaustive_,
                                           "Test every scenario with up to two routes (about a million)");
     command_->add_option("--every", every_, "Run only one of every N scenarios")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""))
         ->needs(exhaustive);
-    command_->add_option("--jobs", jobs_, "Number of processes that run at the same time")
+    command_->add_option("--jobs", jobs_, "Number of processes to run in parallel (default: 1)")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
-    command_->add_option("--timeout", timeout_, "Seconds to wait for an answer")->check(seconds_up_to(a_day));
+    command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
+        ->check(seconds_up_to(a_day));
     command_->add_option("--repeat", repeat_, "Ask each case N times and show which permitted outcomes occur")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000}).description(""));
-    command_->add_option("--max-failures", most_failures_, "Stop after N failures")
+    command_
+        ->add_option("--max-failures", most_failures_,
+                     "Stop after N failures (default: no limit, or 100 with --exhaustive)")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""));
     command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
-    auto* known = command_
-                      ->add_option("--known", known_,
-                                   "Known failures: `VERDICT CASE` or `unsupported PATTERN` per line")
-                      ->type_name("FILE");
-    command_->add_option("--update-known", known_to_update_, "Write the known failures of this run to FILE")
+    auto* known =
+        command_->add_option("--known", known_, "Pass only if the failures are exactly those listed in FILE")
+            ->type_name("FILE");
+    command_
+        ->add_option("--update-known", known_to_update_,
+                     "Record this run's failures and unsupported cases in FILE")
         ->type_name("FILE")
         ->excludes(known);
-    command_->add_flag("--strict", strict_, "Fail if a case is unsupported and not known to be");
-    command_->add_option("--profile", profile_, "Readings that the implementation is expected to follow")
+    command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
+    command_
+        ->add_option("--profile", profile_,
+                     "Require the readings (answers to open questions) in this JSON file")
         ->type_name("FILE");
     command_
         ->add_option("--results", results_,
@@ -181,25 +188,28 @@ std::optional<Error> Conform::contradiction() const {
     for (auto const* name :
          {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
         if (exhaustive_ && command_->count(name) > 0) return Error{name, "cannot be used with --exhaustive"};
-    if (timelines_ && errors_) return Error{"--errors", "expected without --timelines"};
+    if (timelines_ && errors_) return Error{"--errors", "cannot be used with --timelines"};
     if (errors_ && !paths_.empty())
-        return Error{"--errors", "expected without --cases: its inputs are built in"};
+        return Error{"--errors", "cannot be used with --cases, because its cases are built in"};
     if (errors_ && !profile_.empty()) return Error{"--profile", "cannot be used with --errors"};
     if (!list_ && implementations_.empty() && results_.empty())
-        return Error{"--impl", "expected the command that starts the implementation"};
+        return Error{"--impl", "this option is required; give the command that starts your implementation"};
     if (implementations_.size() < 2) return std::nullopt;
     if (exhaustive_) return Error{"--exhaustive", "cannot be used with more than one --impl"};
     if (!known_.empty() || !known_to_update_.empty())
-        return Error{known_.empty() ? "--update-known" : "--known", "expected only one --impl with it"};
-    return reports_.only_html() ? std::nullopt
-                                : std::optional(Error{"--report", "expected html with more than one --impl"});
+        return Error{known_.empty() ? "--update-known" : "--known",
+                     "cannot be used with more than one --impl"};
+    return reports_.only_html()
+               ? std::nullopt
+               : std::optional(Error{"--report", "only html reports can compare several implementations"});
 }
 
 Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
     auto const shard = conformance::shard_from(shard_);
     if (!shard) return tl::unexpected(Error{"--shard " + shard_, "expected K/N with K from 1 to N"});
     auto places = conformance::select(ids, globs_, *shard);
-    if (places.empty()) return tl::unexpected(Error{"", "expected at least one case to run, found none"});
+    if (places.empty())
+        return tl::unexpected(Error{"", "no cases selected; check --cases, --filter and --shard"});
     return places;
 }
 

@@ -67,9 +67,9 @@ std::string found_text(Disagreement const& found, std::string const& path, std::
         fmt::format("{} {}, {} routes\n    {}\n", styled(id(found.judgement.verdict), Style::bad), path,
                     count_routes(found.golden.scenario), printable(found.judgement.explanation));
     if (!found.error_tail.empty())
-        text += fmt::format("    standard error ends: {}\n", printable(found.error_tail));
-    return text +
-           fmt::format("    again with: ssbroute fuzz --impl {} --seed {} --cases 1\n", command, found.seed);
+        text += fmt::format("    end of standard error: {}\n", printable(found.error_tail));
+    return text + fmt::format("    reproduce with: ssbroute fuzz --impl {} --seed {} --cases 1\n", command,
+                              found.seed);
 }
 
 std::string totals_text(conformance::FuzzResult const& result) {
@@ -91,21 +91,23 @@ Fuzz::Fuzz(CLI::App& program)
     command_->add_option("--impl", implementation_, "Command that starts the implementation")
         ->type_name("CMD")
         ->required();
-    add_whole_number(*command_, "--cases", "Number of scenarios (no limit if only --time is given)",
+    add_whole_number(*command_, "--cases", "Number of scenarios (default: 10000, or no limit with --time)",
                      [this](std::uint64_t number) { cases_ = number; });
-    add_whole_number(*command_, "--seed",
-                     "Repeat the scenarios of this seed (default: a new one, which is printed)",
+    add_whole_number(*command_, "--seed", "Random seed (default: a new one, which is printed)",
                      [this](std::uint64_t number) { seed_ = number; })
         ->type_name("SEED");
     command_->add_option("--time", time_, "Stop after this many seconds")->check(seconds_up_to(a_year));
     command_->add_flag("--first", first_, "Stop at the first disagreement");
     command_->add_flag("--strict", strict_, "Fail if any scenario is unsupported");
-    command_->add_option("--timeout", timeout_, "Seconds to wait for an answer")->check(seconds_up_to(a_day));
-    command_->add_option("--profile", profile_, "Readings that the implementation is expected to follow")
+    command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
+        ->check(seconds_up_to(a_day));
+    command_
+        ->add_option("--profile", profile_,
+                     "Require the readings (answers to open questions) in this JSON file")
         ->type_name("FILE");
     command_
         ->add_option("--output", directory_,
-                     "Folder for found/SEED.json, a case for each disagreement (default: .)")
+                     "Save each disagreement as DIRECTORY/found/SEED.json (default: .)")
         ->type_name("DIRECTORY");
 }
 
@@ -150,8 +152,7 @@ ExitStatus Fuzz::run() const {
     if (!passed) output.line(result_line(passed, result->profile, result->unsupported, result->asked));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
-    if (result->asked == 0)
-        return complain({"", "expected at least one scenario to be answered, found none"});
+    if (result->asked == 0) return complain({"", "no scenario was run; increase --cases or --time"});
     return passed ? ExitStatus::done : ExitStatus::failure;
 }
 

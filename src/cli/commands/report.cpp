@@ -26,8 +26,8 @@ Expected<std::vector<conformance::Report>> read_reports(std::vector<std::string>
 }  // namespace
 
 ReportCommand::ReportCommand(CLI::App& program)
-    : command_(program.add_subcommand("report", "Work with the reports of conform")),
-      merge_(command_->add_subcommand("merge", "Join the JSON reports of all shards of a run")) {
+    : command_(program.add_subcommand("report", "Work with conformance reports")),
+      merge_(command_->add_subcommand("merge", "Merge the JSON reports of a sharded run")) {
     command_->require_subcommand(1);
     merge_->add_option("FILE", files_, "JSON reports")->required();
     reports_.add_to(*merge_);

@@ -3,6 +3,7 @@
 #include <iostream>
 #include <string>
 
+#include "cli/options/history_options.hpp"
 #include "cli/text/output.hpp"
 #include "delivery/history/histories.hpp"
 #include "json/answer_json.hpp"
@@ -10,7 +11,6 @@
 #include "json/protocol_json.hpp"
 #include "oracle/answer.hpp"
 #include "oracle/sample.hpp"
-#include "cli/options/history_options.hpp"
 #include "version.hpp"
 
 namespace ssbroute::cli {
@@ -48,7 +48,7 @@ OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions con
     }
     auto const found = delivery::explore(question.timeline, profile);
     if (found.end != delivery::Histories::End::complete) {
-        line["unsupported"] = "more states or histories than are explored";
+        line["unsupported"] = "the timeline has too many states or histories; use --sample";
         return line;
     }
     line["histories"] = OrderedJson::array();
@@ -73,7 +73,8 @@ bool is_blank(std::string const& line) { return line.find_first_not_of(" \t\r") 
 }  // namespace
 
 Serve::Serve(CLI::App& program)
-    : command_(program.add_subcommand("serve", "Answer scenarios from standard input, one per line")) {
+    : command_(program.add_subcommand(
+          "serve", "Run as an oracle: answer JSON requests from standard input, one per line")) {
     options_.add_to(*command_);
 }
 

@@ -24,12 +24,9 @@ using formats::OrderedJson;
 ExitStatus complain_of_bound(NamedTimeline const& named, delivery::Histories const& found,
                              delivery::Bounds const& bounds) {
     if (found.end == delivery::Histories::End::too_many_states)
-        complain(
-            {named.id,
-             fmt::format(
-                 "more than {} states can be reached; --states N raises the limit, --sample SEED shows one "
-                 "history",
-                 bounds.states)});
+        complain({named.id, fmt::format("more than {} states can be reached; --states N raises the limit, "
+                                        "--sample SEED shows one history",
+                                        bounds.states)});
     else
         complain(
             {named.id, fmt::format("there are more than the {} histories shown; --histories N shows more",
@@ -87,8 +84,8 @@ std::vector<delivery::History> filtered(std::vector<delivery::History> const& hi
 Simulate::Simulate(CLI::App& program)
     : command_(program.add_subcommand("simulate", "Follow messages over time and across instances")) {
     input_.add_to(*command_, "A timeline, a group of golden timelines");
-    command_->add_option("--case", case_, "Only the case ID of the group")->type_name("ID");
-    command_->add_option("--conversation", conversation_, "Only the conversation ID")->type_name("ID");
+    command_->add_option("--case", case_, "Simulate only this case of a golden group")->type_name("ID");
+    command_->add_option("--conversation", conversation_, "Show only this conversation")->type_name("ID");
     auto* all = command_->add_flag("--all", all_,
                                    "Show every permitted history, separately for independent conversations");
     add_whole_number(*command_, "--sample", "Show one permitted history, drawn from SEED (default 0)",
@@ -98,9 +95,9 @@ Simulate::Simulate(CLI::App& program)
     command_->add_flag("--json", json_,
                        "Print JSON: one step per line; with --all or a golden group, one history per line");
     diagram_.add_to(*command_, "a sequence diagram", {".svg", ".mmd"});
-    add_whole_number(*command_, "--states", "With --all: look at no more than N states",
+    add_whole_number(*command_, "--states", "With --all: explore at most N states",
                      [this](std::uint64_t number) { bounds_.states = number; });
-    add_whole_number(*command_, "--histories", "With --all: show no more than N histories",
+    add_whole_number(*command_, "--histories", "With --all: show at most N histories",
                      [this](std::uint64_t number) { bounds_.histories = number; });
     options_.add_to(*command_);
 }
@@ -112,8 +109,8 @@ ExitStatus Simulate::run() const {
     if (!asked) return complain(asked.error());
     if (asked->size() > 1 && diagram_.wanted())
         return complain({"--diagram",
-                         "expected with one timeline and one group of conversations; --case ID and "
-                         "--conversation ID pick one"});
+                         "a diagram shows one timeline and one group of conversations; select one with "
+                         "--case ID or --conversation ID"});
     Output output;
     auto status = ExitStatus::done;
     for (auto const& one : *asked) {
@@ -190,7 +187,8 @@ ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const
         return complain_of_bound(named, found, bounds_);
     auto const histories = filtered(found.histories, {named.timeline, only});
     if (!histories.empty())
-        if (auto const drawn = draw(named.timeline, histories.front()); drawn != ExitStatus::done)
+        if (auto const drawn = draw(named.timeline, histories.front());
+            drawn != ExitStatus::done || diagram_.name() == "-")
             return drawn;
     if (!json_) output.write(heading(named));
     std::size_t number = 0;
@@ -241,7 +239,9 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
         },
         delivery::Statuses::explained);
     if (keep) {
-        if (auto const drawn = draw(named.timeline, history); drawn != ExitStatus::done) return drawn;
+        if (auto const drawn = draw(named.timeline, history);
+            drawn != ExitStatus::done || diagram_.name() == "-")
+            return drawn;
         if (!json_) output.write(heading(named));
         for (auto const& one : history) print(one);
     }

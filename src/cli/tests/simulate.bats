@@ -47,15 +47,15 @@ PYTHON
     contains m1 here "sent to TCP://middle.example:4022" "sys.routes of Shop: SCOPE-1 MATCH-2 CHOOSE-3 SEND-1" \
         middle "forwarded to TCP://there.example:4022" "sys.routes of msdb" FORWARD-2 \
         there "delivered to database Parts" there "acknowledgement: sent to" middle "acknowledgement: dropped" MATCH-7 \
-        "m1: delivered at once"
+        "m1: delivered immediately"
 }
 
 @test "each message ends with what became of it" {
     timeline "$send, {\"at\": \"2026-01-01T00:00:50Z\", \"event\": \"send\", \"message\": \"reply\", \"conversation\": \"c1\", \"sent_by\": \"target\"}" |
         sed 's/"resend_after": \[\]/"resend_after": [20]/' >timeline.json
     run ssbroute simulate timeline.json
-    contains "m1: delivered at once, arrived again 2 times: its acknowledgement does not arrive: its route back is missing at middle" \
-        "reply: still waits: its route back is missing at middle"
+    contains "m1: delivered immediately, arrived again 2 times: its acknowledgement does not arrive: its return route is missing at middle" \
+        "reply: still waiting: its return route is missing at middle"
 }
 
 @test "what happens to the network stands among the rest, and in the picture" {
@@ -120,10 +120,10 @@ SQL
     scripts
     printf '%s\n' GO "DECLARE @h uniqueidentifier;" "BEGIN DIALOG @h FROM SERVICE Orders TO SERVICE 'Stock';" >>shop.sql
     run --separate-stderr ssbroute simulate --instance shop=shop.sql --instance store=store.sql --alias listener=store
-    contains "Stock from shop/Shop  store  delivered to database Store" "acknowledged" "Stock from shop/Shop: delivered at once"
+    contains "Stock from shop/Shop  store  delivered to database Store" "acknowledged" "Stock from shop/Shop: delivered immediately"
     printf '%s\n' database_name,to_service_name,from_service_name,is_initiator,transmission_status Shop,Stock,Orders,1, Shop,Bills,Orders,0, >queue.csv
     run --separate-stderr ssbroute simulate queue.csv
-    contains "Stock from Shop: still waits"
+    contains "Stock from Shop: still waiting"
     [[ $stderr == *'Bills from Shop: left out, because the input does not begin its conversation'* ]]
 }
 
@@ -143,7 +143,7 @@ SQL
 @test "what waits is told with its status and the next try" {
     timeline "$send" | sed 's/"ToMiddle", "remote_service_name": "OrderParts"/"ToMiddle", "remote_service_name": "Other"/' >timeline.json
     run ssbroute simulate timeline.json
-    contains "delayed, tried again at 2026-01-01T00:01:00Z" "MATCH-7 DELAY-1" "transmission_status, 9750"
+    contains "delayed, next retry at 2026-01-01T00:01:00Z" "MATCH-7 DELAY-1" "transmission_status, 9750"
 }
 
 @test "every permitted history is shown, each once" {
@@ -308,7 +308,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     recorded "$sends, $delivers" >recorded.json
     run ssbroute check-history --states 1 recorded.json
     [ "$status" -eq 3 ]
-    contains "undecided: nothing is wrong" "--states N"
+    contains "undecided: no violation" "--states N"
     run ssbroute check-history --states 1 --json recorded.json
     [ "$status" -eq 3 ]
     [[ $output == '{"verdict":"undecided",'*'--states'* && $output != *place* ]]
@@ -381,7 +381,7 @@ PYTHON
     refused "--case gone: expected one of reply-and-its-acknowledgement, " ssbroute simulate --case gone "$golden/changes.json"
     two_targets >timeline.json
     refused "--case gone: expected a golden group of timelines" ssbroute simulate --case gone timeline.json
-    refused "--diagram: expected with one timeline" ssbroute simulate --diagram drawn.svg "$golden/changes.json"
+    refused "--diagram: a diagram shows one timeline" ssbroute simulate --diagram drawn.svg "$golden/changes.json"
     ssbroute simulate --diagram drawn.svg --case link-down-for-a-while "$golden/changes.json"
     [ -s drawn.svg ]
 }
@@ -395,4 +395,10 @@ PYTHON
     [[ $output == '{"id":1,"history":[{"at"'* ]]
     run --separate-stderr ssbroute serve <<<'{"id": 1, "timeline": {"start": 1}}'
     [[ $output == '{"id":1,"error":"/start: expected a'* ]]
+}
+
+@test "simulate: a diagram on standard output is all that is printed" {
+    local timeline=$BATS_TEST_DIRNAME/../../../docs/guide/failover.json
+    "$SSBROUTE" simulate "$timeline" --diagram "$BATS_TEST_TMPDIR/history.svg"
+    "$SSBROUTE" simulate "$timeline" --diagram - | cmp - "$BATS_TEST_TMPDIR/history.svg"
 }

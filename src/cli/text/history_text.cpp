@@ -22,22 +22,22 @@ std::string observation_in_words(Observation const& one) {
         case ObservationKind::delay: return "delayed";
         case ObservationKind::drop: return "dropped";
         case ObservationKind::discard: return fmt::format("discarded for its {}", object);
-        case ObservationKind::go_round: return "goes round until its lifetime ends";
+        case ObservationKind::go_round: return "loops until its lifetime ends";
         case ObservationKind::unreachable: return object + " cannot be reached";
         case ObservationKind::stray:
-            return fmt::format("strayed to database {}, which knows no such conversation", object);
+            return fmt::format("misrouted to database {}, which has no such conversation", object);
         case ObservationKind::hold:
-            return fmt::format("held back in database {} until an earlier message is there", object);
+            return fmt::format("held back in database {} until an earlier message arrives", object);
         case ObservationKind::request_route: return "a route to " + object + " is requested";
-        case ObservationKind::claims: return object + " says that it is the principal";
-        case ObservationKind::denies: return object + " says that it is not the principal";
+        case ObservationKind::claims: return object + " reports that it is the principal";
+        case ObservationKind::denies: return object + " reports that it is not the principal";
         case ObservationKind::no_answer: return object + " does not answer";
-        case ObservationKind::pin: return "from now on the conversation carries " + object;
+        case ObservationKind::pin: return "the conversation is pinned to broker " + object;
         case ObservationKind::acknowledge: return "acknowledged";
         case ObservationKind::refuse: return "refused: the conversation is not with " + object;
         case ObservationKind::ignore: return "ignored: the conversation is not with " + object;
         case ObservationKind::error: return "the conversation ends in an error";
-        case ObservationKind::expire: return "the lifetime of the conversation is over";
+        case ObservationKind::expire: return "the conversation lifetime expired";
     }
     return "";
 }
@@ -86,7 +86,7 @@ std::string observation_line(Observation const& one) {
     auto text = fmt::format("  {}  {}  ", one.at.text(), visible(one.instance));
     text += styled(visible(fmt::format("{}{}", prefix_of(one.part), observation_in_words(one))),
                    style_of(one.kind));
-    if (one.again_at) text += fmt::format(", tried again at {}", one.again_at->text());
+    if (one.again_at) text += fmt::format(", next retry at {}", one.again_at->text());
     auto const by = rules_of(one);
     if (!by.empty()) {
         auto const table = one.table.empty() ? "" : fmt::format("sys.routes of {}: ", one.table);

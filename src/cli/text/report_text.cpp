@@ -40,7 +40,7 @@ std::string indented(std::string const& text) {
 // Each with the case that shows it best.
 std::string causes_text(Report const& report, Summary const& summary) {
     if (summary.causes.empty()) return "";
-    std::string text = "Likely cause, the likeliest first; `ssbroute rules ID` prints a rule:\n";
+    std::string text = "Likely causes, most likely first (`ssbroute rules ID` prints a rule):\n";
     for (auto const& cause : summary.causes) {
         auto const shown = std::find_if(report.cases.begin(), report.cases.end(),
                                         [&](CaseReport const& one) { return one.id == cause.simplest; });
@@ -100,7 +100,7 @@ std::string not_asked_text(Report const& report) {
     auto const first = std::find_if(report.cases.begin(), report.cases.end(), was_not_asked);
     if (first == report.cases.end()) return "";
     std::string const verdict(id(first->verdict));
-    std::string why = "was not asked any more";
+    std::string why = "was abandoned";
     for (auto const& seen : first->seen)
         if (seen.response.contains(verdict) && seen.response[verdict].is_string())
             why = seen.response[verdict].get<std::string>();
@@ -128,7 +128,7 @@ std::string case_text(CaseReport const& one) {
     auto text = fmt::format("{}{} {}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
                             styled(printable(one.id), Style::bold), printable(one.explanation));
     if (!one.error_tail.empty())
-        text += fmt::format("    standard error ends:\n{}\n", indented(one.error_tail));
+        text += fmt::format("    end of standard error:\n{}\n", indented(one.error_tail));
     return text;
 }
 
@@ -149,7 +149,7 @@ std::string readings_text(std::span<conformance::AnyReading const> listed,
     }
     if (text.empty()) return "";
     if (!not_seen.empty()) text += fmt::format("  not seen: {}\n", fmt::join(not_seen, ", "));
-    return "\nWhere the documents leave a question open, it answers:\n" + text;
+    return "\nInferred readings:\n" + text;
 }
 
 std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
@@ -185,7 +185,7 @@ std::string report_text(Report const& report, Summary const& summary) {
     text += cases_text(report) + not_asked_text(report) + unsupported_text(summary) +
             frequencies_text(report) + readings_text(readings_of(report), summary.profile);
     if (!report.ratchet.empty())
-        text += "\nLines to change in the list of known failures (--update-known FILE does it):\n";
+        text += "\nLines to change in the list of known failures (--update-known FILE applies them):\n";
     for (auto const& line : report.ratchet) text += "  " + printable(line) + "\n";
     text += counts_text(report.implementation, summary.by_verdict, report.selected);
     return text +

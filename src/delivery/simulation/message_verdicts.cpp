@@ -9,7 +9,7 @@ namespace {
 std::string times(std::size_t count) { return count == 1 ? "once" : fmt::format("{} times", count); }
 
 std::string after(std::int64_t seconds) {
-    return seconds == 0 ? "at once" : fmt::format("after {} s", seconds);
+    return seconds == 0 ? "immediately" : fmt::format("after {} s", seconds);
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ MessageVerdict MessageVerdicts::unheard(SendMessage const& send) const {
     auto const& conversation = timeline_.conversations()[send.conversation];
     if (send.sent_by == SentBy::target)
         return {send.message, "not sent: its sender has received no message of the conversation"};
-    return {send.message, fmt::format("still waits: {} is down",
+    return {send.message, fmt::format("still waiting: {} is down",
                                       timeline_.instances()[conversation.initiator.instance].name)};
 }
 
@@ -77,15 +77,16 @@ std::string MessageVerdicts::why_not(Course const& course, Last const& last, Par
     auto const& conversation = timeline_.conversations()[send.conversation];
     bool const to_target = (send.sent_by == SentBy::initiator) == (part == Part::message);
     auto const& service = (to_target ? conversation.to_service_name : conversation.from_service_name).text();
-    auto const waits = part == Part::message ? "still waits" : "does not arrive";
+    auto const waits = part == Part::message ? "still waiting" : "does not arrive";
     switch (last.kind) {
         case ObservationKind::drop:
-            if (last.may_not_forward) return fmt::format("{}: {} may not forward it", waits, last.instance);
-            return fmt::format("{}: its route {}is missing at {}, which has no service {} either", waits,
-                               to_target ? "" : "back ", last.instance, service);
+            if (last.may_not_forward)
+                return fmt::format("{}: {} has message forwarding disabled", waits, last.instance);
+            return fmt::format("{}: its {}route is missing at {}, which has no service {} either", waits,
+                               to_target ? "" : "return ", last.instance, service);
         case ObservationKind::delay:
             if (!last.status.empty()) return fmt::format("{} at {}: {}", waits, last.instance, last.status);
-            return fmt::format("{}: its route {}is missing at {}", waits, to_target ? "" : "back ",
+            return fmt::format("{}: its {}route is missing at {}", waits, to_target ? "" : "return ",
                                last.instance);
         case ObservationKind::unreachable:
         case ObservationKind::no_answer:
@@ -98,10 +99,10 @@ std::string MessageVerdicts::why_not(Course const& course, Last const& last, Par
         case ObservationKind::hold: return fmt::format("waits at {} for an earlier message", last.instance);
         case ObservationKind::discard:
         case ObservationKind::go_round:
-            return fmt::format("{}: it goes round in circles, up to {}", waits, last.instance);
+            return fmt::format("{}: it is in a forwarding loop, last seen at {}", waits, last.instance);
         case ObservationKind::stray:
-            return fmt::format("{}: it strays to {} at {}", waits, last.object, last.instance);
-        case ObservationKind::expire: return "never arrives: the lifetime of its conversation is over";
+            return fmt::format("{}: it is misrouted to {} at {}", waits, last.object, last.instance);
+        case ObservationKind::expire: return "never arrives: its conversation lifetime expired";
         case ObservationKind::error: return "never arrives: its conversation has ended in an error";
         default: return "is on its way";
     }
