@@ -37,7 +37,7 @@ conformance_library = static_library(
         'verdicts/verdict.cpp',
     ),
     include_directories: include_directories('..'),
-    dependencies: [formats_dep, pugixml, dependency('threads'), generation_dep, system_dep],
+    dependencies: [formats_dep, import_dep, pugixml, dependency('threads'), generation_dep, system_dep],
 )
 conformance_dep = declare_dependency(
     link_with: conformance_library,

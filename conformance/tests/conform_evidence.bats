@@ -205,3 +205,9 @@ PYTHON
     run -2 conform --impl "$drops" --cases "$examples" --update-known adapter.py
     [ "$(cat adapter.py)" = 'import json' ]
 }
+
+@test "a list saved on Windows is read" {
+    two_outcomes
+    printf 'complete decisions\r\nviolates two/either\r\n' | iconv -t UTF-16 >known.txt
+    run -0 conform --impl "$drops" --cases corpus --known known.txt
+}

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "files/files.hpp"
+#include "import/tsql/text_encoding.hpp"
 #include "model/utf_8.hpp"
 #include "system/system.hpp"
 
@@ -83,14 +84,16 @@ Expected<KnownFailures> read_known_failures(std::string const& path) {
     auto const sources = formats::read_sources({path});
     if (!sources) return tl::unexpected(sources.error());
     if (sources->size() != 1) return tl::unexpected(Error{path, "expected one file"});
-    return parse_known_failures(path, sources->front().text);
+    auto const decoded = formats::decode(sources->front().text);
+    if (!decoded) return tl::unexpected(Error{path, decoded.error().message});
+    return parse_known_failures(path, decoded->text);
 }
 
 Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text) {
     KnownFailures known{path, {}};
     std::map<std::string, std::size_t> listed;
     std::optional<Suite> section;
-    std::istringstream lines(text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text);
+    std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) {
         known.lines.push_back(line);
         auto const number = known.lines.size();
