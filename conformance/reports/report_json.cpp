@@ -108,9 +108,10 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
         value["rules"][std::string(score.rule)] = {{"cases", score.cases}, {"conform", score.conform}};
     value["declared"] = write_profile(report.declared);
     value["profile"] = OrderedJson::object();
+    // Readers of version 1 can rely on an empty `profile` in a report on timelines.
+    auto& findings = value[report.suite == Suite::timelines ? "timeline_profile" : "profile"];
     for (auto const& reading : readings_of(report))
-        value["profile"][std::string(reading.id)] =
-            write_finding(reading, summary.profile.of(reading));
+        findings[std::string(reading.id)] = write_finding(reading, summary.profile.of(reading));
     value["checks"] = OrderedJson::array();
     for (auto const& check : report.checks)
         value["checks"].push_back(
@@ -264,11 +265,12 @@ std::string json_report(Report const& report, Summary const& summary) {
 }
 
 Expected<Report> read_report(Json const& value) {
-    ObjectReader reader(value, {"ssbroute_report", "about",    "passed",    "implementation", "suite_version",
-                                "platform",        "command",  "reproduce", "repeat",         "shard",
-                                "ending",          "selected", "selection", "strict",         "summary",
-                                "likely_causes",   "rules",    "declared",  "profile",        "checks",
-                                "known_failures",  "cases"});
+    ObjectReader reader(
+        value,
+        {"ssbroute_report", "about",     "passed",         "implementation", "suite_version",   "platform",
+         "command",         "reproduce", "repeat",         "shard",          "ending",          "selected",
+         "selection",       "strict",    "summary",        "likely_causes",  "rules",           "declared",
+         "profile",         "checks",    "known_failures", "cases",          "timeline_profile"});
     reader.made("ssbroute_report", reader.require("ssbroute_report"), read_report_version);
     Report report;
     report.suite = reader.made("about", reader.require("about"), read_suite).value_or(Suite::decisions);

@@ -71,7 +71,8 @@ import json
 merged, whole = (json.load(open(name)) for name in ("merged.json", "whole.json"))
 for one in whole["cases"] + merged["cases"]:
     one.pop("seconds")
-assert merged["cases"] == whole["cases"] and merged["about"] == "timeline" and merged["profile"] == whole["profile"]
+assert merged["cases"] == whole["cases"] and merged["about"] == "timeline" and merged["profile"] == {}
+assert merged["timeline_profile"] == whole["timeline_profile"] and merged["timeline_profile"]["both-claim"]["answer"] == "either"
 assert len(json.load(open("1.json"))["cases"]) < len(whole["cases"])
 PYTHON
     judged 0 "'$SSBROUTE' serve" --shard 2/2 --report json=2.json
