@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "api/catalogue.hpp"
-#include "api/message_answer.hpp"
 #include "api/oracle.hpp"
 #include "api/routing_tables.hpp"
 #include "json/json_text.hpp"

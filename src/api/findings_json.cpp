@@ -6,41 +6,14 @@
 #include <string>
 #include <string_view>
 
+#include "api/diagnostic_json.hpp"
+#include "import/import.hpp"
 #include "version.hpp"
 
 namespace ssbroute::api {
 namespace {
 
 using formats::OrderedJson;
-
-OrderedJson write_rules(diagnosis::Kind kind) {
-    auto rules = OrderedJson::array();
-    for (auto const rule : diagnosis::entry(kind).rules)
-        if (!rule.empty()) rules.push_back(rule);
-    return rules;
-}
-
-OrderedJson write_assumed(diagnosis::AssumedThere const& one) {
-    auto value = formats::write_assumption(one.assumption);
-    value["instance"] = one.instance;
-    return value;
-}
-
-OrderedJson write_finding(diagnosis::Finding const& finding) {
-    OrderedJson value = {{"id", diagnosis::id(finding.kind)},
-                         {"severity", name(finding.severity)},
-                         {"rules", write_rules(finding.kind)},
-                         {"instance", finding.instance}};
-    if (!finding.database.empty()) value["database"] = finding.database;
-    value["routes"] = OrderedJson::array();
-    for (auto const& one : finding.routes)
-        value["routes"].push_back(
-            {{"instance", one.instance}, {"database", one.database}, {"route", one.route}});
-    value["message"] = finding.what;
-    value["advice"] = finding.advice;
-    for (auto const& one : finding.assumptions) value["assumptions"].push_back(write_assumed(one));
-    return value;
-}
 
 // A path as a reference to a file.
 std::string uri(std::string_view path) {
@@ -65,11 +38,12 @@ std::optional<OrderedJson> in_file(std::string_view path) {
 
 OrderedJson sarif_rules() {
     auto rules = OrderedJson::array();
-    for (auto const& one : diagnosis::kinds)
+    for (auto const& one : diagnosis::kinds())
         rules.push_back({{"id", one.id},
                          {"shortDescription", {{"text", one.sentence}}},
+                         {"help", {{"text", one.remedy}}},
                          {"defaultConfiguration", {{"level", name(one.severity)}}},
-                         {"properties", {{"tags", write_rules(one.kind)}}}});
+                         {"properties", {{"tags", diagnosis::rules_of(one.kind)}}}});
     return rules;
 }
 
@@ -77,37 +51,34 @@ OrderedJson logical_location(std::string_view kind, std::string const& full_name
     return {{"fullyQualifiedName", full_name}, {"kind", kind}};
 }
 
-OrderedJson logical_locations(diagnosis::Finding const& finding) {
+OrderedJson logical_locations(diagnosis::Diagnostic const& finding) {
     auto locations = OrderedJson::array();
     for (auto const& one : finding.routes)
         locations.push_back(
-            logical_location("route", fmt::format("{}.{}.{}", one.instance, one.database, one.route)));
+            logical_location("route", fmt::format("{}.{}.{}", finding.server, finding.database, one)));
     if (!locations.empty()) return locations;
-    if (finding.database.empty()) return OrderedJson::array({logical_location("instance", finding.instance)});
+    if (finding.database.empty()) return OrderedJson::array({logical_location("instance", finding.server)});
     return OrderedJson::array(
-        {logical_location("database", fmt::format("{}.{}", finding.instance, finding.database))});
+        {logical_location("database", fmt::format("{}.{}", finding.server, finding.database))});
 }
 
-std::string first_file_of(std::string const& instance, std::vector<formats::InstanceSources> const& sources) {
-    auto const has_file = [](formats::InstanceSources const& one) { return !one.sources.empty(); };
-    auto found = std::find_if(sources.begin(), sources.end(), [&](formats::InstanceSources const& one) {
-        return one.name == instance && has_file(one);
-    });
-    // A script may lead to instances that no file was named for.
-    if (found == sources.end()) found = std::find_if(sources.begin(), sources.end(), has_file);
-    return found == sources.end() ? "" : found->sources.front().name;
-}
-
-std::string text_of(diagnosis::Finding const& finding) {
-    auto text = finding.what + ". " + finding.advice;
-    for (auto const& one : finding.assumptions) text += " (" + one.assumption.sentence + ")";
+std::string text_of(diagnosis::Diagnostic const& finding) {
+    auto text = finding.message;
+    for (auto const& note : finding.notes) text += " " + note;
+    text += fmt::format(" {}", finding.advice.empty() ? entry(finding.kind).remedy : finding.advice);
+    for (auto const& one : finding.assumptions) text += " (" + one.sentence + ")";
     return text;
 }
 
-OrderedJson sarif_result(diagnosis::Finding const& finding,
-                         std::vector<formats::InstanceSources> const& sources) {
+std::optional<OrderedJson> at_place(Place const& place) {
+    auto file = in_file(place.file);
+    if (file) (*file)["region"] = {{"startLine", place.line}, {"startColumn", place.column}};
+    return file;
+}
+
+OrderedJson sarif_result(diagnosis::Diagnostic const& finding, std::string const& default_file) {
     OrderedJson location = OrderedJson::object();
-    if (auto file = in_file(first_file_of(finding.instance, sources)))
+    if (auto file = finding.place.file.empty() ? in_file(default_file) : at_place(finding.place))
         location["physicalLocation"] = std::move(*file);
     location["logicalLocations"] = logical_locations(finding);
     return {{"ruleId", diagnosis::id(finding.kind)},
@@ -119,8 +90,7 @@ OrderedJson sarif_result(diagnosis::Finding const& finding,
 
 OrderedJson sarif_notification(formats::Reported const& reported) {
     OrderedJson value = {{"level", name(reported.weight())}, {"message", {{"text", reported.message}}}};
-    if (auto file = in_file(reported.place.file)) {
-        (*file)["region"] = {{"startLine", reported.place.line}, {"startColumn", reported.place.column}};
+    if (auto file = at_place(reported.place)) {
         value["locations"] = OrderedJson::array({OrderedJson{{"physicalLocation", std::move(*file)}}});
     }
     return value;
@@ -128,38 +98,23 @@ OrderedJson sarif_notification(formats::Reported const& reported) {
 
 }  // namespace
 
-std::vector<diagnosis::NamedInstance> named_instances(formats::Import const& import) {
-    std::vector<diagnosis::NamedInstance> instances;
-    instances.reserve(import.instances.size());
-    for (auto const& one : import.instances) {
-        instances.push_back({one.name, one.instance, one.background});
-        for (auto const& message : import.messages)
-            if (message.instance == one.name) instances.back().messages.push_back(message.message);
-    }
-    return instances;
-}
-
-OrderedJson write_findings(std::vector<diagnosis::Finding> const& findings,
-                           std::vector<formats::Reported> const& reported,
-                           std::vector<diagnosis::AssumedThere> const& unseen) {
+OrderedJson write_findings(diagnosis::LintReport const& report,
+                           std::vector<formats::Reported> const& reported, UtcTime now) {
     OrderedJson value = {{"findings", OrderedJson::array()}, {"reported", OrderedJson::array()}};
-    for (auto const& one : findings) value["findings"].push_back(write_finding(one));
+    for (auto const& one : report.findings) value["findings"].push_back(write_diagnostic(one, now));
     for (auto const& one : reported) value["reported"].push_back(formats::write_reported(one));
-    for (auto const& one : unseen) value["assumptions"].push_back(write_assumed(one));
+    for (auto const& one : report.unseen) value["assumptions"].push_back(write_assumed(one));
     return value;
 }
 
-OrderedJson write_sarif(std::vector<diagnosis::Finding> const& findings,
-                        std::vector<formats::Reported> const& reported,
-                        std::vector<formats::InstanceSources> const& sources,
-                        std::vector<diagnosis::AssumedThere> const& unseen) {
+OrderedJson write_sarif(diagnosis::LintReport const& report, std::vector<formats::Reported> const& reported,
+                        std::string const& default_file) {
     auto results = OrderedJson::array();
-    for (auto const& one : findings) results.push_back(sarif_result(one, sources));
+    for (auto const& one : report.findings) results.push_back(sarif_result(one, default_file));
     auto notifications = OrderedJson::array();
     for (auto const& one : reported) notifications.push_back(sarif_notification(one));
-    for (auto const& one : unseen)
-        notifications.push_back(
-            {{"level", name(Severity::note)}, {"message", {{"text", one.assumption.sentence}}}});
+    for (auto const& one : report.unseen)
+        notifications.push_back({{"level", name(Severity::note)}, {"message", {{"text", one.sentence}}}});
     OrderedJson const invocation = {{"executionSuccessful", true},
                                     {"toolExecutionNotifications", std::move(notifications)}};
     OrderedJson const driver = {{"name", "ssbroute"}, {"version", version}, {"rules", sarif_rules()}};
@@ -170,6 +125,17 @@ OrderedJson write_sarif(std::vector<diagnosis::Finding> const& findings,
     return {{"$schema", "https://json.schemastore.org/sarif-2.1.0.json"},
             {"version", "2.1.0"},
             {"runs", OrderedJson::array({run})}};
+}
+
+OrderedJson write_kinds() {
+    auto list = OrderedJson::array();
+    for (auto const& one : diagnosis::kinds())
+        list.push_back({{"id", one.id},
+                        {"severity", name(one.severity)},
+                        {"meaning", one.sentence},
+                        {"fix", one.remedy},
+                        {"rules", diagnosis::rules_of(one.kind)}});
+    return list;
 }
 
 }  // namespace ssbroute::api

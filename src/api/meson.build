@@ -18,17 +18,14 @@ specification = custom_target(
 )
 
 api_sources = files(
-    'asked_messages.cpp',
     'catalogue.cpp',
+    'diagnosis_json.cpp',
+    'diagnostic_json.cpp',
     'findings_json.cpp',
-    'imported_messages.cpp',
-    'imported_network.cpp',
-    'message_answer.cpp',
+    'imported_estate.cpp',
     'oracle.cpp',
-    'repair_script.cpp',
     'routing_tables.cpp',
     'system_clock.cpp',
-    'whole_way.cpp',
 )
 api_library = static_library(
     'ssbroute-api',
@@ -46,13 +43,8 @@ api_tests = executable(
     files(
         'catalogue_test.cpp',
         'findings_json_test.cpp',
-        'imported_messages_test.cpp',
-        'imported_network_test.cpp',
-        'message_answer_test.cpp',
         'oracle_test.cpp',
-        'repair_script_test.cpp',
         'routing_tables_test.cpp',
-        'whole_way_test.cpp',
     ),
     dependencies: [api_dep, gtest, gmock],
     override_options: 'optimization=0',

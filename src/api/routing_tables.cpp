@@ -7,11 +7,12 @@
 #include <utility>
 #include <vector>
 
+#include "api/diagnosis_json.hpp"
 #include "api/findings_json.hpp"
+#include "api/imported_estate.hpp"
 #include "api/options.hpp"
 #include "api/system_clock.hpp"
 #include "diagnosis/checks/lint.hpp"
-#include "diagnosis/checks/resting_on.hpp"
 #include "import/emit_tsql.hpp"
 #include "import/import.hpp"
 #include "json/json_text.hpp"
@@ -103,6 +104,31 @@ Expected<LintQuestion> read_lint_options(std::string_view text) {
     return question;
 }
 
+struct WhereOptions {
+    UtcTime now;
+    std::optional<Message> message;
+};
+
+Expected<SentBy> read_side(formats::Json const& value) {
+    if (value == "initiator") return SentBy::initiator;
+    if (value == "target") return SentBy::target;
+    return tl::unexpected(Error{"", formats::expected_but_found("initiator or target", value)});
+}
+
+Expected<WhereOptions> read_where_options(std::string_view text) {
+    auto const value = parse_options(text);
+    if (!value) return tl::unexpected(value.error());
+    ObjectReader reader(*value, {"now", "to", "from", "identifier", "sent_by"});
+    auto const now = reader.time("now");
+    auto const to = reader.text("to");
+    Message message{.origin_database = reader.text("from"), .to_service_name = ServiceName(to.value_or(""))};
+    if (auto identifier = reader.text("identifier"))
+        message.to_broker_instance = BrokerIdentifier(*identifier);
+    message.sent_by = reader.made("sent_by", reader.find("sent_by"), read_side).value_or(SentBy::initiator);
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return WhereOptions{now ? *now : system_clock(), to ? std::optional(std::move(message)) : std::nullopt};
+}
+
 // --- texts ---
 
 Expected<formats::Import> import_at(UtcTime now, std::string_view text) {
@@ -131,10 +157,21 @@ Expected<std::string> lint(std::string_view text, std::string_view options) {
     auto const question = read_lint_options(options);
     if (!question) return tl::unexpected(question.error());
     return import_at(question->now, text).map([&](formats::Import const& import) {
-        auto const instances = named_instances(import);
-        auto const findings = diagnosis::lint(instances, question->now, question->options);
-        return formats::to_line(write_findings(findings, import.reported, diagnosis::unseen(instances)));
+        auto const report = diagnosis::lint(*estate_of(import, {}, question->now), question->options);
+        return formats::to_line(write_findings(report, import.reported, question->now));
     });
+}
+
+Expected<std::string> where(std::string_view text, std::string_view options) {
+    auto const question = read_where_options(options);
+    if (!question) return tl::unexpected(question.error());
+    auto const import = import_at(question->now, text);
+    if (!import) return tl::unexpected(import.error());
+    auto const found = diagnosis::diagnose(*estate_of(*import, {}, question->now), {question->message});
+    if (!found) return tl::unexpected(found.error());
+    for (auto const& answer : found->answers)
+        if (answer.error) return tl::unexpected(*answer.error);
+    return formats::to_line(write_diagnosis(*found));
 }
 
 }  // namespace ssbroute::api

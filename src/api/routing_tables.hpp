@@ -26,4 +26,7 @@ Expected<std::string> emit_sql(std::string_view text, std::string_view options);
 /// (spec/schema/findings.schema.json).
 Expected<std::string> lint(std::string_view text, std::string_view options);
 
+/// `{"now": ..., "to": "OrderParts", "from": "Sales", "identifier": ..., "sent_by": "target"}`.
+Expected<std::string> where(std::string_view text, std::string_view options);
+
 }  // namespace ssbroute::api

@@ -27,7 +27,8 @@ if for_browsers
         'text/progress.cpp',
         'options/question_options.cpp',
         'commands/where.cpp',
-        'text/where_summary.cpp',
+        'text/diagnostic_text.cpp',
+        'options/estate_options.cpp',
         'text/where_text.cpp',
     )
     subdir_done()
@@ -100,7 +101,8 @@ cli_library = static_library(
         'commands/simulate.cpp',
         'commands/trace_route.cpp',
         'commands/where.cpp',
-        'text/where_summary.cpp',
+        'text/diagnostic_text.cpp',
+        'options/estate_options.cpp',
         'text/where_text.cpp',
     ),
     bundled,

@@ -14,7 +14,6 @@ import_sources = files(
     'sets/file_set.cpp',
     'sets/inputs.cpp',
     'sets/paths.cpp',
-    'sqlcmd_text.cpp',
 )
 if not for_browsers
     import_sources += files('sets/disk.cpp')

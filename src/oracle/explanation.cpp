@@ -43,8 +43,16 @@ std::optional<TransmissionStatus> when_nothing_was_chosen(std::vector<TraceStep>
     return identified ? std::nullopt : std::optional(broker_not_here);
 }
 
-std::optional<TransmissionStatus> status(Scenario const& scenario, Outcome const& outcome,
-                                         std::vector<TraceStep> const& trace) {
+// The sender's, and msdb's, which LOOP-1 may lead to.
+std::size_t routes_to_explain(Scenario const& scenario) {
+    auto const of_msdb = scenario.instance().msdb().routes.size();
+    return scenario.origin() == nullptr ? of_msdb : scenario.origin()->routes.size() + of_msdb;
+}
+
+}  // namespace
+
+std::optional<TransmissionStatus> expected_status(Scenario const& scenario, Outcome const& outcome,
+                                                  std::vector<TraceStep> const& trace) {
     bool const waits_here = scenario.origin() != nullptr && std::holds_alternative<Delay>(outcome);
     if (!waits_here || trace.empty()) return std::nullopt;
     switch (trace.back().rule) {
@@ -57,17 +65,9 @@ std::optional<TransmissionStatus> status(Scenario const& scenario, Outcome const
     }
 }
 
-// The sender's, and msdb's, which LOOP-1 may lead to.
-std::size_t routes_to_explain(Scenario const& scenario) {
-    auto const of_msdb = scenario.instance().msdb().routes.size();
-    return scenario.origin() == nullptr ? of_msdb : scenario.origin()->routes.size() + of_msdb;
-}
-
-}  // namespace
-
 Explanation explain(Scenario const& scenario, Outcome const& outcome, std::vector<TraceStep> trace) {
     auto routes = why_not(scenario, trace);
-    auto const in_queue = status(scenario, outcome, trace);
+    auto const in_queue = expected_status(scenario, outcome, trace);
     return {std::move(trace), std::move(routes), in_queue};
 }
 

@@ -63,6 +63,10 @@ Expected<std::vector<ExplainedOutcome>> explained_answer_within(
     Limits const& limits, RoutingProcess& process, Profile const& profile = {},
     OtherReadings other_readings = OtherReadings::explored);
 
+/// The `transmission_status` of `explain`, without the cost of explaining every route.
+std::optional<TransmissionStatus> expected_status(Scenario const& scenario, Outcome const& outcome,
+                                                  std::vector<TraceStep> const& trace);
+
 /// Explains an outcome from the steps that led to it.
 Explanation explain(Scenario const& scenario, Outcome const& outcome, std::vector<TraceStep> trace);
 

@@ -7,71 +7,18 @@
 #include <utility>
 
 #include "api/findings_json.hpp"
+#include "cli/text/diagnostic_text.hpp"
 #include "cli/text/output.hpp"
-#include "diagnosis/checks/resting_on.hpp"
-#include "import/import.hpp"
+#include "cli/text/progress.hpp"
 
 namespace ssbroute::cli {
 namespace {
-
-using diagnosis::Finding;
-
-// Routes beyond these are counted.
-constexpr std::size_t most_routes = 8;
-
-Style style_of(Severity severity) {
-    switch (severity) {
-        case Severity::note: return Style::plain;
-        case Severity::warning: return Style::open;
-        case Severity::error: return Style::bad;
-    }
-    return Style::plain;
-}
-
-std::string rules_of(diagnosis::Kind kind) {
-    std::vector<std::string_view> rules;
-    for (auto const rule : diagnosis::entry(kind).rules)
-        if (!rule.empty()) rules.push_back(rule);
-    return fmt::format("{}", fmt::join(rules, ", "));
-}
-
-// `Sales`, `Server1.Sales`, `Server1`.
-std::string place_of(Finding const& finding, bool several_instances) {
-    if (finding.database.empty()) return finding.instance;
-    return several_instances ? finding.instance + "." + finding.database : finding.database;
-}
-
-std::string routes_of(Finding const& finding) {
-    std::vector<std::string_view> names;
-    for (auto const& one : finding.routes)
-        if (names.size() < most_routes) names.emplace_back(one.route);
-    auto const rest = finding.routes.size() - names.size();
-    return fmt::format("{}{}", fmt::join(names, ", "), rest > 0 ? fmt::format(" and {} more", rest) : "");
-}
-
-std::string text_of(std::vector<diagnosis::AssumedThere> const& assumptions, bool several_instances) {
-    std::string text;
-    for (auto const& one : assumptions) {
-        auto const whose = several_instances ? one.instance + ": " : std::string();
-        text += "    " + visible(whose + one.assumption.sentence) + "\n";
-    }
-    return text;
-}
-
-std::string text_of(Finding const& finding, bool several_instances) {
-    auto const heading = fmt::format("{} {} {}", name(finding.severity), id(finding.kind),
-                                     visible(place_of(finding, several_instances)));
-    auto const routes = finding.routes.empty() ? "" : ": " + visible(routes_of(finding));
-    return fmt::format("{}{}\n    {} [{}]\n    {}\n{}", styled(heading, style_of(finding.severity)), routes,
-                       visible(finding.what), rules_of(finding.kind), visible(finding.advice),
-                       text_of(finding.assumptions, several_instances));
-}
 
 std::string counted(std::size_t count, std::string_view noun) {
     return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
-std::string summary(std::vector<Finding> const& findings) {
+std::string summary(std::vector<diagnosis::Diagnostic> const& findings) {
     if (findings.empty()) return "no findings\n";
     std::array<std::size_t, 3> counts{};
     for (auto const& one : findings) ++counts.at(static_cast<std::size_t>(one.severity));
@@ -81,10 +28,24 @@ std::string summary(std::vector<Finding> const& findings) {
 
 void print_list(Output& output) {
     std::size_t widest = 0;
-    for (auto const& one : diagnosis::kinds) widest = std::max(widest, one.id.size());
-    for (auto const& one : diagnosis::kinds)
-        output.write(fmt::format("{:<{}}  {:<7}  {} ({})\n", one.id, widest, name(one.severity), one.sentence,
-                                 rules_of(one.kind)));
+    for (auto const& one : diagnosis::kinds()) widest = std::max(widest, one.id.size());
+    for (auto const& one : diagnosis::kinds()) {
+        auto const behind = diagnosis::rules_of(one.kind);
+        output.line(fmt::format("{:<{}}  {:<7}  {}{}", one.id, widest, name(one.severity), one.sentence,
+                                behind.empty() ? "" : fmt::format(" ({})", fmt::join(behind, ", "))));
+    }
+}
+
+void print_findings(Output& output, diagnosis::Estate const& estate, diagnosis::LintReport const& report) {
+    for (auto const& finding : report.findings) output.write(finding_text(estate, finding));
+    output.write(summary(report.findings) + assumptions_text(estate, report.unseen));
+    if (report.findings.empty()) output.write(labeled_line("note", diagnosis::not_checked));
+}
+
+diagnosis::LintReport lint_with_progress(diagnosis::Estate const& estate, diagnosis::LintOptions options) {
+    Progress progress("checking routes");
+    options.progress = [&](std::size_t done, std::size_t total) { progress.update(done, total); };
+    return diagnosis::lint(estate, options);
 }
 
 Severity severity_named(std::string_view wanted) {
@@ -96,7 +57,7 @@ Severity severity_named(std::string_view wanted) {
 }  // namespace
 
 Lint::Lint(CLI::App& program)
-    : command_(program.add_subcommand("lint", "Find faults and traps in routing tables")) {
+    : command_(program.add_subcommand("lint", "Check routes and known conversations for problems")) {
     command_->add_option("--format", format_, "text (default), json or sarif")
         ->type_name("FORMAT")
         ->check(CLI::IsMember({"text", "json", "sarif"}));
@@ -105,15 +66,17 @@ Lint::Lint(CLI::App& program)
                      "Lowest severity that gives exit status 1: note, warning or error (default)")
         ->type_name("SEVERITY")
         ->check(CLI::IsMember({"note", "warning", "error"}));
-    command_
-        ->add_option("--ignore", ignored_, "Leave out the findings with this id; may be given several times")
+    command_->add_option("--ignore", ignored_, "Do not report or fix findings with this id; can be repeated")
         ->type_name("ID")
         ->take_all()
         ->expected(1)
         ->allow_extra_args(false);
     command_->add_option("--soon", soon_days_, "Report routes that expire within this many days (default 7)")
         ->type_name("DAYS");
-    command_->add_flag("--list", list_, "List all checks");
+    command_
+        ->add_option("--fix", fix_file_, "Write the fixes to FILE as a T-SQL script; - is standard output")
+        ->type_name("FILE");
+    command_->add_flag("--list", list_, "List all diagnostics");
     options_.add_to(*command_);
 }
 
@@ -124,7 +87,7 @@ Expected<diagnosis::LintOptions> Lint::lint_options() const {
         auto const kind = diagnosis::kind_with_id(text);
         if (!kind)
             return tl::unexpected(
-                Error{"--ignore " + text, "expected the id of a finding; `ssbroute lint --list` lists them"});
+                Error{"--ignore " + text, "no diagnostic has this id; `ssbroute lint --list` lists them"});
         options.ignored.push_back(*kind);
     }
     return options;
@@ -133,35 +96,37 @@ Expected<diagnosis::LintOptions> Lint::lint_options() const {
 ExitStatus Lint::run() const {
     Output output;
     if (list_) {
-        print_list(output);
+        if (format_ == "json")
+            output.line(formats::to_line(api::write_kinds()));
+        else
+            print_list(output);
         return output.finish();
     }
     auto const lint_options = this->lint_options();
     if (!lint_options) return complain(lint_options.error());
-    auto const reading = options_.reading();
-    if (!reading) return complain(reading.error());
-    auto const sources = options_.sources();
-    if (!sources) return complain(sources.error());
-    auto const import = formats::import(*sources, *reading);
-    if (!import) return complain(import.error());
+    auto const input = options_.read();
+    if (!input) return complain(input.error());
+    auto const report = lint_with_progress(input->estate, *lint_options);
+    auto const& findings = report.findings;
+    auto const now = input->estate.now();
+    if (fix_file_)
+        if (auto const status = replace_script(*fix_file_, sql::fix_script(report.plan, now));
+            status != ExitStatus::done)
+            return status;
 
-    auto const instances = api::named_instances(*import);
-    auto const findings = diagnosis::lint(instances, reading->now, *lint_options);
-    auto const unseen = diagnosis::unseen(instances);
-    if (format_ == "json") {
-        output.line(formats::to_line(api::write_findings(findings, import->reported, unseen)));
-    } else if (format_ == "sarif") {
-        output.line(formats::to_line(api::write_sarif(findings, import->reported, *sources, unseen)));
+    if (fix_file_ == "-" || format_ == "text") {
+        tell(input->reported, Severity::warning);
+        if (fix_file_ != "-") print_findings(output, input->estate, report);
     } else {
-        tell(import->reported, Severity::warning);
-        for (auto const& finding : findings) output.write(text_of(finding, instances.size() > 1));
-        output.write(summary(findings) + text_of(unseen, instances.size() > 1));
+        output.line(formats::to_line(format_ == "json"
+                                         ? api::write_findings(report, input->reported, now)
+                                         : api::write_sarif(report, input->reported, input->first_file)));
     }
 
     auto const least = severity_named(fail_on_);
     bool const fails = std::any_of(findings.begin(), findings.end(),
-                                   [&](Finding const& one) { return one.severity >= least; }) ||
-                       std::any_of(import->reported.begin(), import->reported.end(),
+                                   [&](diagnosis::Diagnostic const& one) { return one.severity >= least; }) ||
+                       std::any_of(input->reported.begin(), input->reported.end(),
                                    [&](formats::Reported const& one) { return one.weight() >= least; });
     auto const written = output.finish();
     return written == ExitStatus::done && fails ? ExitStatus::failure : written;

@@ -3,11 +3,12 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/exit_status.hpp"
-#include "cli/options/import_options.hpp"
+#include "cli/options/estate_options.hpp"
 #include "diagnosis/checks/lint.hpp"
 #include "model/error.hpp"
 
@@ -29,7 +30,8 @@ private:
     std::vector<std::string> ignored_;
     std::uint32_t soon_days_ = 7;
     bool list_ = false;
-    ImportOptions options_;
+    std::optional<std::string> fix_file_;
+    EstateOptions options_;
 };
 
 }  // namespace ssbroute::cli

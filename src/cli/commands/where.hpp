@@ -4,15 +4,10 @@
 #include <CLI/CLI.hpp>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "api/asked_messages.hpp"
-#include "api/message_answer.hpp"
 #include "cli/exit_status.hpp"
-#include "cli/options/import_options.hpp"
-#include "import/import.hpp"
-#include "model/message.hpp"
-#include "oracle/limits.hpp"
+#include "cli/options/estate_options.hpp"
+#include "diagnosis/diagnose.hpp"
 
 namespace ssbroute::cli {
 
@@ -23,29 +18,27 @@ public:
     [[nodiscard]] ExitStatus run() const;
 
 private:
-    [[nodiscard]] Expected<formats::Import> import(formats::ImportOptions const& reading) const;
-    [[nodiscard]] Expected<std::vector<api::AskedMessage>> asked(formats::Import const& import,
-                                                                 UtcTime now) const;
-    // What is printed of a message.
-    [[nodiscard]] Expected<std::string> answer_to(formats::Import const& import,
-                                                  api::AskedMessage const& asked,
-                                                  api::Advisor const& advisor) const;
-    [[nodiscard]] ExitStatus write_repairs(formats::Import const& import,
-                                           std::vector<api::AskedMessage> const& asked) const;
+    [[nodiscard]] Expected<diagnosis::Diagnosis> diagnose(diagnosis::Estate const& estate) const;
+    [[nodiscard]] std::string format(diagnosis::Estate const& estate,
+                                     diagnosis::MessageAnswer const& answer) const;
+    [[nodiscard]] std::string format(diagnosis::Diagnosis const& found,
+                                     diagnosis::MessageGroup const& group) const;
+    [[nodiscard]] ExitStatus print(diagnosis::Diagnosis const& found) const;
 
     CLI::App* command_;
     std::optional<std::string> to_;
     std::optional<std::string> from_;
+    std::optional<std::string> from_service_;
     std::optional<std::string> identifier_;
     std::string sent_by_ = "initiator";
     std::optional<std::string> expected_;
-    std::optional<std::string> repairs_;
+    std::optional<std::string> fix_file_;
+    bool check_ = false;
     bool explains_ = false;
     bool summary_ = false;
     bool json_ = false;
     Limits limits_;
-    std::vector<std::string> aliases_;  // HOST=NAME
-    ImportOptions options_;
+    EstateOptions options_;
 };
 
 }  // namespace ssbroute::cli

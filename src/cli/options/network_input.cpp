@@ -5,9 +5,8 @@
 #include <optional>
 #include <utility>
 
-#include "api/imported_messages.hpp"
-#include "api/imported_network.hpp"
 #include "cli/text/output.hpp"
+#include "diagnosis/estate/simulated_network.hpp"
 #include "files/files.hpp"
 #include "json/golden_timeline_json.hpp"
 #include "json/object_reader.hpp"
@@ -56,20 +55,14 @@ void NetworkInput::add_to(CLI::App& command, std::string const& what) {
     command.add_option("TIMELINE", file_,
                        what + ", a script, an export, or the output of import; - is standard input");
     command
-        .add_option("--instance", import_.files_of_instances,
-                    "FILE is a script or an export of the instance NAME; may be given several times")
+        .add_option("--instance", estate_.import.files_of_instances,
+                    "Read FILE as part of the server NAME; can be repeated")
         ->type_name("NAME=FILE")
         ->take_all()
         ->expected(1)
         ->allow_extra_args(false);
-    command
-        .add_option("--alias", other_names_,
-                    "HOST is another name of the instance NAME, such as that of a listener")
-        ->type_name("HOST=NAME")
-        ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
-    import_.add_reading_to(command);
+    estate_.add_aliases_to(command);
+    estate_.import.add_reading_to(command);
 }
 
 Expected<std::vector<NamedTimeline>> NetworkInput::timelines() const { return read(true); }
@@ -79,13 +72,13 @@ Expected<delivery::Timeline> NetworkInput::timeline() const {
 }
 
 Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
-    if (file_.empty() && import_.files_of_instances.empty())
-        return tl::unexpected(Error{"TIMELINE", "expected a file, here or by --instance NAME=FILE"});
+    if (file_.empty() && estate_.import.files_of_instances.empty())
+        return tl::unexpected(Error{"TIMELINE", "no input; give a file or --instance NAME=FILE"});
     std::vector<formats::InstanceSources> all;
     if (!file_.empty()) {
         auto sources = formats::read_sources({file_});
         if (!sources) return tl::unexpected(std::move(sources.error()));
-        bool const is_alone = sources->size() == 1 && import_.files_of_instances.empty();
+        bool const is_alone = sources->size() == 1 && estate_.import.files_of_instances.empty();
         if (is_alone && begins_as_object(sources->front().text)) {
             auto const document = formats::parse_json(sources->front().text);
             if (!document) return tl::unexpected(formats::in_source(sources->front(), document.error()));
@@ -93,8 +86,8 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
         }
         all.push_back({std::string(local_instance), std::move(*sources)});
     }
-    if (!import_.files_of_instances.empty()) {
-        auto of_instances = import_.sources();
+    if (!estate_.import.files_of_instances.empty()) {
+        auto of_instances = estate_.import.sources();
         if (!of_instances) return tl::unexpected(std::move(of_instances.error()));
         for (auto& one : *of_instances) all.push_back(std::move(one));
     }
@@ -105,31 +98,12 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
 
 Expected<delivery::Timeline> NetworkInput::network(
     std::vector<formats::InstanceSources> const& sources) const {
-    auto const reading = import_.reading();
-    if (!reading) return tl::unexpected(reading.error());
-    auto const import = formats::import(sources, *reading);
-    if (!import) return tl::unexpected(import.error());
-    std::vector<api::OtherName> other_names;
-    for (auto const& text : other_names_) {
-        auto named = name_and_value("--alias", text);
-        if (!named) return tl::unexpected(std::move(named.error()));
-        other_names.push_back({std::move(named->name), std::move(named->value)});
-    }
-    auto network = api::network_of(*import, other_names);
-    if (!network) return tl::unexpected(std::move(network.error()));
-
-    tell(import->reported, formats::Severity::warning);
-    for (auto const& assumed : network->assumed) complain({"", assumed});
-    for (auto const& one : network->elsewhere)
-        complain({one.server, fmt::format("route {} of {} leads to {}, which is none of the given servers",
-                                          one.route, one.database, one.address.text())});
-    auto sent = api::conversations_of(*import, reading->now);
-    for (auto const& remark : sent.remarks) complain({"", remark});
-    return delivery::Timeline::create({reading->now,
-                                       {},
-                                       std::move(network->instances),
-                                       std::move(sent.conversations),
-                                       std::move(sent.events)});
+    auto const input = estate_.read(sources);
+    if (!input) return tl::unexpected(input.error());
+    auto network = diagnosis::simulated_network(input->estate);
+    tell(input->reported, Severity::warning);
+    for (auto const& remark : network.remarks) complain({"", remark});
+    return delivery::Timeline::create(std::move(network.parts));
 }
 
 }  // namespace ssbroute::cli

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/options/import_options.hpp"
+#include "cli/options/estate_options.hpp"
 #include "delivery/simulation/timeline.hpp"
 #include "model/error.hpp"
 
@@ -35,8 +35,7 @@ private:
         std::vector<formats::InstanceSources> const& sources) const;
 
     std::string file_;
-    ImportOptions import_;
-    std::vector<std::string> other_names_;
+    EstateOptions estate_;
 };
 
 }  // namespace ssbroute::cli

@@ -8,31 +8,17 @@
 #include <vector>
 
 #include "cli/text/decision_text.hpp"
+#include "cli/text/diagnostic_text.hpp"
 #include "cli/text/output.hpp"
 #include "diagnosis/causes/expected_route.hpp"
 #include "model/ascii.hpp"
-#include "model/tsql_text.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
-using api::MessageAnswer;
+using diagnosis::MessageAnswer;
 
 std::string line_below(std::string_view text) { return "    " + visible(text) + "\n"; }
-
-// What a change says, ready to be pasted: what is changed in another database than `here`, or made anew,
-// names the database before.
-std::string repair_text(diagnosis::Change const& change, std::string_view here) {
-    auto const database = diagnosis::where_to_run(change);
-    bool const makes_a_route = std::holds_alternative<diagnosis::CreateRoute>(change);
-    bool const is_elsewhere = !database.empty() && database != here;
-    auto text = is_elsewhere || makes_a_route ? fmt::format("USE {}; ", tsql_name(database)) : std::string();
-    text += diagnosis::tsql(change);
-    if (visible(text) != text)
-        return "The statement has characters that cannot be shown here: --fix FILE writes it.";
-    if (auto const note = diagnosis::note(change); !note.empty()) text += fmt::format("  -- {}", note);
-    return text;
-}
 
 // What decides, and why a destination was not found; that a step of matching found nothing goes without
 // saying.
@@ -70,18 +56,6 @@ std::string route_named(Instance const& instance, std::string const& name) {
     return alike.value_or(name);
 }
 
-}  // namespace
-
-std::string message_in_words(formats::Import const& import, api::AskedMessage const& asked) {
-    auto const& message = asked.scenario.message();
-    auto text = import.instances.size() > 1 ? import.instances[asked.server].name + ": " : std::string();
-    text += message.to_service_name.text();
-    text += message.origin_database ? " from " + *message.origin_database : " from outside";
-    if (message.to_broker_instance) text += ", identifier " + message.to_broker_instance->text();
-    if (message.sent_by == SentBy::target) text += ", sent by a target";
-    return text;
-}
-
 std::string outcomes_text(MessageAnswer const& answer) {
     std::vector<std::string> parts;
     std::size_t left_out = 0;
@@ -96,67 +70,109 @@ std::string outcomes_text(MessageAnswer const& answer) {
     return fmt::format("{}", fmt::join(parts, "; or "));
 }
 
-std::string text_of_causes(std::vector<diagnosis::Cause> const& causes, std::string_view database) {
-    std::string text;
-    for (auto const& cause : causes) {
-        if (!cause.sentence.empty()) text += line_below(cause.sentence);
-        if (cause.change) text += line_below(repair_text(*cause.change, database));
-        if (!cause.advice.empty()) text += line_below(cause.advice);
+std::string_view label_of(Severity severity) {
+    switch (severity) {
+        case Severity::note: return "cannot tell";
+        case Severity::warning: return "warning";
+        case Severity::error: return "cause";
     }
-    return text;
-}
-
-std::string obstacle_text(formats::Import const& import, api::Obstacle const& obstacle) {
-    using api::WayPart;
-    auto const& server = import.instances[obstacle.server].name;
-    auto const what = obstacle.part == WayPart::message           ? "message"
-                      : obstacle.part == WayPart::acknowledgement ? "acknowledgement"
-                                                                  : "reply";
-    if (!obstacle.address.empty())
-        return line_below(
-            fmt::format("The {} goes from {} to {}, of which no file is given: --instance NAME=FILE, or "
-                        "--alias HOST=NAME if it is one of these servers.",
-                        what, server, obstacle.address));
-    if (obstacle.causes.empty())
-        return line_below(fmt::format("The {} does not get further than {}.", what, server));
-    auto causes = obstacle.causes;
-    auto const where =
-        obstacle.part == WayPart::message ? "On " + server : fmt::format("On {}, for the way back", server);
-    causes.front().sentence = fmt::format("{}: {}", where, causes.front().sentence);
-    return text_of_causes(causes, "");
-}
-
-// What the queue shows of a message that waits, or is known to show. That it agrees is for who wants to know
-// the rules.
-std::string status_text(MessageAnswer const& answer, Depth depth) {
-    if (answer.status) {
-        bool const agrees = answer.status->agreement == diagnosis::Agreement::agrees;
-        bool const is_the_cause = !answer.causes.empty() &&
-                                  answer.causes.front().kind == diagnosis::CauseKind::reported_by_the_server;
-        bool const is_told = depth == Depth::rules || (!agrees && !is_the_cause);
-        return is_told ? line_below(answer.status->sentence) : "";
-    }
-    for (auto const& one : answer.outcomes)
-        if (auto const& status = one.explanation.transmission_status)
-            return line_below(fmt::format("transmission_status, {}: {}", status->number, status->meaning));
     return "";
 }
 
-std::string assumptions_text(std::vector<Assumption> const& assumptions) {
-    std::string text;
-    for (auto const& one : assumptions) text += line_below(one.sentence);
+std::string diagnostic_lines(diagnosis::Estate const& estate, diagnosis::Diagnostic const& one, Depth depth) {
+    auto const label =
+        fmt::format("{}{}{}", label_of(one.severity), estate.size() > 1 ? " on " + one.server : "",
+                    one.leg == diagnosis::Leg::message ? "" : " (return path)");
+    auto text = labeled_line(label, one.message, severity_style(std::max(one.severity, Severity::warning)));
+    if (depth == Depth::rules)
+        text += labeled_line("id", id(one.kind)) + labeled_line("source", place_text(one.place));
+    return text + remedy_text(estate, one);
+}
+
+// Local delivery is in the first line already.
+std::string arrival_line(MessageAnswer const& answer) {
+    std::vector<std::string> places;
+    for (auto const& hop : answer.path)
+        if (hop.leg == diagnosis::Leg::message && hop.result == diagnosis::HopResult::delivered &&
+            hop.server != answer.server)
+            places.push_back(fmt::format("database {} on {}", hop.database, hop.server));
+    if (answer.verdict == diagnosis::Verdict::blocked || places.empty()) return "";
+    bool const arrives = answer.verdict == diagnosis::Verdict::arrives;
+    return labeled_line(arrives ? "arrives" : "routes",
+                        fmt::format("The routes lead to {}{}.", fmt::join(places, " or "),
+                                    arrives && answer.scenario.origin() != nullptr ? " and back" : ""),
+                        arrives ? Style::good : Style::dim);
+}
+
+std::string hop_line(diagnosis::PathHop const& hop) {
+    auto const& destination = hop.database.empty() ? hop.address : hop.database;
+    return labeled_line(id(hop.leg),
+                        fmt::format("{}{}{}{}{}", hop.server, hop.table.empty() ? "" : "/" + hop.table,
+                                    destination.empty() ? "" : " to " + destination,
+                                    hop.route.empty() ? "" : " by route " + hop.route,
+                                    hop.result == diagnosis::HopResult::blocked ? " (blocked)" : ""));
+}
+
+std::string status_line(MessageAnswer const& answer) {
+    if (answer.status) return labeled_line("status", answer.status->sentence);
+    for (auto const& one : answer.outcomes)
+        if (auto const& status = one.explanation.transmission_status)
+            return labeled_line("expected transmission_status",
+                                fmt::format("{}, {}", status->number, status->meaning));
+    return "";
+}
+
+}  // namespace
+
+std::string message_in_words(diagnosis::Estate const& estate, MessageAnswer const& answer) {
+    auto const message = diagnosis::without_stand_in(answer.scenario.message());
+    auto text = estate.size() > 1 ? answer.server + ": " : std::string();
+    text += message.to_service_name.text() + " from " + message.origin_database.value_or("outside");
+    if (message.to_broker_instance) text += ", identifier " + message.to_broker_instance->text();
+    if (message.sent_by == SentBy::target) text += ", sent by a target";
     return text;
 }
 
-std::string answer_text(formats::Import const& import, api::AskedMessage const& asked,
-                        MessageAnswer const& answer, Depth depth) {
-    auto const line = fmt::format("{}: {}", message_in_words(import, asked), outcomes_text(answer));
+std::string answer_text(diagnosis::Estate const& estate, MessageAnswer const& answer, Depth depth) {
+    auto const line = fmt::format("{}: {}", message_in_words(estate, answer), outcomes_text(answer));
+    auto text = styled(visible(line), Style::bold) + "\n" + arrival_line(answer);
+    for (auto const& one : answer.diagnostics) text += diagnostic_lines(estate, one, depth);
+    text += assumptions_text(estate, answer.assumptions);
+    if (depth == Depth::causes) return text;
+    text += status_line(answer) + rules_text(answer);
+    if (estate.size() > 1)
+        for (auto const& hop : answer.path) text += hop_line(hop);
+    return text;
+}
+
+std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGroup const& group) {
+    auto const& estate = found.estate;
+    auto const& answer = found.answers[group.answers.front()];
+    auto const* first = answer.diagnostics.empty() ? nullptr : &answer.diagnostics.front();
+    bool const leads_with_cause =
+        first != nullptr && first->severity == Severity::error && first->server == answer.server;
+    auto const line = fmt::format("{} message{}{}: {}", group.messages, group.messages == 1 ? "" : "s",
+                                  estate.size() > 1 ? " on " + answer.server : "",
+                                  leads_with_cause ? first->message : outcomes_text(answer));
     auto text = styled(visible(line), Style::bold) + "\n";
-    text += text_of_causes(answer.causes, asked.scenario.message().origin_database.value_or(""));
-    if (answer.obstacle) text += obstacle_text(import, *answer.obstacle);
-    text += assumptions_text(answer.assumptions);
-    text += status_text(answer, depth);
-    if (depth == Depth::rules) text += rules_text(answer);
+    for (auto const& one : answer.diagnostics)
+        text += leads_with_cause && &one == first ? remedy_text(estate, one)
+                                                  : diagnostic_lines(estate, one, Depth::causes);
+    return text + assumptions_text(estate, answer.assumptions);
+}
+
+std::string closing_text(diagnosis::Diagnosis const& found) {
+    bool has_clean_answer = false;
+    bool lacks_server = false;
+    for (auto const& answer : found.answers) {
+        has_clean_answer |= answer.verdict != diagnosis::Verdict::blocked;
+        for (auto const& one : answer.diagnostics) lacks_server |= !one.unknown_address.empty();
+    }
+    std::string text;
+    if (lacks_server)
+        text += labeled_line("note",
+                             "To follow a message further, add --instance NAME=FILE or --alias HOST=NAME.");
+    if (has_clean_answer) text += labeled_line("note", diagnosis::not_checked);
     return text;
 }
 

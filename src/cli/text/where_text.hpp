@@ -1,38 +1,24 @@
-// Answers of `where` for people.
+// The answers of `where` as text.
 #pragma once
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
-#include "api/message_answer.hpp"
-#include "import/import.hpp"
+#include "diagnosis/diagnose.hpp"
 
 namespace ssbroute::cli {
 
 enum class Depth : std::uint8_t { causes, rules };
 
-/// `OrderParts from Sales`.
-std::string message_in_words(formats::Import const& import, api::AskedMessage const& asked);
+/// `OrderParts from Sales`, after the server's name if there are several.
+std::string message_in_words(diagnosis::Estate const& estate, diagnosis::MessageAnswer const& answer);
 
-/// The first line says where the message goes; indented below stand the cause, the repair and what was
-/// assumed, and, if they are told, the rules.
-std::string answer_text(formats::Import const& import, api::AskedMessage const& asked,
-                        api::MessageAnswer const& answer, Depth depth);
+std::string answer_text(diagnosis::Estate const& estate, diagnosis::MessageAnswer const& answer, Depth depth);
+std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGroup const& group);
+/// What applies to all answers and is printed once, after them.
+std::string closing_text(diagnosis::Diagnosis const& found);
 
-/// Each cause with its repair, on indented lines. `database`: where whoever reads them is taken to be.
-std::string text_of_causes(std::vector<diagnosis::Cause> const& causes, std::string_view database);
-/// Where the message, or what comes back, does not get further.
-std::string obstacle_text(formats::Import const& import, api::Obstacle const& obstacle);
-/// What the queue shows of a message that waits, or is known to show. That it agrees with the answer is for
-/// who wants to know the rules.
-std::string status_text(api::MessageAnswer const& answer, Depth depth);
-/// A line for each assumption.
-std::string assumptions_text(std::vector<Assumption> const& assumptions);
-/// `send to TCP://host2:4022, by route R; or delay`.
-std::string outcomes_text(api::MessageAnswer const& answer);
-
-/// Why a route is not used for the message.
+/// Whether the message takes the route, and if not, why.
 std::string expected_text(Scenario const& scenario, std::string const& route);
 
 }  // namespace ssbroute::cli

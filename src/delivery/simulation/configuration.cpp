@@ -55,7 +55,8 @@ bool is_loopback(Address const& address) {
 
 Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
     for (auto const& setup : setups) {
-        InstanceNow now{setup.instance, setup.instance, Reach::up, setup.role, setup.mirrored_databases};
+        InstanceNow now{setup.instance, setup.instance,           Reach::up,
+                        setup.role,     setup.mirrored_databases, setup.links};
         for (auto& one : now.mirrored_databases)
             if (!one.role) one.role = setup.role;
         // Mirrored databases are there, so this cannot fail: disabling brokers takes identifiers away.
@@ -100,14 +101,20 @@ void Configuration::number_databases() {
 }
 
 std::optional<InstanceNumber> Configuration::reached(InstanceNumber from, Address const& address) const {
+    auto const if_up = [&](InstanceNumber to) {
+        bool const is_up = instances_[to]->reach == Reach::up && !links_down_.contains(link(from, to));
+        return is_up ? std::optional(to) : std::nullopt;
+    };
+    if (auto const& links = instances_[from]->links) {
+        auto const found = links->find(address);
+        return found == links->end() ? std::nullopt : if_up(found->second);
+    }
     if (is_loopback(address))
         return instances_[from]->instance.is_own_address(address) ? std::optional(from) : std::nullopt;
     auto const there = std::find_if(instances_.begin(), instances_.end(),
                                     [&](auto const& one) { return one->instance.is_own_address(address); });
     if (there == instances_.end()) return std::nullopt;
-    auto const to = static_cast<InstanceNumber>(there - instances_.begin());
-    bool const is_up = (*there)->reach == Reach::up && !links_down_.contains(link(from, to));
-    return is_up ? std::optional(to) : std::nullopt;
+    return if_up(static_cast<InstanceNumber>(there - instances_.begin()));
 }
 
 std::optional<DatabaseNumber> Configuration::database(Endpoint const& place) const {

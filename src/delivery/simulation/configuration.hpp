@@ -27,6 +27,7 @@ struct InstanceNow {
     MirrorRole role = MirrorRole::none;
     /// Each with its role.
     std::vector<MirroredDatabase> mirrored_databases = {};
+    std::optional<std::map<Address, InstanceNumber>> links = std::nullopt;
 };
 
 /// `localhost`, `127.0.0.1` and `[::1]` with any port: each instance means itself by them.

@@ -208,8 +208,7 @@ void decide(Moment& now, Flight flight) {
     }
     ExplainedDecision explained(now.decided);
     auto const outcome = process.run(now.arbiter, explained);
-    follow(now, std::move(flight), outcome,
-           explain(process.scenario(), outcome, explained.steps()).transmission_status);
+    follow(now, std::move(flight), outcome, expected_status(process.scenario(), outcome, explained.steps()));
 }
 
 }  // namespace ssbroute::delivery

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -50,6 +51,9 @@ struct InstanceSetup {
     Instance instance;
     MirrorRole role = MirrorRole::none;
     std::vector<MirroredDatabase> mirrored_databases = {};
+    /// The instance that each address reaches from here. If absent, addresses reach the instances that have
+    /// them.
+    std::optional<std::map<Address, InstanceNumber>> links = std::nullopt;
 };
 
 struct Conversation {

@@ -2,94 +2,168 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <utility>
+#include <vector>
 
-#include "diagnosis/causes/suspects.hpp"
-#include "diagnosis/checks/checks.hpp"
-#include "diagnosis/status/known_status.hpp"
-#include "diagnosis/walk/failure.hpp"
-#include "model/tsql_text.hpp"
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
-// Mended one behind the other; what needs more is no matter of one sentence.
-constexpr std::size_t most_causes = 4;
+Diagnostic endpoint_down(TripHop const& at, ServerId id) {
+    auto const& server = at.estate.server(id);
+    auto const& endpoint = server.endpoint();
+    Diagnostic found{Kind::endpoint_missing, Severity::error, server.name};
+    if (is_known_to_be(endpoint.exists, false)) {
+        auto const port =
+            id == at.hop.server ? std::nullopt : host_and_port(at.hop.link->address.text()).port;
+        found.message =
+            "The server has no Service Broker endpoint, so it cannot exchange messages with other servers.";
+        found.place = endpoint.exists->place;
+        found.fix = sql::Fix{
+            sql::CreateEndpoint{port.value_or(usual_broker_port)}, sql::Grade::your_decision,
+            "This opens a network port. Choose the authentication, and grant CONNECT to the other servers."};
+        return found;
+    }
+    auto const state = endpoint.state->value;
+    auto const name = endpoint.name ? std::optional(endpoint.name->value) : std::nullopt;
+    found.kind = Kind::endpoint_stopped;
+    found.message = fmt::format(
+        "The Service Broker endpoint{} is {}, so the server cannot exchange messages with other servers.",
+        name ? " " + *name : "", state == EndpointState::stopped ? "stopped" : "disabled");
+    found.place = endpoint.state->place;
+    found.fix = sql::Fix{sql::StartEndpoint{name, state}, sql::Grade::verified};
+    return found;
+}
 
-// Where no change helps by itself, the likeliest is the first of several to be made.
-Cause first_that_helps(Scenario const& scenario, Known const& known, std::vector<Cause> suspects) {
-    auto const helps = [&](Cause const& cause) {
-        if (!cause.change) return true;
-        auto const mended = after(scenario, *cause.change);
-        return mended && !first_failure(*mended, known);
+Diagnostic wrong_address(TripHop const& at) {
+    auto const& link = *at.hop.link;
+    auto const port = link.to ? at.estate.server(link.to->server).port() : std::nullopt;
+    std::string problem = "but port 1433 is for client connections, not for Service Broker";
+    if (at.hop.ending == Ending::bad_address)
+        problem = "which does not have the form TCP://host:port";
+    else if (port)
+        problem = fmt::format("but Service Broker on {} listens on port {}",
+                              at.estate.server(link.to->server).name, *port);
+    return blame(
+        at, Kind::route_with_wrong_address, &*at.lookup.route,
+        fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
+        correct_address(at));
+}
+
+// LOOP-2. The route at fault is on the server that is closest to the destination.
+Diagnostic forwarding_loop(TripHop const& at) {
+    std::vector<Hop const*> cycle = {&at.hop};
+    while (cycle.back()->server != at.hop.link->to->server) cycle.push_back(at.walk.before(*cycle.back()));
+    auto const destinations = at.destinations();
+    auto const distance = [&](Hop const* hop) {
+        auto const& neighbors = at.estate.index().neighbors[hop->server];
+        if (any_of(destinations.sites, [&](Site const& site) { return site.server == hop->server; }))
+            return 0;
+        return any_of(destinations.sites, [&](Site const& site) { return neighbors.contains(site.server); })
+                   ? 1
+                   : 2;
     };
-    auto const found = std::find_if(suspects.begin(), suspects.end(), helps);
-    return std::move(found == suspects.end() ? suspects.front() : *found);
+    // The same loop reads the same wherever a message enters it.
+    auto const by_server = [](Hop const* a, Hop const* b) { return a->server < b->server; };
+    auto const by_distance = [&](Hop const* a, Hop const* b) { return distance(a) < distance(b); };
+    auto const culprit = at.at(**std::min_element(cycle.begin(), cycle.end(), by_distance));
+    std::reverse(cycle.begin(), cycle.end());
+    std::rotate(cycle.begin(), std::min_element(cycle.begin(), cycle.end(), by_server), cycle.end());
+    std::vector<std::string_view> names;
+    for (auto const* hop : cycle) names.emplace_back(at.estate.server(hop->server).name);
+
+    bool const is_for_any_service = at.service().text().empty();
+    auto found =
+        blame(culprit, Kind::forwarding_loop, &*culprit.lookup.route,
+              fmt::format("Messages for {} are forwarded in a loop: {} to {}.",
+                          is_for_any_service ? "an unknown service" : "'" + at.service().text() + "'",
+                          fmt::join(names, " to "), names.front()));
+    if (is_for_any_service) return found;
+    found.advice =
+        fmt::format("Route {} in msdb should lead to the service instead.", culprit.lookup.route->name);
+    found.fix = redirect(culprit);
+    return found;
+}
+
+Diagnostic stray_delivery(TripHop const& at) {
+    auto found =
+        blame(at, Kind::duplicate_broker_identifier, nullptr,
+              fmt::format(
+                  "Database {} receives messages meant for {}, because both have the same broker identifier.",
+                  at.hop.database, site_in_words(at, *at.walk.intended)));
+    found.database = at.hop.database;
+    found.place = at.server().place_of(found.database);
+    found.advice = entry(found.kind).remedy;
+    return found;
+}
+
+Diagnostic cause_by_ending(TripHop const& at) {
+    switch (at.hop.ending) {
+        case Ending::no_endpoint_here: return endpoint_down(at, at.hop.server);
+        case Ending::no_endpoint_there: return endpoint_down(at, at.hop.link->to->server);
+        case Ending::bad_address:
+        case Ending::wrong_port: return wrong_address(at);
+        case Ending::loop: return forwarding_loop(at);
+        case Ending::stray: return stray_delivery(at);
+        default: return routing_cause(at);
+    }
+}
+
+// Caveats that apply to a fix of any kind.
+void add_caveats(TripHop const& at, Diagnostic& found) {
+    auto& fix = *found.fix;
+    auto const& server = at.estate.server(at.estate.index().servers.at(found.server));
+    bool const changes_route = std::holds_alternative<sql::CreateRoute>(fix.change) ||
+                               std::holds_alternative<sql::AlterRoute>(fix.change);
+    if (fix.grade != sql::Grade::verified) return;
+    if (server.assumed(Unknown::statement, found.database) != nullptr)
+        leave_to_user(
+            fix, "The scripts have statements that could not be evaluated, and those may already do this.");
+    else if (at.walk.answers && at.trip.is_sender_unknown && changes_route)
+        leave_to_user(
+            fix, fmt::format("The sending service was not given; this assumes '{}'.", at.service().text()));
+    else if (is_known_to_be(server.background.facts.is_managed_instance, true))
+        leave_to_user(
+            fix,
+            "Azure SQL Managed Instance has no ENABLE_BROKER, and allows only routes to LOCAL or to "
+            "port 4022 of another managed instance.");
+    else if (at.estate.size() > 1 && server.connection_name().empty())
+        ask_for_value(
+            fix, "The input does not name this server. SELECT @@SERVERNAME gives the name for --instance.");
 }
 
 }  // namespace
 
-std::string_view id(CauseKind kind) {
-    switch (kind) {
-        case CauseKind::broker_disabled: return "broker-disabled";
-        case CauseKind::forwarding_disabled: return "forwarding-disabled";
-        case CauseKind::route_for_another_service: return "route-for-another-service";
-        case CauseKind::route_for_another_identifier: return "route-for-another-identifier";
-        case CauseKind::route_expired: return "route-expired";
-        case CauseKind::route_in_another_database: return "route-in-another-database";
-        case CauseKind::route_with_wrong_address: return "route-with-wrong-address";
-        case CauseKind::route_missing: return "route-missing";
-        case CauseKind::service_missing: return "service-missing";
-        case CauseKind::message_to_another_service: return "message-to-another-service";
-        case CauseKind::message_to_another_identifier: return "message-to-another-identifier";
-        case CauseKind::service_without_contract: return "service-without-contract";
-        case CauseKind::reported_by_the_server: return "reported-by-the-server";
-    }
-    return "";
+Diagnostic blame(TripHop const& at, Kind kind, Route const* route, std::string message,
+                 std::optional<sql::Fix> fix) {
+    Diagnostic found{kind, Severity::error, at.server().name, at.table().database, {}, std::move(message)};
+    if (route != nullptr) found.routes.push_back(route->name);
+    found.place = at.server().place_of(found.database, route != nullptr ? route->name : "");
+    found.fix = std::move(fix);
+    return found;
 }
 
-std::vector<Cause> causes(Scenario scenario, Surroundings const& surroundings) {
-    Known const known(scenario.message().to_service_name, surroundings);
-    std::vector<Cause> result;
-    while (result.size() < most_causes) {
-        auto const failure = first_failure(scenario, known);
-        if (!failure) break;
-        auto cause = first_that_helps(scenario, known, suspects(scenario, known, *failure));
-        bool const is_told = !result.empty() && result.back().sentence == cause.sentence;
-        if (is_told) break;
-        result.push_back(std::move(cause));
-        if (!result.back().change) break;
-        auto mended = after(scenario, *result.back().change);
-        if (!mended) break;
-        scenario = std::move(*mended);
-    }
-    return result;
+std::string site_in_words(TripHop const& at, Site const& site) {
+    auto text = "database " + site.database;
+    if (site.server != at.hop.server) text += " on " + at.estate.server(site.server).name;
+    return text;
 }
 
-Cause service_without_contract(ServiceOfDatabase const& service) {
-    return {CauseKind::service_without_contract,
-            fmt::format("Service '{}' of {} has no contract, so it refuses every conversation.",
-                        service.service, service.database),
-            std::nullopt,
-            fmt::format("Give it the contract that the sender names: ALTER SERVICE {} (ADD CONTRACT ...).",
-                        tsql_name(service.service))};
-}
-
-Cause cause_by_status(std::string_view transmission_status) {
-    Cause cause{CauseKind::reported_by_the_server, {}};
-    if (transmission_status.find_first_not_of(" \t\r\n") == std::string_view::npos) {
-        cause.sentence = "The message was not sent yet, or the other side has not acknowledged it.";
-        cause.advice =
-            "If it stays so, look at the way back: the target's database needs a route to the sender's "
-            "service.";
-    } else if (auto const* status = known_status(transmission_status)) {
-        auto const number = status->number ? fmt::format(" (message {})", *status->number) : "";
-        cause.sentence = fmt::format("The server says that {}{}.", status->meaning, number);
-        cause.advice = status->advice;
-    } else {
-        cause.sentence = fmt::format("The server says: {}", in_quotes(transmission_status));
-    }
-    return cause;
+Diagnostic cause_of(TripHop const& at) {
+    auto found = cause_by_ending(at);
+    found.leg = at.walk.leg;
+    found.fix_server = found.server;
+    if (found.place.file.empty()) found.place = at.conversation.place;
+    for (auto const* hop = &at.hop; hop != nullptr; hop = at.walk.before(*hop))
+        for (auto& one : assumptions_of(at.estate, *hop)) add_once(found.assumptions, std::move(one));
+    if (found.fix) add_caveats(at, found);
+    return found;
 }
 
 }  // namespace ssbroute::diagnosis

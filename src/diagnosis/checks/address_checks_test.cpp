@@ -104,7 +104,7 @@ TEST(AddressChecks, ALastResortTransportRouteTakesKnownServices) {
 }
 
 TEST(AddressChecks, ALastResortTransportRouteTakesServicesOfOtherInstances) {
-    std::vector<diagnosis::NamedInstance> const instances = {
+    std::vector<diagnosis::Server> const instances = {
         instance("A").in({database("Sales").routing_by({auto_created_local(), route("T").at("TRANSPORT")})}),
         instance("B").in({database("Parts")
                               .offering({"Stock", "TCP://b:4022/Orders"})

@@ -65,7 +65,7 @@ std::vector<RoutesOfOneName> by_name(RoutingTable const& table, std::vector<Rout
 
 }  // namespace
 
-Table::Table(NamedInstance const& of, Database const& whose, UtcTime now)
+Table::Table(Server const& of, Database const& whose, UtcTime now)
     : owner(of), database(whose), live(without_expired(whose.routes, now)) {
     auto const as_given = database.routes.as_given();
     given = kept_order(as_given);
@@ -85,17 +85,14 @@ std::vector<RouteSet> Table::sets() const {
     return result;
 }
 
-KnownServices::KnownServices(std::span<NamedInstance const> instances) {
-    std::size_t count = 0;
-    for (auto const& instance : instances)
-        for (auto const& database : instance.instance.databases()) count += database.services.size();
-    distinct_.reserve(count);
-    by_name_.reserve(count);
-    for (auto const& instance : instances)
-        for (auto const& database : instance.instance.databases())
+KnownServices::KnownServices(Estate const& estate) {
+    distinct_.reserve(estate.index().services.size());
+    by_name_.reserve(estate.index().services.size());
+    for (ServerId id = 0; id < estate.size(); ++id)
+        for (auto const& database : estate.server(id).instance.databases())
             for (auto const& service : database.services)
                 if (by_name_.insert(service.text()).second)
-                    distinct_.push_back({&instance, &database, service.text()});
+                    distinct_.push_back({&estate.server(id), &database, service.text()});
 
     std::vector<LookAlikes::Numbered> numbered;
     numbered.reserve(distinct_.size());
@@ -109,38 +106,26 @@ KnownService const* KnownServices::like(std::string_view name) const {
     return place ? &distinct_[*place] : nullptr;
 }
 
-Finding& Findings::add(Kind kind, Table const& table, std::vector<Route const*> const& routes,
-                       std::string what, std::string advice, std::optional<Severity> severity) {
-    Finding finding{kind,
-                    severity.value_or(entry(kind).severity),
-                    table.owner.name,
-                    table.database.name,
-                    {},
-                    std::move(what),
-                    std::move(advice)};
-    finding.routes.reserve(routes.size());
-    for (auto const* route : routes)
-        finding.routes.push_back({table.owner.name, table.database.name, route->name});
-    return add(std::move(finding));
+Diagnostic& Findings::add(Kind kind, Table const& table, std::vector<Route const*> const& routes,
+                          std::string what, std::string advice, std::optional<Severity> severity) {
+    auto& finding = add(kind, table.owner, table.database.name, std::move(what), std::move(advice));
+    if (severity) finding.severity = *severity;
+    for (auto const* route : routes) finding.routes.push_back(route->name);
+    if (!routes.empty()) finding.place = table.owner.place_of(table.database.name, routes.front()->name);
+    return finding;
 }
 
-Finding& Findings::add(Kind kind, NamedInstance const& instance, std::string const& database,
-                       std::string what, std::string advice) {
-    return add(
-        Finding{kind, entry(kind).severity, instance.name, database, {}, std::move(what), std::move(advice)});
-}
-
-Finding& Findings::add(Finding finding) {
-    found_.push_back(std::move(finding));
+Diagnostic& Findings::add(Kind kind, Server const& instance, std::string const& database, std::string what,
+                          std::string advice) {
+    found_.push_back({kind,
+                      entry(kind).severity,
+                      instance.name,
+                      database,
+                      {},
+                      std::move(what),
+                      std::move(advice),
+                      instance.place_of(database)});
     return found_.back();
-}
-
-std::vector<Finding> Findings::take() && {
-    auto const& ignored = options_.ignored;
-    std::erase_if(found_, [&](Finding const& finding) {
-        return std::find(ignored.begin(), ignored.end(), finding.kind) != ignored.end();
-    });
-    return std::move(found_);
 }
 
 Database const* disabled_database_with(Instance const& instance, BrokerIdentifier const& identifier) {
@@ -148,15 +133,6 @@ Database const* disabled_database_with(Instance const& instance, BrokerIdentifie
         if (database.broker == Broker::disabled && database.service_broker_guid == identifier)
             return &database;
     return nullptr;
-}
-
-std::string enabling(Instance const& instance, Database const& database) {
-    // As T-SQL writes the name.
-    std::string name;
-    for (char const c : database.name) name += c == ']' ? "]]" : std::string(1, c);
-    auto const& identifier = database.service_broker_guid;
-    bool const is_taken = identifier && instance.database_with_identifier(*identifier) != nullptr;
-    return fmt::format("ALTER DATABASE [{}] SET {}", name, is_taken ? "NEW_BROKER" : "ENABLE_BROKER");
 }
 
 std::string in_quotes(std::string_view text) { return fmt::format("'{}'", shortened(text, 80)); }

@@ -11,9 +11,9 @@
 #include <unordered_set>
 #include <vector>
 
-#include "diagnosis/checks/finding.hpp"
 #include "diagnosis/checks/lint.hpp"
 #include "diagnosis/checks/similar_names.hpp"
+#include "diagnosis/diagnostic.hpp"
 #include "model/built_in_services.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
@@ -26,7 +26,7 @@ namespace ssbroute::diagnosis {
 /// RoutingTable keeps its routes, which is that of service names: to go through a large table in another
 /// order takes far longer.
 struct Table {
-    NamedInstance const& owner;
+    Server const& owner;
     Database const& database;
     /// All routes, those without service name first.
     std::vector<Route const*> routes;
@@ -39,7 +39,7 @@ struct Table {
     /// The live routes by service name, each name once.
     std::vector<RoutesOfOneName> names;
 
-    Table(NamedInstance const& of, Database const& whose, UtcTime now);
+    Table(Server const& of, Database const& whose, UtcTime now);
 
     [[nodiscard]] Instance const& instance() const { return owner.instance; }
     [[nodiscard]] bool is_msdb() const { return &database == &owner.instance.msdb(); }
@@ -51,7 +51,7 @@ struct Table {
 
 /// A service and where it is.
 struct KnownService {
-    NamedInstance const* instance;
+    Server const* instance;
     Database const* database;
     std::string_view name;
 };
@@ -59,7 +59,7 @@ struct KnownService {
 /// The services of all the instances, whether or not their brokers are enabled.
 class KnownServices {
 public:
-    explicit KnownServices(std::span<NamedInstance const> instances);
+    explicit KnownServices(Estate const& estate);
 
     [[nodiscard]] bool has(ServiceName const& name) const { return by_name_.contains(name.text()); }
     /// The first whose name is equal to this one when both are folded (similar_names.hpp); nullptr: none is.
@@ -76,31 +76,21 @@ private:
 /// Collects what is found.
 class Findings {
 public:
-    explicit Findings(LintOptions const& options) : options_(options) {}
-
     /// About routes of a table, those that it is about first. `severity`: where it is not that of the kind.
-    Finding& add(Kind kind, Table const& table, std::vector<Route const*> const& routes, std::string what,
-                 std::string advice, std::optional<Severity> severity = std::nullopt);
+    Diagnostic& add(Kind kind, Table const& table, std::vector<Route const*> const& routes, std::string what,
+                    std::string advice, std::optional<Severity> severity = std::nullopt);
     /// About a database, or, where `database` is empty, an instance.
-    Finding& add(Kind kind, NamedInstance const& instance, std::string const& database, std::string what,
-                 std::string advice);
-    /// It stays there until the next is added.
-    Finding& add(Finding finding);
+    Diagnostic& add(Kind kind, Server const& instance, std::string const& database, std::string what,
+                    std::string advice);
 
-    /// Those that are not ignored.
-    [[nodiscard]] std::vector<Finding> take() &&;
+    [[nodiscard]] std::vector<Diagnostic> take() && { return std::move(found_); }
 
 private:
-    LintOptions const& options_;
-    std::vector<Finding> found_;
+    std::vector<Diagnostic> found_;
 };
 
 /// The database that would have this identifier if its broker were enabled; nullptr: there is none.
 Database const* disabled_database_with(Instance const& instance, BrokerIdentifier const& identifier);
-
-/// The statement that enables the broker of a database: ENABLE_BROKER, or NEW_BROKER where another enabled
-/// database has its identifier.
-std::string enabling(Instance const& instance, Database const& database);
 
 /// `'name'`, shortened where it is overlong.
 std::string in_quotes(std::string_view text);
@@ -147,11 +137,7 @@ void check_names(Table const& table, KnownServices const& services, Findings& fi
 void check_addresses(Table const& table, KnownServices const& services, UtcTime now, Findings& findings);
 
 // The checks of one instance.
-void check_instance(NamedInstance const& instance, UtcTime now, Findings& findings);
-void check_forwarding(Table const& msdb, Findings& findings);
-
-// The checks of several instances.
-void check_between_instances(std::span<NamedInstance const> instances, std::span<Table const> tables,
-                             UtcTime now, Findings& findings);
+void check_instance(Estate const& estate, ServerId id, Findings& findings);
+void check_forwarding(Estate const& estate, Table const& msdb, Findings& findings);
 
 }  // namespace ssbroute::diagnosis

@@ -4,50 +4,48 @@
 #include <unordered_set>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/lookup.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
 // A database that sends or offers something, as far as can be seen.
 bool is_in_use(Database const& database) {
-    bool const has_service = std::any_of(database.services.begin(), database.services.end(),
-                                         [](ServiceName const& service) { return !is_built_in(service); });
-    return has_service || database.routes.size() > 1;
-}
-
-// Message 9772 refuses ENABLE_BROKER for a copy, such as a restored backup, beside its original.
-std::string how_to_enable(Instance const& instance, Database const& database) {
-    auto const& identifier = database.service_broker_guid;
-    auto const* original = identifier ? instance.database_with_identifier(*identifier) : nullptr;
-    if (original == nullptr) return enabling(instance, database) + " (it needs the database for itself).";
-    return fmt::format(
-        "{}. It has the identifier of {}, so the server refuses ENABLE_BROKER (message 9772); "
-        "NEW_BROKER gives it another one and ends its conversations.",
-        enabling(instance, database), in_quotes(original->name));
+    return !user_services(database).empty() || any_of(database.routes.as_given(), [](Route const* route) {
+        return route->remote_service_name || !route->address.is_local();
+    });
 }
 
 // ENABLED-2: what such a database sends waits. ENABLED-1: its services and its identifier are not seen.
 // ENABLED-3: without msdb's broker nothing arrives from outside.
-void check_brokers(NamedInstance const& instance, Findings& findings) {
-    for (auto const& database : instance.instance.databases()) {
-        if (database.broker == Broker::enabled) continue;
-        auto const advice = how_to_enable(instance.instance, database);
-        if (&database == &instance.instance.msdb())
-            findings.add(Kind::disabled_msdb, instance, database.name,
-                         "the broker of msdb is disabled: everything that arrives from outside is dropped",
-                         advice);
-        else if (is_in_use(database))
-            findings.add(
-                Kind::disabled_broker, instance, database.name,
-                fmt::format("the broker of database {} is disabled: its messages wait, and its services "
-                            "receive none",
-                            in_quotes(database.name)),
-                advice);
+void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
+    auto const& server = estate.server(id);
+    for (auto const& database : server.instance.databases()) {
+        bool const is_msdb = &database == &server.instance.msdb();
+        if (database.broker == Broker::enabled || server.is_standby(database.name) ||
+            !(is_msdb || is_in_use(database)))
+            continue;
+        auto& finding =
+            findings.add(is_msdb ? Kind::disabled_msdb : Kind::disabled_broker, server, database.name,
+                         fmt::format("Service Broker is disabled in database {}, so {}.", database.name,
+                                     is_msdb ? "all incoming messages are dropped"
+                                             : "it can neither send nor receive messages"),
+                         "");
+        if (auto const& setting = server.facts(database.name).broker) finding.place = setting->place;
+        if (auto const* twin = twin_of(estate, {id, database.name}); twin != nullptr && !is_msdb)
+            finding.notes.push_back(fmt::format(
+                "It has the same broker identifier as database {}{}, as after a restore.", twin->database,
+                twin->server == id ? "" : " on " + estate.server(twin->server).name));
+        finding.fix = enable_broker(estate, {id, database.name});
+        finding.fix_server = server.name;
+        leave_to_user(*finding.fix, "");
     }
 }
 
 // LOCATE-3. Any database that has it; LOCATE-2 only helps senders in one of them.
-void check_services(NamedInstance const& instance, Findings& findings) {
+void check_services(Server const& instance, Findings& findings) {
     auto const databases = instance.instance.databases();
     auto const with_services =
         std::count_if(databases.begin(), databases.end(), [](Database const& database) {
@@ -75,52 +73,27 @@ void check_services(NamedInstance const& instance, Findings& findings) {
     }
 }
 
-// CREATE SERVICE. A service without a contract can begin conversations and not be their target.
-void check_contracts(NamedInstance const& instance, UtcTime now, Findings& findings) {
-    auto const& without = instance.background.services_without_contract;
-    auto const refuses = [&](Outcome const& outcome, ServiceName const& service) {
-        auto const* deliver = std::get_if<Deliver>(&outcome);
-        return deliver != nullptr &&
-               std::find(without.begin(), without.end(),
-                         ServiceOfDatabase{deliver->database, service.text()}) != without.end();
-    };
-    std::unordered_set<std::string> told;
-    for (auto const& message : instance.messages) {
-        auto const& service = message.to_service_name;
-        bool const may_be = std::any_of(without.begin(), without.end(),
-                                        [&](auto const& one) { return one.service == service.text(); });
-        if (!may_be || message.sent_by == SentBy::target || !told.insert(service.text()).second) continue;
-        auto const outcomes = permitted(instance.instance, message, now);
-        auto const refusing = std::find_if(outcomes.begin(), outcomes.end(),
-                                           [&](Outcome const& one) { return refuses(one, service); });
-        if (refusing == outcomes.end()) continue;
-        auto const& database = std::get<Deliver>(*refusing).database;
-        findings.add(
-            Kind::target_without_contract, instance, database,
-            fmt::format("dialogs with {} reach it in database {}, and are refused there: the service "
-                        "has no contract, so it can only begin dialogs",
-                        in_quotes(service.text()), in_quotes(database)),
-            "ALTER SERVICE ... (ADD CONTRACT ...) with the contract of the dialogs.");
-    }
-}
-
 // The messages of msdb itself, such as those of event notifications ON SERVER, need no forwarding.
-bool is_for_messages_of_msdb(Table const& msdb, RouteSet const& set) {
-    auto const& service = set.all().front().remote_service_name;
-    auto const& messages = msdb.owner.messages;
-    return std::any_of(messages.begin(), messages.end(), [&](Message const& message) {
-        if (message.origin_database != msdb.database.name) return false;
-        return service ? *service == message.to_service_name
-                       : msdb.live.named(message.to_service_name.text()).empty();
-    });
+std::unordered_set<std::string_view> targets_of_msdb(Estate const& estate, Table const& msdb) {
+    std::unordered_set<std::string_view> targets;  // the empty name stands for the catch-all routes
+    auto const id = estate.index().servers.at(msdb.owner.name);
+    if (!is_one_of(id, estate.index().forwarders)) return targets;
+    for (auto const& one : estate.index().conversations) {
+        if (one.server != id || one.message.origin_database != msdb.database.name) continue;
+        std::string_view const service = one.message.to_service_name.text();
+        targets.insert(msdb.live.named(service).empty() ? "" : service);
+    }
+    return targets;
 }
 
 // FORWARD-1. Incoming messages that choose such a route are dropped.
-void check_forwarding_disabled(Table const& msdb, Findings& findings) {
+void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings& findings) {
+    auto const targets = targets_of_msdb(estate, msdb);
     std::vector<Route const*> routes;
     for (auto const& set : msdb.sets())
         for (auto const& route : set.all())
-            if (is_matched(set) && !route.address.is_local() && !is_for_messages_of_msdb(msdb, set))
+            if (is_matched(set) && !route.address.is_local() &&
+                !targets.contains(route.remote_service_name ? route.remote_service_name->text() : ""))
                 routes.push_back(&route);
     if (routes.empty()) return;
     findings.add(
@@ -163,15 +136,14 @@ void check_forwarding_to_itself(Table const& msdb, Findings& findings) {
 
 }  // namespace
 
-void check_instance(NamedInstance const& instance, UtcTime now, Findings& findings) {
-    check_brokers(instance, findings);
-    check_services(instance, findings);
-    check_contracts(instance, now, findings);
+void check_instance(Estate const& estate, ServerId id, Findings& findings) {
+    check_brokers(estate, id, findings);
+    check_services(estate.server(id), findings);
 }
 
-void check_forwarding(Table const& msdb, Findings& findings) {
+void check_forwarding(Estate const& estate, Table const& msdb, Findings& findings) {
     if (msdb.instance().message_forwarding() == MessageForwarding::disabled)
-        return check_forwarding_disabled(msdb, findings);
+        return check_forwarding_disabled(estate, msdb, findings);
     check_open_relay(msdb, findings);
     check_forwarding_to_itself(msdb, findings);
 }

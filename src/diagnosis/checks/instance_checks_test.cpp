@@ -48,9 +48,9 @@ TEST(InstanceChecks, WithoutMsdbsBrokerNothingArrives) {
 }
 
 TEST(InstanceChecks, TheDatabaseIsNamedAsTSqlNamesIt) {
-    std::vector<diagnosis::NamedInstance> const instances = {
+    std::vector<diagnosis::Server> const instances = {
         instance().in({database("Sales [old]").disabled().offering({"Orders"})})};
-    for (auto const& finding : diagnosis::lint(instances, time(lint_time)))
+    for (auto const& finding : findings_of(instances))
         if (finding.kind == Kind::disabled_broker) {
             EXPECT_THAT(finding.advice, HasSubstr("ALTER DATABASE [Sales [old]]] SET ENABLE_BROKER"));
         }

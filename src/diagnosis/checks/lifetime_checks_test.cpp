@@ -28,7 +28,7 @@ TEST(LifetimeChecks, ARouteExpiresSoonWithinAWeek) {
 }
 
 TEST(LifetimeChecks, WhatIsSoonCanBeChosen) {
-    std::vector<diagnosis::NamedInstance> const instances = {
+    std::vector<diagnosis::Server> const instances = {
         instance().in({database("Sales").routing_by({route("R").until("2026-01-01T00:01:00Z")})})};
     EXPECT_THAT(found(Kind::route_expires_soon, instances, {.soon = 60}), ElementsAre("Sales.R"));
     EXPECT_THAT(found(Kind::route_expires_soon, instances, {.soon = 59}), IsEmpty());

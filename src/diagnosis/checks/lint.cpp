@@ -1,42 +1,106 @@
 #include "diagnosis/checks/lint.hpp"
 
+#include <fmt/format.h>
+#include <set>
 #include <utility>
 
 #include "diagnosis/checks/checks.hpp"
-#include "diagnosis/checks/resting_on.hpp"
+#include "diagnosis/checks/path_checks.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
-void check_table(Table const& table, KnownServices const& services, UtcTime now, LintOptions const& options,
-                 Findings& findings) {
-    check_definitions(table, now, findings);
-    check_lifetimes(table, now, options, findings);
-    check_choices(table, findings);
-    check_dynamic_routing(table, findings);
-    check_local_routes(table, findings);
-    check_names(table, services, findings);
-    check_addresses(table, services, now, findings);
-    if (table.is_msdb()) check_forwarding(table, findings);
+std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& options) {
+    Findings findings;
+    KnownServices const services(estate);
+    auto const now = estate.now();
+    for (ServerId id = 0; id < estate.size(); ++id) {
+        if (options.progress) options.progress(id, estate.size());
+        check_instance(estate, id, findings);
+        for (auto const& database : estate.server(id).instance.databases()) {
+            Table const table(estate.server(id), database, now);
+            check_definitions(table, now, findings);
+            check_lifetimes(table, now, options, findings);
+            check_choices(table, findings);
+            check_dynamic_routing(table, findings);
+            check_local_routes(table, findings);
+            check_names(table, services, findings);
+            check_addresses(table, services, now, findings);
+            if (table.is_msdb()) check_forwarding(estate, table, findings);
+        }
+    }
+    return std::move(findings).take();
+}
+
+// The default that a finding of a table check can depend on.
+std::optional<Unknown> unknown_behind(Kind kind) {
+    switch (kind) {
+        case Kind::local_route_for_absent_service:
+        case Kind::local_route_to_database_without_service:
+        case Kind::service_name_is_route_name: return Unknown::services;
+        case Kind::own_address:
+        case Kind::own_address_without_delivery:
+        case Kind::forwarding_to_itself: return Unknown::port;
+        default: return std::nullopt;
+    }
+}
+
+void add_assumption(Server const& server, Diagnostic& finding) {
+    auto const unknown = unknown_behind(finding.kind);
+    if (auto const* assumption = unknown ? server.assumed(*unknown) : nullptr)
+        finding.assumptions.push_back(assumed_on(server, *assumption));
+    if (finding.kind == Kind::forwarding_disabled && !server.knows_forwarding())
+        finding.assumptions.push_back({"forwarding-not-given", server.name, "",
+                                       "MESSAGE_FORWARDING was not given and is assumed to be disabled."});
+}
+
+void add_unseen_tables(Server const& server, std::vector<Assumed>& unseen) {
+    for (auto const& one : server.background.assumptions) {
+        auto const* database =
+            one.unknown == Unknown::routes ? server.instance.database(one.database) : nullptr;
+        // Most people leave the routes of msdb as they are.
+        bool const lacks_routes = database != nullptr && database != &server.instance.msdb() &&
+                                  has_only_assumed_routes(server, *database);
+        if (lacks_routes || one.unknown == Unknown::statement) unseen.push_back(assumed_on(server, one));
+    }
+}
+
+void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
+    std::set<Address> seen;
+    for (ServerId from = 0; from < estate.size(); ++from)
+        for (auto const& database : estate.routing(from).databases())
+            for (auto const* route : database.routes.as_given())
+                for (auto const& address : network_addresses_of(*route)) {
+                    if (!estate.is_live(*route) || !seen.insert(address).second ||
+                        any_of(estate.index().hosts.resolve(from, address),
+                               [](HostMatch const& one) { return one.has_port; }))
+                        continue;
+                    unseen.push_back(
+                        {id(Kind::server_not_given), estate.server(from).name, database.name,
+                         fmt::format("No given server listens at {}, so route {} was not followed there.",
+                                     address.text(), route->name)});
+                }
 }
 
 }  // namespace
 
-std::vector<Finding> lint(std::span<NamedInstance const> instances, UtcTime now, LintOptions const& options) {
-    Findings findings(options);
-    KnownServices const services(instances);
-    std::vector<Table> tables;
-    for (auto const& instance : instances) {
-        check_instance(instance, now, findings);
-        for (auto const& database : instance.instance.databases()) {
-            tables.emplace_back(instance, database, now);
-            check_table(tables.back(), services, now, options, findings);
-        }
-    }
-    if (instances.size() > 1) check_between_instances(instances, tables, now, findings);
-    auto result = std::move(findings).take();
-    for (auto& finding : result) finding.assumptions = resting_on(finding, instances);
-    return result;
+LintReport lint(Estate const& estate, LintOptions const& options) {
+    LintReport report{check_tables(estate, options)};
+    for (auto& finding : report.findings)
+        add_assumption(estate.server(estate.index().servers.at(finding.server)), finding);
+    auto const plan = check_paths(estate, options, report.findings);
+    std::erase_if(report.findings,
+                  [&](Diagnostic const& one) { return is_one_of(one.kind, options.ignored); });
+
+    for (ServerId id = 0; id < estate.size(); ++id) add_unseen_tables(estate.server(id), report.unseen);
+    if (estate.size() > 1) add_unseen_servers(estate, report.unseen);
+    std::vector<Diagnostic const*> problems;
+    for (auto const& one : report.findings)
+        if (one.severity != Severity::note) problems.push_back(&one);
+    report.plan = script_plan(plan, problems);
+    return report;
 }
 
 }  // namespace ssbroute::diagnosis

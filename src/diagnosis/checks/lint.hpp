@@ -1,38 +1,32 @@
-// Faults and traps in routing tables.
+// The entry point of `lint`: the diagnostics of an estate and of its known conversations.
 #pragma once
 
 #include <cstdint>
-#include <span>
-#include <string>
 #include <vector>
 
-#include "diagnosis/checks/finding.hpp"
-#include "model/background.hpp"
-#include "model/instance.hpp"
-#include "model/message.hpp"
-#include "model/utc_time.hpp"
+#include "diagnosis/diagnostic.hpp"
+#include "diagnosis/estate/estate.hpp"
+#include "diagnosis/progress.hpp"
+#include "sql/fix_script.hpp"
 
 namespace ssbroute::diagnosis {
 
-struct NamedInstance {
-    std::string name;
-    Instance instance;
-    /// What was assumed of it, and what else is known.
-    Background background = {};
-    /// Messages that are known to be sent from it.
-    std::vector<Message> messages = {};
-};
-
 struct LintOptions {
-    /// A route that expires within so many seconds expires soon.
+    /// Routes that expire within this many seconds are reported.
     std::int64_t soon = std::int64_t{7} * 86400;
-    /// Kinds that are not told.
+    /// Kinds that are neither reported nor fixed.
     std::vector<Kind> ignored = {};
+    ReportProgress progress = {};
 };
 
-/// Everything that is found at the time `now`: instance by instance, of each database by database, kind by
-/// kind, then what shows only between instances. In time that grows linearly with the routes.
-std::vector<Finding> lint(std::span<NamedInstance const> instances, UtcTime now,
-                          LintOptions const& options = {});
+struct LintReport {
+    /// Those of single tables first, by server and database; then those found by following messages.
+    std::vector<Diagnostic> findings = {};
+    /// What could not be checked, because the input does not give it.
+    std::vector<Assumed> unseen = {};
+    sql::FixPlan plan = {};
+};
+
+LintReport lint(Estate const& estate, LintOptions const& options = {});
 
 }  // namespace ssbroute::diagnosis

@@ -13,14 +13,14 @@
 namespace ssbroute::test {
 namespace {
 
-using diagnosis::Finding;
+using diagnosis::Diagnostic;
 using diagnosis::Kind;
 using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-std::vector<Finding> lint(std::vector<diagnosis::NamedInstance> const& instances) {
-    return diagnosis::lint(instances, time(lint_time));
+std::vector<Diagnostic> lint(std::vector<diagnosis::Server> const& instances) {
+    return findings_of(instances);
 }
 
 // Examples 1, 2, 5 and 6 of the documentation, the last with forwarding on.
@@ -61,19 +61,18 @@ TEST(Lint, AFindingTellsItsPlaceAndWhatToDo) {
     auto const& finding = findings.front();
     EXPECT_EQ(finding.kind, Kind::port_missing);
     EXPECT_EQ(finding.severity, Severity::error);
-    EXPECT_EQ(finding.instance, "Server1");
+    EXPECT_EQ(finding.server, "Server1");
     EXPECT_EQ(finding.database, "Sales");
     EXPECT_THAT(finding.routes, ElementsAre(diagnosis::RoutePlace{"Server1", "Sales", "R"}));
-    EXPECT_FALSE(finding.what.empty());
+    EXPECT_FALSE(finding.message.empty());
     EXPECT_FALSE(finding.advice.empty());
 }
 
 TEST(Lint, IgnoredKindsAreNotTold) {
-    std::vector<diagnosis::NamedInstance> const instances = {instance().in(
+    std::vector<diagnosis::Server> const instances = {instance().in(
         {database("Sales").routing_by({auto_created_local(), route("R").to("Svc").at("TCP://a")})})};
-    EXPECT_THAT(diagnosis::lint(instances, time(lint_time), {.ignored = {Kind::port_missing}}), IsEmpty());
-    EXPECT_THAT(diagnosis::lint(instances, time(lint_time), {.ignored = {Kind::malformed_address}}),
-                SizeIs(1));
+    EXPECT_THAT(findings_of(instances, {.ignored = {Kind::port_missing}}), IsEmpty());
+    EXPECT_THAT(findings_of(instances, {.ignored = {Kind::malformed_address}}), SizeIs(1));
 }
 
 TEST(Lint, FindingsStandInTheOrderOfInstancesDatabasesAndKinds) {
@@ -84,7 +83,7 @@ TEST(Lint, FindingsStandInTheOrderOfInstancesDatabasesAndKinds) {
     };
     std::vector<std::string> places;
     for (auto const& finding : lint({one("Y"), one("X")}))
-        places.push_back(finding.instance + "." + finding.database + " " + std::string(id(finding.kind)));
+        places.push_back(finding.server + "." + finding.database + " " + std::string(id(finding.kind)));
     EXPECT_THAT(places,
                 ElementsAre("Y.A disabled-broker", "Y.B port-missing", "Y.B expired-route",
                             "Y.B auto-created-local-missing", "X.A disabled-broker", "X.B port-missing",
@@ -137,7 +136,7 @@ TEST(Lint, WhatIsSaidToBeNeverChosenIsNeverChosen) {
         std::vector<Route> routes;
         auto const size = 1 + dice.roll(6);
         for (std::size_t i = 0; i < size; ++i) routes.push_back(some_route("R" + std::to_string(i), dice));
-        diagnosis::NamedInstance const here =
+        diagnosis::Server const here =
             instance().in({database("Sales").routing_by(std::move(routes)),
                            database("Parts").identified_by(guid_1).offering({"Svc"}),
                            database("Other").identified_by(guid_2)});
@@ -151,11 +150,11 @@ TEST(Lint, WhatIsSaidToBeNeverChosenIsNeverChosen) {
                 never = finding.routes.size();
                 // Those that hide stand behind those that are hidden, and are chosen.
                 while (never > 0 && chosen.contains("Sales." + finding.routes[never - 1].route)) --never;
-                EXPECT_LT(never, finding.routes.size()) << finding.what;
-                EXPECT_GT(never, 0U) << finding.what;
+                EXPECT_LT(never, finding.routes.size()) << finding.message;
+                EXPECT_GT(never, 0U) << finding.message;
             }
             for (std::size_t i = 0; i < never; ++i)
-                EXPECT_FALSE(chosen.contains("Sales." + finding.routes[i].route)) << finding.what;
+                EXPECT_FALSE(chosen.contains("Sales." + finding.routes[i].route)) << finding.message;
             if (never > 0) ++told[finding.kind];
         }
     }
@@ -183,11 +182,11 @@ std::vector<Route> many_routes(std::size_t count) {
 }
 
 double seconds_for(std::size_t count) {
-    diagnosis::NamedInstance const one = instance()
-                                             .in({database("Sales").routing_by(many_routes(count)),
-                                                  database("msdb").routing_by(many_routes(count))})
-                                             .own_address("TCP://host1:4022")
-                                             .forwarding();
+    diagnosis::Server const one = instance()
+                                      .in({database("Sales").routing_by(many_routes(count)),
+                                           database("msdb").routing_by(many_routes(count))})
+                                      .own_address("TCP://host1:4022")
+                                      .forwarding();
     auto const start = std::chrono::steady_clock::now();
     EXPECT_FALSE(lint({one}).empty());
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();

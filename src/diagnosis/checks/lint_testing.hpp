@@ -42,9 +42,7 @@ public:
         if (!has_msdb) parts.databases.push_back(database("msdb").routing_by({auto_created_local()}));
         return Instance::create(std::move(parts)).value();
     }
-    operator diagnosis::NamedInstance() const {
-        return {name_, made()};
-    }  // NOLINT(google-explicit-constructor)
+    operator diagnosis::Server() const { return {name_, made()}; }  // NOLINT(google-explicit-constructor)
 
 private:
     std::string name_;
@@ -53,29 +51,34 @@ private:
 
 inline InstanceBuilder instance(std::string name = "Here") { return InstanceBuilder(std::move(name)); }
 
+inline std::vector<diagnosis::Diagnostic> findings_of(std::vector<diagnosis::Server> const& servers,
+                                                      diagnosis::LintOptions const& options = {}) {
+    return diagnosis::lint(diagnosis::Estate::create(servers, {}, {}, time(lint_time)).value(), options)
+        .findings;
+}
+
 using Lines = std::vector<std::string>;
 
-/// `Sales.Old, Sales.Older`; with the instance where it is another.
-inline std::string line(diagnosis::Finding const& finding) {
+/// `Sales.Old, Sales.Older`.
+inline std::string line(diagnosis::Diagnostic const& finding) {
     std::string text;
     for (auto const& one : finding.routes) {
         text += text.empty() ? "" : ", ";
-        if (one.instance != finding.instance) text += one.instance + ".";
-        text += one.database + "." + one.route;
+        text += finding.database + "." + one;
     }
     return text.empty() ? finding.database : text;
 }
 
 /// The findings of one kind, a line each: the routes concerned, or the database.
-inline Lines found(diagnosis::Kind kind, std::vector<diagnosis::NamedInstance> const& instances,
+inline Lines found(diagnosis::Kind kind, std::vector<diagnosis::Server> const& instances,
                    diagnosis::LintOptions const& options = {}) {
     Lines result;
-    for (auto const& finding : diagnosis::lint(instances, time(lint_time), options))
+    for (auto const& finding : findings_of(instances, options))
         if (finding.kind == kind) result.push_back(line(finding));
     return result;
 }
 inline Lines found(diagnosis::Kind kind, InstanceBuilder const& one) {
-    return found(kind, std::vector<diagnosis::NamedInstance>{one});
+    return found(kind, std::vector<diagnosis::Server>{one});
 }
 /// In the table of Sales beside AutoCreatedLocal.
 inline Lines found_in(std::vector<Route> routes, diagnosis::Kind kind) {
@@ -84,14 +87,14 @@ inline Lines found_in(std::vector<Route> routes, diagnosis::Kind kind) {
 }
 
 /// What is said in the only finding of a kind.
-inline std::string said(diagnosis::Kind kind, std::vector<diagnosis::NamedInstance> const& instances) {
+inline std::string said(diagnosis::Kind kind, std::vector<diagnosis::Server> const& instances) {
     std::string text;
-    for (auto const& finding : diagnosis::lint(instances, time(lint_time)))
-        if (finding.kind == kind) text += (text.empty() ? "" : "\n") + finding.what;
+    for (auto const& finding : findings_of(instances))
+        if (finding.kind == kind) text += (text.empty() ? "" : "\n") + finding.message;
     return text;
 }
 inline std::string said(diagnosis::Kind kind, InstanceBuilder const& one) {
-    return said(kind, std::vector<diagnosis::NamedInstance>{one});
+    return said(kind, std::vector<diagnosis::Server>{one});
 }
 
 /// A fixed sequence; the quality of chance does not matter.

@@ -54,8 +54,8 @@ TEST(LocalRouteChecks, ALocalRouteNeedsAnIdentifierOfTheInstance) {
 }
 
 Severity severity_of_unknown_identifier(std::vector<Database> databases) {
-    std::vector<diagnosis::NamedInstance> const instances = {instance().in(std::move(databases))};
-    for (auto const& finding : diagnosis::lint(instances, time(lint_time)))
+    std::vector<diagnosis::Server> const instances = {instance().in(std::move(databases))};
+    for (auto const& finding : findings_of(instances))
         if (finding.kind == Kind::local_route_with_unknown_identifier) return finding.severity;
     return Severity::note;
 }

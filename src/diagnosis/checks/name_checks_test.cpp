@@ -46,7 +46,7 @@ TEST(NameChecks, TheRightNameBesideTheWrongOneIsNotTold) {
 }
 
 TEST(NameChecks, AServiceOfAnotherInstanceIsKnown) {
-    std::vector<diagnosis::NamedInstance> const instances = {
+    std::vector<diagnosis::Server> const instances = {
         instance("A").in({database("Sales").routing_by({auto_created_local(), named("stock")})}),
         instance("B").in({database("Parts").offering({"Stock"}).routing_by({auto_created_local()})})};
     EXPECT_THAT(found(Kind::similar_service_names, instances), ElementsAre("Sales.R"));

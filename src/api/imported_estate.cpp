@@ -1,0 +1,28 @@
+#include "api/imported_estate.hpp"
+
+#include <string>
+#include <unordered_map>
+#include <utility>
+
+#include "model/ascii.hpp"
+
+namespace ssbroute::api {
+
+Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
+                                      UtcTime now) {
+    std::vector<diagnosis::Server> servers;
+    std::unordered_map<std::string, diagnosis::ServerId> ids;
+    for (auto& one : import.instances) {
+        ids.emplace(ascii::lower(one.name), servers.size());
+        servers.push_back({std::move(one.name), std::move(one.instance), std::move(one.background)});
+    }
+    std::vector<diagnosis::Conversation> conversations;
+    conversations.reserve(import.messages.size());
+    for (auto& one : import.messages)
+        conversations.push_back({ids.at(ascii::lower(one.instance)), std::move(one.message),
+                                 std::move(one.from_service_name), std::move(one.dialog),
+                                 std::move(one.transmission_status), std::move(one.place)});
+    return diagnosis::Estate::create(std::move(servers), std::move(conversations), aliases, now);
+}
+
+}  // namespace ssbroute::api

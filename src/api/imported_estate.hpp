@@ -1,0 +1,15 @@
+// From what was read to the estate that is diagnosed.
+#pragma once
+
+#include <vector>
+
+#include "diagnosis/estate/estate.hpp"
+#include "import/import.hpp"
+
+namespace ssbroute::api {
+
+/// Fails if an alias is malformed or names no server.
+Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
+                                      UtcTime now);
+
+}  // namespace ssbroute::api

@@ -1,0 +1,30 @@
+// Diagnostics as labeled lines, for where and lint.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/text/output.hpp"
+#include "diagnosis/diagnose.hpp"
+
+namespace ssbroute::cli {
+
+/// An indented `label: text` line.
+std::string labeled_line(std::string_view label, std::string_view text, Style style = Style::dim);
+
+Style severity_style(Severity severity);
+
+/// `file:line`; empty if the place is not known.
+std::string place_text(Place const& place);
+
+/// The notes, fix and advice.
+std::string remedy_text(diagnosis::Estate const& estate, diagnosis::Diagnostic const& diagnostic);
+
+std::string assumptions_text(diagnosis::Estate const& estate,
+                             std::vector<diagnosis::Assumed> const& assumptions);
+
+/// A diagnostic with a heading, as lint prints it.
+std::string finding_text(diagnosis::Estate const& estate, diagnosis::Diagnostic const& finding);
+
+}  // namespace ssbroute::cli

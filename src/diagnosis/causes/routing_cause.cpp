@@ -1,0 +1,428 @@
+// Why the oracle delays or drops a message. Each function tests one explanation; the first that fits is
+// reported.
+#include <array>
+#include <fmt/format.h>
+#include <utility>
+
+#include "diagnosis/causes/cause.hpp"
+#include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/fixes/topology.hpp"
+#include "diagnosis/lookup.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+using Suspicion = std::optional<Diagnostic>;
+
+std::optional<Site> local_destination(TripHop const& at) {
+    for (auto const& site : at.destinations().sites)
+        if (site.server == at.hop.server) return site;
+    return std::nullopt;
+}
+
+bool can_send_on(TripHop const& at) { return !at.is_incoming() || acts_as_forwarder(at, at.hop.server); }
+
+bool is_unclaimed(TripHop const& at, std::optional<BrokerIdentifier> const& identifier) {
+    return identifier && at.estate.sites_with(*identifier).empty();
+}
+
+// The routes whose identifier would match the message.
+std::span<Route const> fitting(TripHop const& at, RoutesOfOneName const& routes) {
+    if (!at.identifier()) return routes.all();
+    auto const same = routes.with_identifier(*at.identifier());
+    return same.empty() ? routes.without_identifier().all() : same.all();
+}
+
+bool stays_in_estate(TripHop const& at, Route const& route) {
+    return route.address.is_local() || any_of(network_addresses_of(route), [&](Address const& address) {
+               return !at.estate.index().hosts.resolve(at.hop.server, address).empty();
+           });
+}
+
+std::string why_names_differ(std::string_view a, std::string_view b) {
+    if (!only_look_alike(a, b)) return "";
+    auto const differing = difference(a, b);
+    return differing == "case" ? " Service names are case-sensitive."
+                               : fmt::format(" The names differ in {}, and must match exactly.", differing);
+}
+
+Diagnostic disabled(TripHop const& at, Site const& site) {
+    auto message = fmt::format("Service Broker is disabled in database {}.", site.database);
+    if (auto const* twin = twin_of(at.estate, site); twin != nullptr && site.database != "msdb")
+        message += fmt::format(" It has the same broker identifier as {}, as after a restore.",
+                               site_in_words(at, *twin));
+    auto found =
+        blame(at, Kind::broker_disabled, nullptr, std::move(message), enable_broker(at.estate, site));
+    auto const& facts = at.server().facts(site.database);
+    found.database = site.database;
+    found.place = facts.broker ? facts.broker->place : facts.place;
+    if (at.conversation.is_implied) leave_to_user(*found.fix, "No known message needs this.");
+    return found;
+}
+
+// ENABLED-1 to ENABLED-3.
+Suspicion disabled_broker(TripHop const& at) {
+    auto const rule = at.hop.decision.last_rule;
+    if (rule == Rule::enabled_2 || rule == Rule::enabled_3) return disabled(at, at.table());
+    if (auto const site = local_destination(at))
+        return at.estate.database(*site).broker == Broker::disabled ? Suspicion(disabled(at, *site))
+                                                                    : std::nullopt;
+    if (!at.is_incoming() || at.identifier()) return std::nullopt;
+    for (auto const& site : at.estate.sites_with(at.service())) {
+        if (site.server != at.hop.server || at.estate.database(site).broker == Broker::enabled ||
+            twin_of(at.estate, site) != nullptr || at.server().is_standby(site.database))
+            continue;
+        auto found = disabled(at, site);
+        leave_to_user(*found.fix,
+                      "Another server has the service too. If it has moved there, change the route instead.");
+        return found;
+    }
+    return std::nullopt;
+}
+
+// FORWARD-1.
+Suspicion forwarding_off(TripHop const& at) {
+    if (at.hop.decision.last_rule != Rule::forward_1 || local_destination(at)) return std::nullopt;
+    auto const& route = *at.lookup.route;
+    auto const& endpoint = at.server().endpoint();
+    sql::Fix fix{sql::EnableForwarding{endpoint.name ? std::optional(endpoint.name->value) : std::nullopt},
+                 sql::Grade::verified};
+    if (!at.routes().unnamed().without_identifier().without_local().empty())
+        add_note(fix,
+                 "msdb has a catch-all network route, so the server then forwards messages for any service.");
+    if (!at.upstream()) leave_to_user(fix, "No given route sends these messages through this server.");
+    auto found = blame(at, Kind::forwarding_disabled, &route,
+                       fmt::format("Route {} in msdb leads to {}, but message forwarding is disabled.",
+                                   route.name, route.address.text()),
+                       std::move(fix));
+    if (endpoint.forwarding) found.place = endpoint.forwarding->place;
+    return found;
+}
+
+// EXPIRY-1. A lifetime cannot be removed or restored, so the fix is a new route.
+Suspicion expired_route(TripHop const& at) {
+    bool const is_local = local_destination(at).has_value();
+    if (!is_local && !can_send_on(at)) return std::nullopt;
+    for (auto const routes : {fitting(at, at.routes().named(at.service().text())),
+                              at.routes().unnamed().without_identifier().all()})
+        for (auto const& route : routes) {
+            if (at.estate.is_live(route) || route.address.is_local() != is_local) continue;
+            auto fix = add_route(at, &route);
+            add_note(fix, "The new route does not expire.");
+            if (at.conversation.is_implied) leave_to_user(fix, "No known message needs it.");
+            return blame(at, Kind::route_expired, &route,
+                         fmt::format("{} {} in {} expired at {}.",
+                                     route.remote_service_name ? "Route" : "The catch-all route", route.name,
+                                     at.table().database, route.lifetime->text()),
+                         std::move(fix));
+        }
+    return std::nullopt;
+}
+
+// The route for a similar name, if no service has that name.
+Route const* route_for_phantom(TripHop const& at, std::string_view name) {
+    if (at.estate.index().services.contains(std::string(name))) return nullptr;
+    auto const routes = at.routes().named(name);
+    bool const is_local = local_destination(at).has_value();
+    if (!is_local && !can_send_on(at)) return nullptr;
+    for (auto const& route : fitting(at, routes))
+        if (route.address.is_local() == is_local) return &route;
+    return nullptr;
+}
+
+Diagnostic misnamed(TripHop const& at, Route const& route, sql::Fix fix) {
+    auto const& name = route.remote_service_name->text();
+    return blame(at, Kind::route_for_another_service, &route,
+                 fmt::format("Route {} is for '{}', but the message is for '{}'.{}", route.name, name,
+                             at.service().text(), why_names_differ(name, at.service().text())),
+                 std::move(fix));
+}
+
+// NAME-1.
+Suspicion look_alike_route(TripHop const& at) {
+    for (auto const name : at.estate.service_names().look_alikes(at.service().text())) {
+        auto const* route = route_for_phantom(at, name);
+        if (route == nullptr) continue;
+        if (at.estate.index().conversations_to.contains(std::string(name)) || !at.estate.is_live(*route))
+            return misnamed(at, *route, add_route(at, route));
+        auto renamed = *route;
+        renamed.remote_service_name = at.service();
+        return misnamed(at, *route,
+                        {sql::AlterRoute{at.table().database, *route, renamed}, sql::Grade::verified});
+    }
+    return std::nullopt;
+}
+
+Suspicion misspelled_route(TripHop const& at) {
+    bool const is_located = !at.destinations().sites.empty();
+    for (auto const name : at.estate.service_names().misspellings(at.service().text())) {
+        auto const* route = route_for_phantom(at, name);
+        if (route == nullptr || (is_located && !stays_in_estate(at, *route))) continue;
+        auto fix = add_route(at, route);
+        if (!is_located)
+            leave_to_user(fix, "This is a guess: the names may belong to two services on different servers.");
+        return misnamed(at, *route, std::move(fix));
+    }
+    return std::nullopt;
+}
+
+Diagnostic stale(TripHop const& at, Route const& route, Site const& site, sql::Fix fix) {
+    auto const shown = [](BrokerIdentifier const& one) {
+        return is_stand_in(one) ? "another one" : one.text();
+    };
+    auto const named = is_stand_in(*route.broker_instance)
+                           ? "a former broker identifier"
+                           : "broker identifier " + route.broker_instance->text();
+    return blame(at, Kind::route_for_another_identifier, &route,
+                 fmt::format("Route {} names {}, but service '{}' is in {}, which has {}.", route.name, named,
+                             at.service().text(), site_in_words(at, site),
+                             shown(*at.estate.database(site).service_broker_guid)),
+                 std::move(fix));
+}
+
+// LOCATE-1. The identifier that no database has comes from a route, not from the conversation.
+Suspicion chosen_route_is_stale(TripHop const& at) {
+    auto const here = at.estate.routing(at.hop.server).databases_with_service(at.service());
+    bool const is_probe = at.conversation.is_implied && !at.walk.answers && is_unclaimed(at, at.identifier());
+    if (here.empty() || (at.identifier() && !is_probe)) return std::nullopt;
+    auto const source = is_probe ? at.at(at.walk.hops.front()) : at;
+    auto const& route = source.lookup.route;
+    if (!route || !route->broker_instance || at.hop.decision.last_rule != Rule::choose_5) return std::nullopt;
+    Site const site{at.hop.server, here.front()->name};
+    auto updated = *route;
+    updated.broker_instance = here.front()->service_broker_guid;
+    sql::Fix fix{sql::AlterRoute{source.table().database, *route, updated}, sql::Grade::verified};
+    if (!at.server().knows_identifier(site.database)) fix = add_route(source);
+    if (here.size() > 1) leave_to_user(fix, "Several databases on that server have the service.");
+    if (is_probe) leave_to_user(fix, "Drop the route instead if its database no longer exists.");
+    return stale(source, *route, site, std::move(fix));
+}
+
+// The conversation names an identifier that no database with the service has.
+Suspicion stale_conversation(TripHop const& at) {
+    auto const& sites = at.estate.sites_with(at.service());
+    if (!at.identifier() || at.walk.intended || sites.empty()) return std::nullopt;
+    auto const& identifier = *at.identifier();
+    auto const destinations = at.destinations();
+    bool const may_be_right = any_of(destinations.sites, [&](Site const& site) {
+        return !destinations.is_guess || (identifier.is_guid() && !is_stand_in(identifier) &&
+                                          !at.estate.server(site.server).knows_identifier(site.database));
+    });
+    if (may_be_right) return std::nullopt;
+
+    auto const& owners = at.estate.sites_with(identifier);
+    auto const& notification = at.conversation.dialog.notification;
+    auto const origin = at.at(at.walk.hops.front());
+    std::string named = "a broker identifier that was replaced by NEW_BROKER";
+    if (!owners.empty())
+        named = "the broker identifier of " + site_in_words(origin, owners.front());
+    else if (!is_stand_in(identifier))
+        named = fmt::format("broker identifier {}, which no given database has", identifier.text());
+    auto found =
+        blame(origin, Kind::message_to_another_identifier, nullptr,
+              fmt::format("{} names {}. Service '{}' is in {}.",
+                          notification.empty() ? "The conversation" : "Event notification " + notification,
+                          named, at.service().text(), site_in_words(origin, sites.front())));
+    found.place = at.conversation.place;
+    found.advice =
+        notification.empty()
+            ? "If the target now has another service_broker_guid, begin a new dialog and send the messages "
+              "again. If it is on a server that was not given, add that server."
+            : "Recreate the event notification with the target database's current service_broker_guid.";
+    return found;
+}
+
+// MATCH-4.
+Suspicion shadowed_by_dynamic_routing(TripHop const& at) {
+    auto const site = local_destination(at);
+    if (at.hop.decision.last_rule != Rule::match_4 || !site) return std::nullopt;
+    auto const& route = at.routes().named(dynamic_routing_service).all().front();
+    return blame(
+        at, Kind::hidden_by_dynamic_routing, &route,
+        fmt::format(
+            "Route {} to the dynamic routing service shadows the catch-all route, so messages for '{}' "
+            "wait even though the service is in {}.",
+            route.name, at.service().text(), site_in_words(at, *site)),
+        add_route(at));
+}
+
+Suspicion no_route_to_local_service(TripHop const& at) {
+    auto const site = local_destination(at);
+    if (!site || !has_service(at.estate.database(*site), at.service())) return std::nullopt;
+    auto const* route = at.lookup.route ? &*at.lookup.route : nullptr;
+    auto const problem = route != nullptr
+                             ? fmt::format("route {} in {} leads elsewhere", route->name, at.table().database)
+                             : fmt::format("{} has no route to it", at.table().database);
+    return blame(
+        at, Kind::route_missing, route,
+        fmt::format("Service '{}' is in {}, but {}.", at.service().text(), site_in_words(at, *site), problem),
+        add_route(at));
+}
+
+Diagnostic wrong_service_name(TripHop const& at, std::string message, std::string_view name) {
+    auto found = blame(at, Kind::message_to_another_service, nullptr, std::move(message));
+    found.place = at.conversation.place;
+    found.advice = fmt::format("If you meant '{}', begin a new dialog with that name.", name);
+    return found;
+}
+
+// NAME-1. No service has the message's name, but one has almost that name.
+Suspicion look_alike_service(TripHop const& at) {
+    auto const& wanted = at.service().text();
+    if (!at.estate.sites_with(at.service()).empty()) return std::nullopt;
+    auto names = at.estate.service_names().look_alikes(wanted);
+    for (auto const name : at.estate.service_names().misspellings(wanted))
+        if (!at.estate.routing(at.hop.server).databases_with_service(ServiceName(std::string(name))).empty())
+            names.push_back(name);
+    for (auto const name : names)
+        if (at.estate.index().services.contains(std::string(name)))
+            return wrong_service_name(at,
+                                      fmt::format("The message is for '{}', but the service is named '{}'.{}",
+                                                  wanted, name, why_names_differ(name, wanted)),
+                                      name);
+    if (!at.estate.has_route_named(at.table(), wanted)) return std::nullopt;
+    for (auto const* route : at.routes().as_given())
+        if (auto const& service = route->remote_service_name;
+            route->name == wanted && service && service != at.service())
+            return wrong_service_name(at,
+                                      fmt::format("'{}' is the name of a route. Its service is named '{}'.",
+                                                  wanted, service->text()),
+                                      service->text());
+    return std::nullopt;
+}
+
+// The message has reached a server that neither has its destination nor forwards.
+Suspicion dead_end(TripHop const& at) {
+    auto const local = local_destination(at);
+    if (can_send_on(at) && !local) return std::nullopt;
+    auto const upstream = at.upstream();
+    auto const destinations = at.destinations();
+    if (local || !upstream || (destinations.sites.empty() && !at.hop.decision.looped)) {
+        auto found = blame(
+            at, Kind::service_missing, nullptr,
+            local ? fmt::format("Database {} has no service '{}'.", local->database, at.service().text())
+                  : fmt::format("No database on this server has the service '{}'.", at.service().text()));
+        found.advice =
+            upstream && !local
+                ? fmt::format("Create the service here, or point route {} on {} at the server that has it.",
+                              upstream->lookup.route->name, upstream->server().name)
+                : "Create the service here, or send the message to the server that has it.";
+        return found;
+    }
+    auto const& route = *upstream->lookup.route;
+    auto fix = redirect(*upstream);
+    if (destinations.sites.empty())
+        return blame(*upstream, Kind::service_missing, &route,
+                     fmt::format("Route {} leads back to this server, which has no service '{}'.", route.name,
+                                 at.service().text()),
+                     std::move(fix));
+    if (!at.identifier() && at.server().assumed(Unknown::services) != nullptr)
+        leave_to_user(
+            fix,
+            fmt::format("Not all services of {} were given. If it has this one too, the route is correct.",
+                        at.server().name));
+    return blame(*upstream, Kind::route_with_wrong_address, &route,
+                 fmt::format("Route {} leads to {}, but service '{}' is in {}.", route.name, at.server().name,
+                             at.service().text(), site_in_words(*upstream, destinations.sites.front())),
+                 std::move(fix));
+}
+
+// MATCH-1. A route for a database that exists is not at fault, and neither is one to another server.
+Suspicion route_for_another_identifier(TripHop const& at) {
+    if (!at.identifier() || is_stand_in(*at.identifier())) return std::nullopt;
+    auto const destinations = at.destinations();
+    for (auto const& route : at.routes().named(at.service().text()).all()) {
+        if (!is_unclaimed(at, route.broker_instance) || route.broker_instance == at.identifier() ||
+            is_stand_in(*route.broker_instance))
+            continue;
+        if (!destinations.sites.empty() && !destinations.is_guess) {
+            if (!stays_in_estate(at, route)) continue;
+            return stale(at, route, destinations.sites.front(), add_route(at, &route));
+        }
+        auto fix = add_route(at, &route);
+        leave_to_user(
+            fix,
+            "This is right only if the database at that address has the message's identifier. Check there: "
+            "SELECT name, service_broker_guid FROM sys.databases;");
+        return blame(at, Kind::route_for_another_identifier, &route,
+                     fmt::format("Route {} is for broker identifier {}, but the message is for {}.",
+                                 route.name, route.broker_instance->text(), at.identifier()->text()),
+                     std::move(fix));
+    }
+    return std::nullopt;
+}
+
+// SCOPE-1, SCOPE-2.
+Suspicion route_in_another_database(TripHop const& at) {
+    auto const own = at.table();
+    Suspicion found;
+    Route const* model = nullptr;
+    for (auto const& table : values_of(at.estate.index().tables, at.service().text())) {
+        if (table.server != own.server || table == own) continue;
+        for (auto const& route : fitting(at, at.estate.database(table).routes.named(at.service().text()))) {
+            if (!route.address.is_network() || !at.estate.is_live(route)) continue;
+            if (model == nullptr) {
+                model = &route;
+                found = blame(at, Kind::route_in_another_database, nullptr,
+                              fmt::format("Database {} has no route for '{}'. Route {} is in {}, and each "
+                                          "database uses only its own routes.",
+                                          own.database, at.service().text(), route.name, table.database),
+                              add_route(at, model));
+            } else if (route.address != model->address) {
+                if (at.destinations().sites.size() != 1)
+                    leave_to_user(*found->fix, "Other routes for this service lead to a different address.");
+                return found;
+            }
+        }
+    }
+    return found;
+}
+
+// MATCH-7, CHOOSE-5.
+Diagnostic missing_route(TripHop const& at) {
+    auto const destinations = at.destinations();
+    auto const whereabouts = destinations.sites.empty()
+                                 ? std::string("no given database has that service")
+                                 : "the service is in " + site_in_words(at, destinations.sites.front());
+    for (auto const& route : fitting(at, at.routes().named(at.service().text())))
+        if (route.address.is_local() && at.estate.is_live(route))
+            return blame(at, Kind::service_missing, &route,
+                         fmt::format("Route {} looks for '{}' on this server, but {}.", route.name,
+                                     at.service().text(), whereabouts),
+                         add_route(at));
+    auto found = blame(at, Kind::route_missing, nullptr,
+                       fmt::format("Database {} has no {}route for '{}', and {}.", at.table().database,
+                                   at.walk.answers ? "return " : "", at.service().text(), whereabouts),
+                       add_route(at));
+    if (at.lookup.route && at.lookup.route->address.is_transport())
+        found.notes.push_back(fmt::format(
+            "The TRANSPORT route {} works only for service names that begin with TCP://host:port.",
+            at.lookup.route->name));
+    return found;
+}
+
+}  // namespace
+
+Diagnostic routing_cause(TripHop const& at) {
+    constexpr std::array explanations = {
+        disabled_broker,
+        forwarding_off,
+        chosen_route_is_stale,
+        expired_route,
+        look_alike_route,
+        stale_conversation,
+        shadowed_by_dynamic_routing,
+        no_route_to_local_service,
+        look_alike_service,
+        dead_end,
+        misspelled_route,
+        route_for_another_identifier,
+        route_in_another_database,
+    };
+    for (auto const explanation : explanations)
+        if (auto found = explanation(at)) return std::move(*found);
+    return missing_route(at);
+}
+
+}  // namespace ssbroute::diagnosis

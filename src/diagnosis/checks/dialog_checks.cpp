@@ -1,0 +1,196 @@
+#include "diagnosis/checks/dialog_checks.hpp"
+
+#include <fmt/format.h>
+#include <set>
+#include <utility>
+
+#include "diagnosis/causes/cause.hpp"
+#include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+class DialogCheck {
+public:
+    DialogCheck(Estate const& estate, Conversation const& conversation, RoundTrip const& trip)
+        : estate_(estate),
+          conversation_(conversation),
+          trip_(trip),
+          service_(conversation.message.to_service_name) {}
+
+    std::vector<Diagnostic> run() && {
+        auto const& origin = conversation_.message.origin_database;
+        auto const& hops = trip_.outward().hops;
+        bool const is_remote = any_of(hops, [](Hop const& hop) { return hop.link.has_value(); });
+        std::set<Site> targets;
+        for (auto const& hop : hops)
+            if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
+        if (origin && (is_remote || !targets.empty()))
+            check_master_key({conversation_.server, *origin}, is_remote);
+        for (auto const& target : targets) {
+            if (conversation_.message.sent_by == SentBy::initiator) check_contract(target);
+            check_queue(target);
+            check_owner(target);
+            if (origin && target != Site{conversation_.server, *origin})
+                check_pair({conversation_.server, *origin}, target);
+        }
+        for (auto const& walk : trip_.walks)
+            for (auto const& hop : walk.hops)
+                if (hop.link && hop.link->replica_on_other_port) report_replica(*hop.link);
+        return std::move(found_);
+    }
+
+private:
+    Diagnostic& report(Kind kind, Site const& site, Place place, std::string message,
+                       std::optional<sql::Fix> fix) {
+        auto const& server = estate_.server(site.server).name;
+        Diagnostic one{kind, entry(kind).severity, server, site.database,
+                       {},   std::move(message),   {},     std::move(place)};
+        one.fix = std::move(fix);
+        one.fix_server = server;
+        return found_.emplace_back(std::move(one));
+    }
+
+    [[nodiscard]] DatabaseFacts const& facts_of(Site const& site) const {
+        return estate_.server(site.server).facts(site.database);
+    }
+
+    void check_pair(Site const& sender, Site const& target) {
+        bool const is_remote = sender.server != target.server;
+        check_master_key(target, is_remote);
+        if (is_remote) return check_later_messages(target);
+        check_owner(sender);
+        check_trust(sender, target);
+    }
+
+    void check_contract(Site const& target) {
+        auto const& server = estate_.server(target.server);
+        auto const& facts = server.facts(target.database, service_);
+        auto const& contract = conversation_.dialog.contract;
+        sql::Fix fix{sql::AddContract{target.database, service_.text(), contract.value_or("<contract>")},
+                     sql::Grade::your_decision,
+                     "The contract must exist in that database, and the service must handle its messages."};
+        if (!contract)
+            ask_for_value(fix, "Fill in the dialog's contract: SELECT name FROM sys.service_contracts;");
+        auto const is_same = [&](std::string const& one) {
+            return one == *contract ||
+                   (ascii::equal_without_case(one, "DEFAULT") && ascii::equal_without_case(*contract, one));
+        };
+        if (is_one_of(ServiceOfDatabase{target.database, service_.text()},
+                      server.background.services_without_contract))
+            report(Kind::service_without_contract, target, facts.place,
+                   fmt::format("Service '{}' in {} has no contract, so it rejects every dialog.",
+                               service_.text(), target.database),
+                   fix);
+        else if (contract && facts.contracts && !any_of(facts.contracts->value, is_same))
+            report(Kind::contract_not_accepted, target, facts.contracts->place,
+                   fmt::format("Service '{}' in {} does not accept the dialog's contract, '{}'.",
+                               service_.text(), target.database, *contract),
+                   fix);
+    }
+
+    void check_queue(Site const& target) {
+        auto const& facts = estate_.server(target.server).facts(target.database, service_);
+        if (!is_known_to_be(facts.is_queue_enabled, false)) return;
+        sql::Fix fix{sql::EnableQueue{target.database, facts.queue_schema,
+                                      facts.queue ? facts.queue->value : "<queue>"},
+                     sql::Grade::your_decision,
+                     "If a poison message disabled the queue, it will do so again until it is handled."};
+        if (!facts.queue)
+            ask_for_value(
+                fix, "Fill in the queue: SELECT name FROM sys.service_queues WHERE is_receive_enabled = 0;");
+        report(Kind::queue_disabled, target, facts.is_queue_enabled->place,
+               fmt::format("The queue of service '{}' in {} is disabled.", service_.text(), target.database),
+               fix);
+    }
+
+    // Microsoft documents this for dialogs between servers. Servers are reported to require it locally too.
+    void check_master_key(Site const& site, bool is_remote) {
+        auto const& key = facts_of(site).has_master_key;
+        if (!conversation_.dialog.is_encrypted.value_or(false) || !is_known_to_be(key, false)) return;
+        auto& one = report(
+            Kind::master_key_missing, site, key->place,
+            fmt::format("The dialog is encrypted, but database {} has no master key.", site.database),
+            sql::Fix{sql::CreateMasterKey{site.database}, sql::Grade::needs_value,
+                     "Choose a password and back up the key, or begin the dialog WITH ENCRYPTION = OFF."});
+        if (is_remote) one.severity = Severity::error;
+    }
+
+    void check_owner(Site const& site) {
+        auto const& owner = facts_of(site).has_valid_owner;
+        if (!is_known_to_be(owner, false)) return;
+        report(Kind::invalid_database_owner, site, owner->place,
+               fmt::format("The owner of database {} is not a valid login, so delivery can fail with error "
+                           "15517 or 33009.",
+                           site.database),
+               sql::Fix{sql::ChangeOwner{site.database}, sql::Grade::your_decision,
+                        "The new owner gets full control of the database. Avoid a sysadmin if the database "
+                        "is TRUSTWORTHY."});
+    }
+
+    void check_trust(Site const& sender, Site const& target) {
+        auto const& facts = facts_of(sender);
+        bool const is_bound = facts.bound_services && is_one_of(service_.text(), facts.bound_services->value);
+        bool const is_system_dialog = conversation_.dialog.source == MessageSource::event_notification;
+        if (!is_known_to_be(facts.is_trustworthy, false) || is_bound || is_system_dialog ||
+            conversation_.message.sent_by == SentBy::target)
+            return;
+        report(Kind::cross_database_not_trusted, sender, facts.is_trustworthy->place,
+               fmt::format("Database {} is not TRUSTWORTHY. Without dialog security, its messages to "
+                           "database {} can fail with error 916.",
+                           sender.database, target.database),
+               sql::Fix{sql::SetTrustworthy{sender.database}, sql::Grade::your_decision,
+                        "This lets members of db_owner act with the owner's rights across the server. "
+                        "Certificates and a "
+                        "remote service binding are the safer choice."});
+    }
+
+    // ACK-1. After the first acknowledgement, messages carry the target's identifier and can take other
+    // routes.
+    void check_later_messages(Site const& target) {
+        auto message = conversation_.message;
+        if (message.to_broker_instance || trip_.is_blocked() ||
+            !estate_.server(target.server).knows_identifier(target.database))
+            return;
+        message.to_broker_instance = estate_.database(target).service_broker_guid;
+        auto const later = walk_from(estate_, conversation_.server, {std::move(message), target});
+        for (auto const& hop : later.hops) {
+            if (!hop.is_blocked()) continue;
+            auto& one = found_.emplace_back(cause_of({estate_, conversation_, trip_, later, hop}));
+            one.severity = Severity::warning;
+            one.notes.emplace_back(
+                "This affects a dialog's later messages, which carry the target's broker identifier.");
+            if (one.fix) leave_to_user(*one.fix, "");
+            return;
+        }
+    }
+
+    void report_replica(Link const& link) {
+        auto const& replica = estate_.server(*link.replica_on_other_port);
+        auto const& port = replica.endpoint().port;
+        report(Kind::replica_port_differs, {*link.replica_on_other_port, ""}, port ? port->place : Place(),
+               fmt::format("Replica {} listens on {}, so {} fails whenever that replica is the primary.",
+                           replica.name,
+                           replica.port() ? fmt::format("port {}", *replica.port()) : "another port",
+                           link.address.text()),
+               std::nullopt)
+            .advice = entry(Kind::replica_port_differs).remedy;
+    }
+
+    Estate const& estate_;
+    Conversation const& conversation_;
+    RoundTrip const& trip_;
+    ServiceName const& service_;
+    std::vector<Diagnostic> found_;
+};
+
+}  // namespace
+
+std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& conversation,
+                                     RoundTrip const& trip) {
+    return DialogCheck(estate, conversation, trip).run();
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,22 @@
+// The messages that `lint` makes up to test routes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "diagnosis/diagnostic.hpp"
+#include "diagnosis/estate/estate.hpp"
+
+namespace ssbroute::diagnosis {
+
+struct Probe {
+    Conversation conversation;
+    /// The routes that take it to another given server. Without any, it only looks for the fix for a finding.
+    std::vector<std::string> routes = {};
+};
+
+/// One for each service and identifier whose routes lead to a given server, need an endpoint that is down, or
+/// are the subject of a finding.
+std::vector<Probe> probes_for(Estate const& estate, std::vector<Diagnostic> const& findings);
+
+}  // namespace ssbroute::diagnosis

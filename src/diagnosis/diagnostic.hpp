@@ -1,0 +1,63 @@
+// A problem in an estate: the one type that `where` and `lint` report.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "diagnosis/kinds.hpp"
+#include "model/place.hpp"
+#include "model/severity.hpp"
+#include "sql/fix_script.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// A part of a round trip. Acknowledgements and replies take the same path, so a trip has one return leg: the
+/// acknowledgement between servers, and the reply within a server.
+enum class Leg : std::uint8_t { message, acknowledgement, reply };
+
+constexpr std::string_view id(Leg leg) {
+    switch (leg) {
+        case Leg::message: return "message";
+        case Leg::acknowledgement: return "acknowledgement";
+        case Leg::reply: return "reply";
+    }
+    return "";
+}
+
+/// Something that a result depends on and that the input does not give.
+struct Assumed {
+    std::string_view id;
+    std::string server;
+    /// Empty if it concerns the whole server.
+    std::string database;
+    std::string sentence;
+
+    friend bool operator==(Assumed const&, Assumed const&) = default;
+};
+
+struct Diagnostic {
+    Kind kind = Kind::not_given;
+    Severity severity = Severity::note;
+    std::string server = {};
+    /// Empty if it concerns the whole server.
+    std::string database = {};
+    /// The routes of that database that it concerns, the main one first.
+    std::vector<std::string> routes = {};
+    std::string message = {};
+    /// What to do, apart from the fix.
+    std::string advice = {};
+    Place place = {};
+    std::vector<std::string> notes = {};
+    std::vector<Assumed> assumptions = {};
+    std::optional<sql::Fix> fix = {};
+    /// The server on which the fix runs.
+    std::string fix_server = {};
+    Leg leg = Leg::message;
+    /// Where the message goes next, if that address belongs to no given server.
+    std::string unknown_address = {};
+};
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,88 @@
+#include "diagnosis/estate/destinations.hpp"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "diagnosis/lookup.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+bool is_identified(Estate const& estate, Addressee const& addressee) {
+    return addressee.identifier && !estate.sites_with(*addressee.identifier).empty();
+}
+
+std::vector<Site> const& candidate_sites(Estate const& estate, Addressee const& addressee) {
+    return is_identified(estate, addressee) ? estate.sites_with(*addressee.identifier)
+                                            : estate.sites_with(addressee.service);
+}
+
+// The evidence that a server answers for the addressee, weakest first.
+enum class Claim : std::uint8_t { none, standby, forwarder, disabled, active, sender };
+
+Claim claim_of(Estate const& estate, ServerId server, Addressee const& addressee) {
+    if (addressee.site && addressee.site->server == server) return Claim::sender;
+    auto claim = Claim::none;
+    for (auto const& site : candidate_sites(estate, addressee)) {
+        if (site.server != server) continue;
+        if (estate.database(site).broker == Broker::enabled) return Claim::active;
+        claim = std::max(claim,
+                         estate.server(server).is_standby(site.database) ? Claim::standby : Claim::disabled);
+    }
+    bool const forwards = estate.routing(server).message_forwarding() == MessageForwarding::enabled;
+    return claim == Claim::none && forwards ? Claim::forwarder : claim;
+}
+
+}  // namespace
+
+Destinations destinations_of(Estate const& estate, Addressee const& addressee) {
+    if (addressee.site) return {{*addressee.site}};
+    bool const identified = is_identified(estate, addressee);
+    Destinations found{candidate_sites(estate, addressee), addressee.identifier && !identified};
+    std::erase_if(found.sites, [&](Site const& site) {
+        return estate.server(site.server).is_standby(site.database) ||
+               (identified && !has_service(estate.database(site), addressee.service));
+    });
+    auto const is_disabled = [&](Site const& site) {
+        return estate.database(site).broker == Broker::disabled;
+    };
+    if (!std::all_of(found.sites.begin(), found.sites.end(), is_disabled))
+        std::erase_if(found.sites, is_disabled);
+    return found;
+}
+
+std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,
+                           Addressee const& addressee) {
+    std::vector<Link> links;
+    Address const* unresolved = nullptr;
+    for (auto const& address : addresses) {
+        auto const matches = estate.index().hosts.resolve(from, address);
+        if (matches.empty() && unresolved == nullptr) unresolved = &address;
+        for (auto const& match : matches) links.push_back({address, match});
+    }
+    if (links.empty()) return {{addresses.front()}};
+    if (links.size() == 1 && unresolved == nullptr) return links;
+
+    auto best = Claim::none;
+    std::optional<ServerId> on_other_port;
+    for (auto const& link : links) {
+        best = std::max(best, claim_of(estate, link.to->server, addressee));
+        if (link.to->is_alias && !link.to->has_port) on_other_port = link.to->server;
+    }
+    if (best <= Claim::forwarder) {
+        auto const elsewhere = destinations_of(estate, addressee);
+        bool const is_unlocated = elsewhere.sites.empty() || elsewhere.is_guess;
+        if (unresolved != nullptr && (best == Claim::standby || is_unlocated)) return {{*unresolved}};
+        if (addresses.size() == 1 && best == Claim::none && is_unlocated) return {{addresses.front()}};
+    }
+    std::erase_if(links,
+                  [&](Link const& link) { return claim_of(estate, link.to->server, addressee) < best; });
+    if (any_of(links, [](Link const& link) { return link.to->has_port; })) {
+        std::erase_if(links, [](Link const& link) { return !link.to->has_port; });
+        links.front().replica_on_other_port = on_other_port;
+    }
+    if (best == Claim::none) return {links.front()};
+    return links;
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,43 @@
+// Which databases a message is meant for, and which server answers for them at an address.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "diagnosis/estate/estate.hpp"
+
+namespace ssbroute::diagnosis {
+
+struct Addressee {
+    ServiceName service;
+    /// From the message, or else from the route that it takes.
+    std::optional<BrokerIdentifier> identifier = {};
+    /// Known for what goes back to a sender.
+    std::optional<Site> site = {};
+};
+
+struct Destinations {
+    /// Databases with a disabled broker are included only if there is no other. Standbys never are.
+    std::vector<Site> sites = {};
+    /// They have the service, but none is known to have the identifier.
+    bool is_guess = false;
+};
+
+Destinations destinations_of(Estate const& estate, Addressee const& addressee);
+
+/// A connection that a server tries to open.
+struct Link {
+    Address address;
+    /// Empty if the address belongs to no given server.
+    std::optional<HostMatch> to = {};
+    /// Another replica behind the same listener that listens on a different port.
+    std::optional<ServerId> replica_on_other_port = {};
+};
+
+/// Where a message goes that is sent to one address, or to a mirrored pair. Of mirror partners and the
+/// replicas behind a listener, the one with the active database answers. If the input does not say which one
+/// that is, each gets a link.
+std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,
+                           Addressee const& addressee);
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,217 @@
+#include "diagnosis/estate/estate.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <unordered_set>
+#include <utility>
+
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
+#include "model/built_in_services.hpp"
+#include "routing/routes_in_scope.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+Instance routing_instance(ServerId id, Server const& server) {
+    bool const differs = any_of(server.instance.databases(), [&](Database const& database) {
+        return !database.service_broker_guid || server.is_standby(database.name);
+    });
+    if (!differs) return server.instance;
+    auto parts = parts_of(server.instance);
+    std::size_t number = 0;
+    for (auto& database : parts.databases) {
+        if (server.is_standby(database.name)) database.broker = Broker::disabled;
+        // The leading f keeps these apart from the importer's stand-ins, which count up from 1.
+        if (!database.service_broker_guid)
+            database.service_broker_guid.emplace(
+                fmt::format("00000000-0000-0000-0000-f{:05x}{:06x}", id, ++number));
+    }
+    return Instance::create(std::move(parts)).value_or(server.instance);
+}
+
+std::string route_name_key(std::string_view database, std::string_view route) {
+    return std::string(database) + '\0' + folded(route);
+}
+
+// Conversations with the same key get the same answer.
+std::string conversation_key(Conversation const& one) {
+    auto const& message = one.message;
+    auto key = fmt::format("{} {} {} {}", one.server, message.sent_by == SentBy::target,
+                           static_cast<int>(one.dialog.source),
+                           one.dialog.is_encrypted ? static_cast<int>(*one.dialog.is_encrypted) : -1);
+    auto const append = [&](std::string_view text) { key.append(1, '\0').append(text); };
+    append(message.origin_database.value_or(""));
+    append(message.to_service_name.text());
+    append(message.to_broker_instance ? message.to_broker_instance->text() : "");
+    append(message.conversation_begun_at ? message.conversation_begun_at->text() : "");
+    append(one.from_service ? one.from_service->text() : "");
+    append(one.dialog.contract.value_or(""));
+    append(one.dialog.notification);
+    if (one.transmission_status) append(*one.transmission_status);
+    return key;
+}
+
+void index_conversations(std::vector<Conversation> conversations, EstateIndex& index) {
+    std::unordered_map<std::string, std::size_t> distinct;
+    for (auto& one : conversations) {
+        if (one.transmission_status) one.dialog.source = MessageSource::transmission_queue;
+        if (one.dialog.source == MessageSource::event_notification && !one.from_service)
+            one.from_service.emplace(std::string(built_in_services.front()));
+        auto const [known, is_new] = distinct.try_emplace(conversation_key(one), distinct.size());
+        index.order.push_back(known->second);
+        if (!is_new) {
+            index.conversations[known->second].dialog.count += one.dialog.count;
+            continue;
+        }
+        index.conversations_to[one.message.to_service_name.text()].push_back(known->second);
+        index.conversations.push_back(std::move(one));
+    }
+}
+
+// A message proves that its sending service exists, even if no file defines it.
+void add_sending_services(std::vector<Server>& servers, std::vector<Conversation> const& conversations) {
+    std::map<ServerId, std::map<std::string, std::set<ServiceName>>> missing;
+    for (auto const& one : conversations) {
+        auto const& server = servers[one.server];
+        auto const& origin = one.message.origin_database;
+        if (origin && one.from_service && server.assumed(Unknown::services) != nullptr &&
+            !has_service(*server.instance.database(*origin), *one.from_service))
+            missing[one.server][*origin].insert(*one.from_service);
+    }
+    for (auto const& [id, services] : missing) {
+        auto parts = parts_of(servers[id].instance);
+        for (auto& database : parts.databases)
+            for (auto const& service : values_of(services, database.name))
+                database.services.push_back(service);
+        servers[id].instance = *Instance::create(std::move(parts));
+    }
+}
+
+std::set<Address> addresses_in_routes(Instance const& instance) {
+    std::set<Address> addresses;
+    for (auto const& database : instance.databases())
+        for (auto const* route : database.routes.as_given())
+            for (auto& address : network_addresses_of(*route)) addresses.insert(std::move(address));
+    return addresses;
+}
+
+// Records which servers the routes connect. Addresses that lead back become the instance's own, for LOOP-1.
+void link_server(ServerId id, Server& server, EstateIndex& index) {
+    std::vector<Address> own;
+    for (auto const& address : addresses_in_routes(server.instance)) {
+        auto const matches = index.hosts.resolve(id, address);
+        for (auto const& match : matches) {
+            index.neighbors[id].insert(match.server);
+            index.neighbors[match.server].insert(id);
+        }
+        if (matches.size() != 1 || !matches.front().has_port || !address.is_well_formed()) continue;
+        auto const& match = matches.front();
+        if (match.server == id && !server.instance.is_own_address(address)) own.push_back(address);
+        if (match.server != id && !match.is_alias && !is_loopback_host(host_and_port(address.text()).host))
+            index.addresses.emplace(match.server, address);
+    }
+    if (own.empty()) return;
+    auto parts = parts_of(server.instance);
+    parts.addresses.insert(parts.addresses.end(), own.begin(), own.end());
+    server.instance = *Instance::create(std::move(parts));
+}
+
+void index_databases(ServerId id, Instance const& instance, EstateIndex& index) {
+    for (auto const& database : instance.databases()) {
+        Site const site{id, database.name};
+        auto const add_to = [&](std::vector<Site>& sites) {
+            if (sites.empty() || sites.back() != site) sites.push_back(site);
+        };
+        if (database.service_broker_guid)
+            add_to(index.identifiers[database.service_broker_guid->canonical()]);
+        for (auto const& service : database.services) add_to(index.services[service.text()]);
+        for (auto const* route : database.routes.as_given())
+            if (route->remote_service_name) add_to(index.tables[route->remote_service_name->text()]);
+    }
+    if (instance.message_forwarding() == MessageForwarding::enabled ||
+        any_of(instance.msdb().routes.as_given(), [](Route const* one) { return !one->address.is_local(); }))
+        index.forwarders.push_back(id);
+}
+
+std::vector<std::string> all_service_names(EstateIndex const& index) {
+    std::vector<std::string> names;
+    for (auto const& one : index.services) names.push_back(one.first);
+    for (auto const& one : index.tables)
+        if (!index.services.contains(one.first)) names.push_back(one.first);
+    std::sort(names.begin(), names.end());
+    return names;
+}
+
+}  // namespace
+
+struct Estate::Node {
+    Node(ServerId id, Server given) : server(std::move(given)), routing(routing_instance(id, server)) {
+        for (auto const& one : server.instance.databases())
+            for (auto const* route : one.routes.as_given())
+                route_names.insert(route_name_key(one.name, route->name));
+    }
+
+    Server server;
+    Instance routing;
+    std::unordered_set<std::string> route_names;
+};
+
+Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Conversation> conversations,
+                                std::vector<Alias> const& aliases, UtcTime now) {
+    auto hosts = HostNames::create(servers, aliases);
+    if (!hosts) return tl::unexpected(std::move(hosts.error()));
+    auto index = std::make_shared<EstateIndex>();
+    index->hosts = std::move(*hosts);
+    index->neighbors.resize(servers.size());
+    index_conversations(std::move(conversations), *index);
+    add_sending_services(servers, index->conversations);
+
+    Estate estate(now);
+    for (ServerId id = 0; id < servers.size(); ++id) {
+        index->servers.emplace(servers[id].name, id);
+        link_server(id, servers[id], *index);
+        estate.nodes_.push_back(std::make_shared<Node const>(id, std::move(servers[id])));
+        index_databases(id, estate.routing(id), *index);
+    }
+    estate.service_names_ = std::make_shared<NameIndex const>(all_service_names(*index));
+    estate.index_ = std::move(index);
+    return estate;
+}
+
+Estate Estate::with(std::map<ServerId, Server> changed) const {
+    auto copy = *this;
+    for (auto& one : changed)
+        copy.nodes_[one.first] = std::make_shared<Node const>(one.first, std::move(one.second));
+    return copy;
+}
+
+Server const& Estate::server(ServerId id) const { return nodes_[id]->server; }
+
+Instance const& Estate::routing(ServerId id) const { return nodes_[id]->routing; }
+
+Database const& Estate::database(Site const& site) const {
+    return *routing(site.server).database(site.database);
+}
+
+std::vector<Site> const& Estate::sites_with(ServiceName const& service) const {
+    return values_of(index_->services, service.text());
+}
+
+std::vector<Site> const& Estate::sites_with(BrokerIdentifier const& identifier) const {
+    return values_of(index_->identifiers, identifier.canonical());
+}
+
+bool Estate::has_route_named(Site const& table, std::string_view name) const {
+    return nodes_[table.server]->route_names.contains(route_name_key(table.database, name));
+}
+
+bool Estate::is_live(Route const& route) const { return !route.lifetime || !Expiry{now_}.removes(route); }
+
+std::vector<Address> network_addresses_of(Route const& route) {
+    if (!route.address.is_network()) return {};
+    if (route.mirror_address) return {route.address, *route.mirror_address};
+    return {route.address};
+}
+
+}  // namespace ssbroute::diagnosis

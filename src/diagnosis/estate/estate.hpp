@@ -1,0 +1,97 @@
+// An estate: all the servers that the user gave us, and the conversations between them.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+#include "diagnosis/checks/similar_names.hpp"
+#include "diagnosis/estate/host_names.hpp"
+#include "diagnosis/estate/server.hpp"
+#include "model/error.hpp"
+#include "model/message.hpp"
+#include "model/utc_time.hpp"
+
+namespace ssbroute::diagnosis {
+
+struct Conversation {
+    ServerId server = 0;
+    Message message;
+    std::optional<ServiceName> from_service = {};
+    DialogFacts dialog = {};
+    std::optional<std::string> transmission_status = {};
+    Place place = {};
+    /// No such message is known; a route suggests that somebody may send one.
+    bool is_implied = false;
+};
+
+/// Lookups over an estate as it was given. Fixes do not change them.
+struct EstateIndex {
+    /// Distinct conversations, and the index of each message of the input among them.
+    std::vector<Conversation> conversations = {};
+    std::vector<std::size_t> order = {};
+    /// Indexes of the conversations with each target service.
+    std::unordered_map<std::string, std::vector<std::size_t>> conversations_to = {};
+    std::unordered_map<std::string, ServerId> servers = {};
+    /// Databases by their services and by their canonical identifiers, whether or not they are enabled.
+    std::unordered_map<std::string, std::vector<Site>> services = {};
+    std::unordered_map<std::string, std::vector<Site>> identifiers = {};
+    /// The databases that have a route for each service.
+    std::unordered_map<std::string, std::vector<Site>> tables = {};
+    /// For each server, the servers that it has a route to or that have a route to it.
+    std::vector<std::set<ServerId>> neighbors = {};
+    /// The address by which existing routes reach a server.
+    std::map<ServerId, Address> addresses = {};
+    /// Servers that have forwarding enabled, or a network route in msdb.
+    std::vector<ServerId> forwarders = {};
+    HostNames hosts = {};
+};
+
+/// Immutable. Copies share their data.
+class Estate {
+public:
+    /// The origin of each conversation must be a database of its server. Fails on a bad alias.
+    static Expected<Estate> create(std::vector<Server> servers, std::vector<Conversation> conversations,
+                                   std::vector<Alias> const& aliases, UtcTime now);
+
+    /// A copy in which some servers have other routes or settings.
+    [[nodiscard]] Estate with(std::map<ServerId, Server> changed) const;
+
+    [[nodiscard]] std::size_t size() const { return nodes_.size(); }
+    [[nodiscard]] UtcTime now() const { return now_; }
+    [[nodiscard]] EstateIndex const& index() const { return *index_; }
+    /// The names of all services, and those that routes mention.
+    [[nodiscard]] NameIndex const& service_names() const { return *service_names_; }
+
+    [[nodiscard]] Server const& server(ServerId id) const;
+    /// The instance that the oracle is asked about. Standby databases are disabled in it, and databases whose
+    /// identifier is unknown have a stand-in.
+    [[nodiscard]] Instance const& routing(ServerId id) const;
+    /// A database of that instance.
+    [[nodiscard]] Database const& database(Site const& site) const;
+
+    [[nodiscard]] std::vector<Site> const& sites_with(ServiceName const& service) const;
+    [[nodiscard]] std::vector<Site> const& sites_with(BrokerIdentifier const& identifier) const;
+    [[nodiscard]] bool has_route_named(Site const& table, std::string_view name) const;
+    [[nodiscard]] bool is_live(Route const& route) const;
+
+private:
+    struct Node;
+    explicit Estate(UtcTime now) : now_(now) {}
+
+    UtcTime now_;
+    std::vector<std::shared_ptr<Node const>> nodes_;
+    std::shared_ptr<EstateIndex const> index_;
+    std::shared_ptr<NameIndex const> service_names_;
+};
+
+/// The network addresses of a route: none, one, or two with a mirror.
+std::vector<Address> network_addresses_of(Route const& route);
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,116 @@
+#include "diagnosis/estate/host_names.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::diagnosis {
+
+Expected<HostNames> HostNames::create(std::vector<Server> const& servers, std::vector<Alias> const& aliases) {
+    HostNames result;
+    std::unordered_map<std::string, ServerId> by_name;
+    for (auto const& server : servers) {
+        by_name.emplace(ascii::lower(server.name), result.names_.size());
+        result.add(server);
+    }
+    for (auto const& alias : aliases) {
+        auto const where = alias.host + "=" + alias.server;
+        auto const server = by_name.find(ascii::lower(alias.server));
+        if (server == by_name.end())
+            return tl::unexpected(Error{where, fmt::format("no given server is named '{}'", alias.server)});
+        auto const parsed = host_and_port(alias.host);
+        if (parsed.host.empty()) return tl::unexpected(Error{where, "an alias must be HOST or HOST:PORT"});
+        auto& names = result.names_[server->second];
+        names.aliases.push_back(parsed.host);
+        result.add(parsed.host, {server->second, parsed.port ? parsed.port : names.port, true});
+    }
+    return result;
+}
+
+void HostNames::add(Server const& server) {
+    ServerId const id = names_.size();
+    auto const& facts = server.background.facts;
+    Names names{server.port()};
+    if (!facts.hosts.empty()) names.computer = ascii::lower(server.host());
+    for (auto const& address : server.instance.addresses()) {
+        auto const parsed = host_and_port(address.text());
+        if (is_loopback_host(parsed.host)) continue;
+        if (names.computer.empty()) names.computer = ascii::lower(parsed.host);
+        add(parsed.host, {id, names.port ? parsed.port : std::nullopt});
+    }
+    for (auto const& host : facts.hosts) add(host, {id, names.port});
+    if (auto const host = host_and_port(server.name).host; !is_loopback_host(host))
+        add(host, {id, names.port});
+    for (auto const& host : facts.listeners) add(host, {id, names.port, true});
+    by_computer_[names.computer].push_back(id);
+    names_.push_back(std::move(names));
+}
+
+void HostNames::add(std::string const& host, Entry entry) {
+    if (host.empty()) return;
+    auto const key = ascii::lower(host);
+    by_host_[key].push_back(entry);
+    if (auto const label = first_label(key); label != key)
+        by_first_label_[std::string(label)].push_back(entry);
+}
+
+// sql01 matches sql01.example.com and the other way round, but sql01.test does not match sql01.prod.
+std::vector<HostNames::Entry> HostNames::by_other_form(std::string const& host) const {
+    std::string const label(first_label(host));
+    auto const& qualified = values_of(by_first_label_, label);
+    if (label == host) return qualified;
+    auto entries = values_of(by_host_, label);
+    std::erase_if(entries, [&](Entry const& entry) {
+        return any_of(qualified, [&](Entry const& other) { return other.server == entry.server; });
+    });
+    return entries;
+}
+
+std::vector<HostMatch> HostNames::on_same_computer(ServerId from, int port) const {
+    if (names_[from].port == port) return {{from}};
+    for (auto const server : values_of(by_computer_, names_[from].computer))
+        if (names_[server].port == port) return {{server}};
+    return {};
+}
+
+std::vector<HostMatch> HostNames::resolve(ServerId from, Address const& address) const {
+    if (!address.is_network()) return {};
+    auto const wanted = host_and_port(address.text());
+    auto const host = ascii::lower(wanted.host);
+    if (is_loopback_host(host) && wanted.port)
+        if (auto found = on_same_computer(from, *wanted.port); !found.empty()) return found;
+
+    bool const is_exact = by_host_.contains(host);
+    auto const entries = is_exact ? by_host_.at(host) : by_other_form(host);
+    bool const is_port_taken = any_of(entries, [&](Entry const& one) { return one.port == wanted.port; });
+    std::vector<HostMatch> matches;
+    for (auto const& entry : entries) {
+        // With an unusual port, a server's own host name probably means another instance on that computer.
+        bool const is_sibling = entry.server == from && wanted.port != usual_broker_port;
+        if (!entry.port && !entry.is_alias && (is_port_taken || is_sibling)) continue;
+        bool const has_port = entry.port ? entry.port == wanted.port : wanted.port != database_engine_port;
+        auto const known = std::find_if(matches.begin(), matches.end(),
+                                        [&](HostMatch const& one) { return one.server == entry.server; });
+        if (known == matches.end())
+            matches.push_back({entry.server, has_port, !is_exact, entry.is_alias});
+        else if (has_port)
+            known->has_port = true;
+    }
+    // Instances on one computer are told apart by their ports. The replicas of a listener are not.
+    if (is_port_taken)
+        std::erase_if(matches, [](HostMatch const& one) { return !one.has_port && !one.is_alias; });
+    return matches;
+}
+
+std::string HostNames::shared_alias(ServerId server) const {
+    for (auto const& alias : names_[server].aliases)
+        if (any_of(values_of(by_host_, ascii::lower(alias)),
+                   [&](Entry const& one) { return one.server != server; }))
+            return alias;
+    return {};
+}
+
+}  // namespace ssbroute::diagnosis

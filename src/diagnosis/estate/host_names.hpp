@@ -1,0 +1,67 @@
+// Which given servers a network address refers to.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "diagnosis/estate/server.hpp"
+#include "model/address.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// Another name for a server, such as a listener or an IP address. `host` may include a port.
+struct Alias {
+    std::string host;
+    std::string server;
+};
+
+/// A server that has the host name of an address.
+struct HostMatch {
+    ServerId server = 0;
+    /// False if the server is known to listen on another port.
+    bool has_port = true;
+    /// The match takes a short name and a fully qualified name to be the same host.
+    bool is_by_short_name = false;
+    /// The name is an alias or a listener, so it can stand for several replicas.
+    bool is_alias = false;
+};
+
+class HostNames {
+public:
+    /// Fails if an alias is malformed or names no server.
+    static Expected<HostNames> create(std::vector<Server> const& servers, std::vector<Alias> const& aliases);
+
+    [[nodiscard]] std::vector<HostMatch> resolve(ServerId from, Address const& address) const;
+    /// An alias that the server shares with another, which is taken to be a listener; empty if there is none.
+    [[nodiscard]] std::string shared_alias(ServerId server) const;
+
+private:
+    struct Entry {
+        ServerId server = 0;
+        std::optional<int> port;
+        bool is_alias = false;
+    };
+    struct Names {
+        std::optional<int> port;
+        /// Empty for servers whose addresses name no computer; they are taken to share one.
+        std::string computer = {};
+        std::vector<std::string> aliases = {};
+    };
+    using Entries = std::unordered_map<std::string, std::vector<Entry>>;
+
+    void add(Server const& server);
+    void add(std::string const& host, Entry entry);
+    [[nodiscard]] std::vector<Entry> by_other_form(std::string const& host) const;
+    [[nodiscard]] std::vector<HostMatch> on_same_computer(ServerId from, int port) const;
+
+    // Keys are in lower case.
+    Entries by_host_;
+    Entries by_first_label_;  // of fully qualified names only
+    std::unordered_map<std::string, std::vector<ServerId>> by_computer_;
+    std::vector<Names> names_;
+};
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,112 @@
+#include "diagnosis/estate/server.hpp"
+
+#include <algorithm>
+
+#include "diagnosis/estate/host_and_port.hpp"
+#include "model/ascii.hpp"
+#include "model/built_in_services.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+template <typename Facts>
+Facts const& facts_named(ByName<Facts> const& all, std::string_view name) {
+    static Facts const unknown = {};
+    auto const found = all.find(name);
+    return found == all.end() ? unknown : found->second;
+}
+
+}  // namespace
+
+DatabaseFacts const& Server::facts(std::string_view database) const {
+    return facts_named(background.facts.databases, database);
+}
+
+ServiceFacts const& Server::facts(std::string_view database, ServiceName const& service) const {
+    return facts_named(facts(database).services, service.text());
+}
+
+Place Server::place_of(std::string_view database, std::string_view route) const {
+    auto const& known = facts(database);
+    auto const found = known.routes.find(route);
+    return found == known.routes.end() ? known.place : found->second;
+}
+
+Assumption const* Server::assumed(Unknown unknown, std::string_view database) const {
+    for (auto const& one : background.assumptions)
+        if (one.unknown == unknown &&
+            (one.database.empty() || ascii::equal_without_case(one.database, database)))
+            return &one;
+    return nullptr;
+}
+
+std::optional<int> Server::port() const {
+    if (endpoint().port) return endpoint().port->value;
+    if (instance.addresses().empty() || assumed(Unknown::port) != nullptr) return std::nullopt;
+    return host_and_port(instance.addresses().front().text()).port;
+}
+
+bool Server::is_endpoint_down() const {
+    auto const& state = endpoint().state;
+    return is_known_to_be(endpoint().exists, false) || (state && state->value != EndpointState::started);
+}
+
+bool Server::knows_forwarding() const {
+    if (endpoint().forwarding) return true;
+    if (endpoint().exists) return !endpoint().exists->value;
+    // An instance in JSON has the setting itself, but no facts.
+    return background.assumptions.empty() || port().has_value();
+}
+
+bool Server::is_standby(std::string_view database) const {
+    auto const& role = facts(database).role;
+    return is_known_to_be(role, ReplicaRole::mirror) || is_known_to_be(role, ReplicaRole::secondary);
+}
+
+bool Server::knows_identifier(std::string_view database) const {
+    auto const& identifier = instance.database(database)->service_broker_guid;
+    return identifier && !is_stand_in(*identifier);
+}
+
+// The name that the user chose may be a mere label, so it counts only if the input does not contradict it.
+std::string Server::host() const {
+    auto label = host_and_port(name).host;
+    if (is_loopback_host(label)) label.clear();
+    auto hosts = background.facts.hosts;
+    for (auto const& address : instance.addresses())
+        if (background.facts.hosts.empty()) hosts.push_back(host_and_port(address.text()).host);
+    for (auto const& one : hosts)
+        if (!is_loopback_host(one) && !ascii::equal_without_case(first_label(one), first_label(label)))
+            return one;
+    return label;
+}
+
+std::string Server::connection_name() const {
+    auto const computer = host();
+    bool const is_real = computer == host_and_port(name).host && !computer.empty();
+    bool const names_instance = name.find_first_of("\\,") != std::string::npos;
+    auto const& reported = background.facts.server_name;
+    if (reported && (!is_real || (!names_instance && reported->value.find('\\') != std::string::npos)))
+        return reported->value;
+    return is_real || names_instance ? name : computer;
+}
+
+bool has_service(Database const& database, ServiceName const& service) {
+    return std::find(database.services.begin(), database.services.end(), service) != database.services.end();
+}
+
+std::vector<ServiceName const*> user_services(Database const& database) {
+    std::vector<ServiceName const*> services;
+    for (auto const& service : database.services)
+        if (!is_built_in(service)) services.push_back(&service);
+    return services;
+}
+
+InstanceParts parts_of(Instance const& instance) {
+    return {instance.message_forwarding(),
+            {instance.addresses().begin(), instance.addresses().end()},
+            {instance.pending_route_requests().begin(), instance.pending_route_requests().end()},
+            {instance.databases().begin(), instance.databases().end()}};
+}
+
+}  // namespace ssbroute::diagnosis

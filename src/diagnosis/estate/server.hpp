@@ -1,0 +1,65 @@
+// One server of an estate, and what is known about it.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "model/background.hpp"
+#include "model/instance.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// The index of a server in its estate.
+using ServerId = std::size_t;
+
+struct Server {
+    std::string name;
+    Instance instance;
+    Background background = {};
+
+    [[nodiscard]] EndpointFacts const& endpoint() const { return background.facts.endpoint; }
+    /// All facts are unknown for an object that the input does not describe.
+    [[nodiscard]] DatabaseFacts const& facts(std::string_view database) const;
+    [[nodiscard]] ServiceFacts const& facts(std::string_view database, ServiceName const& service) const;
+    /// Where a route is defined; failing that, its database.
+    [[nodiscard]] Place place_of(std::string_view database, std::string_view route = {}) const;
+
+    /// The assumption of this kind about the database or the whole server; nullptr if none was needed.
+    [[nodiscard]] Assumption const* assumed(Unknown unknown, std::string_view database = {}) const;
+    /// The endpoint's port, unless it is only assumed.
+    [[nodiscard]] std::optional<int> port() const;
+    /// Whether the endpoint is known to be missing, stopped or disabled.
+    [[nodiscard]] bool is_endpoint_down() const;
+    /// Whether the instance's forwarding setting comes from the input and is not a default.
+    [[nodiscard]] bool knows_forwarding() const;
+    /// Whether the database is a mirror or a secondary replica, which takes no part in routing.
+    [[nodiscard]] bool is_standby(std::string_view database) const;
+    [[nodiscard]] bool knows_identifier(std::string_view database) const;
+    /// The name of its computer, and the name for sqlcmd's :connect. Empty if the input gives none.
+    [[nodiscard]] std::string host() const;
+    [[nodiscard]] std::string connection_name() const;
+};
+
+/// A database on a server.
+struct Site {
+    ServerId server = 0;
+    std::string database;
+
+    friend bool operator==(Site const&, Site const&) = default;
+    friend bool operator<(Site const& a, Site const& b) {
+        return a.server != b.server ? a.server < b.server : a.database < b.database;
+    }
+};
+
+/// Whether a database has the service, even if its broker is disabled.
+bool has_service(Database const& database, ServiceName const& service);
+
+/// The services of a database, without the built-in ones.
+std::vector<ServiceName const*> user_services(Database const& database);
+
+/// The parts from which a changed copy of the instance can be created.
+InstanceParts parts_of(Instance const& instance);
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,125 @@
+#include "diagnosis/estate/simulated_network.hpp"
+
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "diagnosis/estate/destinations.hpp"
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+class NetworkBuilder {
+public:
+    explicit NetworkBuilder(Estate const& estate) : estate_(estate), network_{{estate.now()}} {}
+
+    SimulatedNetwork run() && {
+        for (ServerId id = 0; id < estate_.size(); ++id) add_server(estate_.server(id));
+        for (ServerId id = 0; id < estate_.size(); ++id)
+            for (auto const& database : estate_.routing(id).databases())
+                for (auto const* route : database.routes.as_given()) add_links({id, database.name}, *route);
+        for (auto const index : estate_.index().order) add_conversation(estate_.index().conversations[index]);
+        return std::move(network_);
+    }
+
+private:
+    void remark(std::string text) {
+        if (remarked_.insert(text).second) network_.remarks.push_back(std::move(text));
+    }
+
+    void add_server(Server const& server) {
+        // A timeline allows an address for one instance only.
+        auto parts = parts_of(server.instance);
+        std::erase_if(parts.addresses, [&](Address const& one) {
+            return !delivery::is_loopback(one) && !owned_.insert(one).second;
+        });
+        delivery::InstanceSetup setup{server.name, *Instance::create(std::move(parts))};
+        setup.links.emplace();
+        for (auto const& database : server.instance.databases())
+            if (server.is_standby(database.name))
+                setup.mirrored_databases.push_back({database.name, delivery::MirrorRole::mirror});
+        network_.parts.instances.push_back(std::move(setup));
+    }
+
+    void add_links(Site const& table, Route const& route) {
+        if (route.address.is_transport())
+            for (auto const& service : estate_.index().services)
+                if (auto const address = Address::that_begins(service.first))
+                    add_link(table, route, *address, {ServiceName(service.first)});
+        Addressee const addressee{route.remote_service_name.value_or(ServiceName("")), route.broker_instance};
+        auto const addresses = network_addresses_of(route);
+        for (auto const& address : addresses) add_link(table, route, address, addressee);
+        if (addresses.size() < 2) return;
+        if (auto const principal = links_to(estate_, table.server, addresses, addressee).front().to)
+            make_principal(principal->server, addressee);
+    }
+
+    void add_link(Site const& table, Route const& route, Address const& address, Addressee const& addressee) {
+        auto const& from = estate_.server(table.server);
+        auto const match = links_to(estate_, table.server, {address}, addressee).front().to;
+        if (!match || !match->has_port || !address.is_well_formed())
+            return remark(fmt::format("{}: route {} in {} leads to {}, where no given server listens",
+                                      from.name, route.name, table.database, address.text()));
+        auto const& to = estate_.server(match->server);
+        auto const used = host_and_port(address.text());
+        if (match->is_by_short_name)
+            remark(fmt::format("{} is assumed to be another name for {}", used.host, to.name));
+        if (!to.port())
+            remark(fmt::format("{}: the endpoint's port was not given and is assumed to be {}", to.name,
+                               used.port.value_or(0)));
+        for (auto const* end : {&from, &to})
+            if (end->is_endpoint_down())
+                return remark(end->name + ": the Service Broker endpoint is stopped or missing");
+        network_.parts.instances[table.server].links->emplace(address, match->server);
+    }
+
+    void make_principal(ServerId id, Addressee const& addressee) {
+        auto& setup = network_.parts.instances[id];
+        auto const* database = addressee.identifier
+                                   ? estate_.routing(id).database_with_identifier(*addressee.identifier)
+                                   : nullptr;
+        if (database == nullptr)
+            setup.role = delivery::MirrorRole::principal;
+        else if (!any_of(setup.mirrored_databases,
+                         [&](auto const& one) { return one.name == database->name; }))
+            setup.mirrored_databases.push_back({database->name, delivery::MirrorRole::principal});
+    }
+
+    void add_conversation(Conversation const& one) {
+        auto const& message = one.message;
+        auto name = fmt::format("{} from {}{}", message.to_service_name.text(),
+                                estate_.size() > 1 ? estate_.server(one.server).name + "/" : "",
+                                message.origin_database.value_or("outside"));
+        if (auto const count = ++names_[name]; count > 1) name += fmt::format(" ({})", count);
+        if (!message.origin_database || message.sent_by == SentBy::target)
+            return remark(name + ": left out, because the input does not begin its conversation");
+        auto from = one.from_service;
+        if (!from)
+            if (auto const own = user_services(estate_.database({one.server, *message.origin_database}));
+                own.size() == 1)
+                from = *own.front();
+        if (!from) remark(name + ": the sending service was not given, so replies do not arrive");
+        auto& parts = network_.parts;
+        parts.events.push_back({estate_.now(), delivery::SendMessage{name, parts.conversations.size()}});
+        parts.conversations.push_back({std::move(name),
+                                       {one.server, *message.origin_database},
+                                       from.value_or(ServiceName("unknown")),
+                                       message.to_service_name,
+                                       message.to_broker_instance});
+    }
+
+    Estate const& estate_;
+    SimulatedNetwork network_;
+    std::set<Address> owned_;
+    std::set<std::string> remarked_;
+    std::map<std::string, std::size_t> names_;
+};
+
+}  // namespace
+
+SimulatedNetwork simulated_network(Estate const& estate) { return NetworkBuilder(estate).run(); }
+
+}  // namespace ssbroute::diagnosis

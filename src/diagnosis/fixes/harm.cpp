@@ -1,0 +1,151 @@
+// A path can change only at a decision that a fix affects. It is therefore enough to send messages from those
+// decisions onward, instead of from every database to every service.
+#include "diagnosis/fixes/harm.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/round_trip.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+// Where a walk can end well.
+struct Arrivals {
+    explicit Arrivals(Walk const& walk) {
+        for (auto const& hop : walk.hops) {
+            if (hop.ending == Ending::delivered) sites.insert({hop.server, hop.database});
+            if (hop.ending == Ending::leaves) exits.insert(hop.link->address);
+        }
+    }
+
+    std::set<Site> sites;
+    std::set<Address> exits;
+};
+
+class HarmSearch {
+public:
+    HarmSearch(Estate const& before, Estate const& after) : before_(before), after_(after) {}
+
+    void add(PlannedFix const& planned) {
+        auto const& change = planned.fix.change;
+        Site const table{planned.server, std::string(sql::database_of(change))};
+        if (auto const* route = resulting_route(change)) add_route_change(table, *route);
+        if (auto const* alter = std::get_if<sql::AlterRoute>(&change)) add_route_change(table, alter->before);
+        // An enabled database competes for its services with every route on its server (CHOOSE-2, LOCATE-3).
+        if (auto const* enable = std::get_if<sql::EnableBroker>(&change))
+            for (auto const* service : user_services(before_.database({planned.server, enable->database})))
+                for (auto const& database : before_.routing(planned.server).databases())
+                    affected_[*service].insert({planned.server, database.name});
+    }
+
+    [[nodiscard]] std::optional<std::string> run() const {
+        for (auto const& one : before_.index().conversations) {
+            if (!affected_.contains(one.message.to_service_name) && one.from_service &&
+                !affected_.contains(*one.from_service))
+                continue;
+            if (harms(one)) return describe(one.server, one.message);
+        }
+        for (auto const& [service, tables] : affected_)
+            for (auto const& table : tables)
+                for (auto const& message : probes(table, service))
+                    if (diverts(walk_from(before_, table.server, {message}),
+                                walk_from(after_, table.server, {message}), after_))
+                        return describe(table.server, message);
+        return std::nullopt;
+    }
+
+private:
+    void add_route_change(Site const& table, Route const& route) {
+        if (route.remote_service_name) {
+            affected_[*route.remote_service_name].insert(table);
+            changed_tables_[*route.remote_service_name].insert(table);
+            return;
+        }
+        for (auto const& one : before_.index().services) affected_[ServiceName(one.first)].insert(table);
+        for (auto const& one : before_.index().conversations_to)
+            affected_[ServiceName(one.first)].insert(table);
+    }
+
+    [[nodiscard]] std::vector<Message> probes(Site const& table, ServiceName const& service) const {
+        auto const& sites = before_.sites_with(service);
+        auto const& routes_after = after_.database(table).routes;
+        // A name that only a corrected route had is not shown to exist.
+        if (sites.empty() && routes_after.named(service.text()).empty()) return {};
+        std::set<BrokerIdentifier> identifiers;
+        for (auto const& site : sites) identifiers.insert(*before_.database(site).service_broker_guid);
+        for (auto const& route : before_.database(table).routes.named(service.text()).all())
+            if (route.broker_instance) identifiers.insert(*route.broker_instance);
+
+        std::vector<std::optional<std::string>> origins = {table.database};
+        if (table.database == "msdb") origins.emplace_back();
+        std::vector<Message> messages;
+        for (auto const& origin : origins) {
+            messages.push_back({origin, SentBy::initiator, service});
+            for (auto const& identifier : identifiers)
+                for (auto const side : {SentBy::initiator, SentBy::target})
+                    messages.push_back({origin, side, service, identifier});
+        }
+        return messages;
+    }
+
+    [[nodiscard]] bool harms(Conversation const& conversation) const {
+        auto const was = round_trip(before_, conversation);
+        if (was.is_blocked()) return false;
+        auto const is = round_trip(after_, conversation);
+        return is.is_blocked() || diverts(was.outward(), is.outward(), before_);
+    }
+
+    // A message without an identifier may gain a destination only if a route of `routed` names that database
+    // for the service: such routes declare their databases interchangeable (MATCH-3).
+    [[nodiscard]] bool diverts(Walk const& was, Walk const& is, Estate const& routed) const {
+        Arrivals const old_ends(was);
+        Arrivals const new_ends(is);
+        if (!std::includes(new_ends.sites.begin(), new_ends.sites.end(), old_ends.sites.begin(),
+                           old_ends.sites.end()) ||
+            !std::includes(new_ends.exits.begin(), new_ends.exits.end(), old_ends.exits.begin(),
+                           old_ends.exits.end()))
+            return true;
+        if (was.is_blocked() || (old_ends.sites.empty() && old_ends.exits.empty())) return false;
+        return is.is_blocked() || any_of(new_ends.sites, [&](Site const& site) {
+                   return !old_ends.sites.contains(site) &&
+                          !is_named_by_route(routed, was.message.to_service_name, site);
+               });
+    }
+
+    [[nodiscard]] bool is_named_by_route(Estate const& estate, ServiceName const& service,
+                                         Site const& site) const {
+        auto const& identifier = *estate.database(site).service_broker_guid;
+        auto const names_it = [&](Site const& table) {
+            return !estate.database(table).routes.named(service.text()).with_identifier(identifier).empty();
+        };
+        return any_of(values_of(estate.index().tables, service.text()), names_it) ||
+               any_of(values_of(changed_tables_, service), names_it);
+    }
+
+    [[nodiscard]] std::string describe(ServerId server, Message const& message) const {
+        return fmt::format("This would divert or block messages for '{}' from {} on {}, which arrive now.",
+                           message.to_service_name.text(), message.origin_database.value_or("other servers"),
+                           before_.server(server).name);
+    }
+
+    Estate const& before_;
+    Estate const& after_;
+    // By service: the tables whose decisions can change, and those among them that get another route.
+    std::map<ServiceName, std::set<Site>> affected_;
+    std::map<ServiceName, std::set<Site>> changed_tables_;
+};
+
+}  // namespace
+
+std::optional<std::string> find_harm(Estate const& before, Estate const& after,
+                                     std::vector<PlannedFix> const& fixes) {
+    HarmSearch search(before, after);
+    for (auto const& one : fixes) search.add(one);
+    return search.run();
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,17 @@
+// Whether fixes break anything that worked.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "diagnosis/fixes/apply.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// Describes a message that arrived before the fixes and no longer arrives in the same database. Covers the
+/// known conversations, and messages from any database to any service and broker identifier of the estate.
+std::optional<std::string> find_harm(Estate const& before, Estate const& after,
+                                     std::vector<PlannedFix> const& fixes);
+
+}  // namespace ssbroute::diagnosis

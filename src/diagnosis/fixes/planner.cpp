@@ -1,0 +1,249 @@
+// Conversations are repaired in batches, because each change to a server means rebuilding its instance. A
+// batch that does harm is split until the harmful fix stands alone.
+#include "diagnosis/fixes/planner.hpp"
+
+#include <fmt/format.h>
+#include <map>
+#include <numeric>
+#include <set>
+#include <utility>
+
+#include "diagnosis/causes/cause.hpp"
+#include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/harm.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+using Batch = std::vector<std::size_t>;
+
+// Equal for changes that differ at most in the name of a new route.
+std::string effect_key(std::string const& server, sql::Change change, UtcTime now) {
+    if (auto* create = std::get_if<sql::CreateRoute>(&change)) create->route.name.clear();
+    return fmt::format("{}\n{}\n{}", server, sql::database_of(change), sql::statement(change, now));
+}
+
+// Equal for changes to the same route or setting.
+std::string object_key(PlannedFix const& one, UtcTime now) {
+    auto const& change = one.fix.change;
+    auto const* route = resulting_route(change);
+    return fmt::format("{}\n{}\n{}", one.server, sql::database_of(change),
+                       route != nullptr ? folded(route->name) : sql::statement(change, now));
+}
+
+// A second change to a route is folded into the first, so that no statement undoes another.
+std::vector<PlannedFix> merged(std::vector<PlannedFix> const& fixes, UtcTime now) {
+    std::vector<PlannedFix> result;
+    std::map<std::string, std::size_t> positions;
+    for (auto const& one : fixes) {
+        auto const [position, is_new] = positions.try_emplace(object_key(one, now), result.size());
+        if (is_new) {
+            result.push_back(one);
+            continue;
+        }
+        auto& first = result[position->second];
+        if (auto* create = std::get_if<sql::CreateRoute>(&first.fix.change))
+            create->route = *resulting_route(one.fix.change);
+        if (auto* alter = std::get_if<sql::AlterRoute>(&first.fix.change))
+            alter->after = *resulting_route(one.fix.change);
+        first.reason += " " + one.reason;
+        add_note(first.fix, one.fix.note);
+    }
+    return result;
+}
+
+class Planner {
+public:
+    Planner(Estate const& estate, std::span<Conversation const> conversations, PlanOptions const& options)
+        : conversations_(conversations),
+          options_(options),
+          plan_{estate},
+          positions_(conversations.size()),
+          objections_(conversations.size()) {
+        plan_.causes.resize(conversations.size());
+    }
+
+    Plan run() && {
+        Batch pending(conversations_.size());
+        std::iota(pending.begin(), pending.end(), std::size_t{0});
+        // A fix that was rejected can become acceptable once others are in place.
+        for (bool progressed = true; progressed; pending = std::exchange(rejected_, {})) {
+            auto const accepted_before = accepted_.size();
+            settle(pending);
+            progressed = accepted_.size() > accepted_before;
+        }
+        for (std::size_t index = 0; index < conversations_.size(); ++index) grade(index);
+        plan_.verified = merged(plan_.verified, now());
+        return std::move(plan_);
+    }
+
+private:
+    struct Trial {
+        Estate estate;
+        std::vector<PlannedFix> fixes = {};
+        std::set<std::string> effects = {};
+        // The conversations that proposed a fix, and those among them that are still blocked.
+        Batch treated = {};
+        std::set<std::size_t> uncured = {};
+        std::optional<std::string> objection = {};
+    };
+    struct Round {
+        std::vector<PlannedFix> fixes = {};
+        std::set<std::string> effects = {};
+        std::set<std::string> objects = {};
+    };
+
+    [[nodiscard]] UtcTime now() const { return plan_.fixed.now(); }
+
+    void settle(Batch const& batch) {
+        auto trial = try_fixes(batch);
+        auto& treated = trial.treated;
+        if (treated.empty()) return;
+        if (!trial.objection && !trial.uncured.empty()) {
+            for (auto const index : trial.uncured)
+                reject(index, "This alone does not complete the round trip.");
+            std::erase_if(treated, [&](std::size_t index) { return trial.uncured.contains(index); });
+            return settle(treated);
+        }
+        if (!trial.objection) trial.objection = find_harm(plan_.fixed, trial.estate, trial.fixes);
+        if (!trial.objection) {
+            plan_.fixed = std::move(trial.estate);
+            plan_.verified.insert(plan_.verified.end(), trial.fixes.begin(), trial.fixes.end());
+            accepted_.merge(trial.effects);
+        } else if (treated.size() == 1) {
+            reject(treated.front(), *trial.objection);
+        } else {
+            auto const middle = treated.begin() + static_cast<std::ptrdiff_t>(treated.size() / 2);
+            settle(Batch(treated.begin(), middle));
+            settle(Batch(middle, treated.end()));
+        }
+    }
+
+    void reject(std::size_t index, std::string objection) {
+        objections_[index] = std::move(objection);
+        rejected_.push_back(index);
+    }
+
+    // Walks and applies fixes until none is new. No effect is applied twice, so this ends.
+    Trial try_fixes(Batch const& batch) {
+        Trial trial{plan_.fixed};
+        Round round;
+        for (auto const index : batch)
+            if (examine(index, trial, round)) trial.treated.push_back(index);
+        while (!round.fixes.empty()) {
+            auto changed = with_fixes(trial.estate, round.fixes);
+            if (!changed) {
+                trial.objection = fmt::format("This could not be verified: {}.", changed.error().message);
+                break;
+            }
+            trial.estate = std::move(*changed);
+            trial.fixes.insert(trial.fixes.end(), round.fixes.begin(), round.fixes.end());
+            trial.effects.merge(round.effects);
+            trial.uncured.clear();
+            round = {};
+            for (auto const index : trial.treated) examine(index, trial, round);
+        }
+        return trial;
+    }
+
+    // Returns whether the conversation has a fix to try.
+    bool examine(std::size_t index, Trial& trial, Round& round) {
+        if (options_.progress) options_.progress(index, conversations_.size());
+        auto const& conversation = conversations_[index];
+        auto const trip = round_trip(trial.estate, conversation, options_.limits);
+        bool has_candidate = false;
+        for (auto const& walk : trip.walks)
+            for (auto const& hop : walk.hops) {
+                if (!hop.is_blocked()) continue;
+                trial.uncured.insert(index);
+                auto cause = cause_of({trial.estate, conversation, trip, walk, hop});
+                if (options_.is_ignored && options_.is_ignored(index, cause)) cause.fix.reset();
+                if (propose(cause, trial, round)) has_candidate = true;
+                record(index, std::move(cause));
+            }
+        return has_candidate;
+    }
+
+    bool propose(Diagnostic const& cause, Trial const& trial, Round& round) const {
+        if (!cause.fix || cause.fix->grade != sql::Grade::verified) return false;
+        auto effect = effect_key(cause.fix_server, cause.fix->change, now());
+        if (trial.effects.contains(effect) || accepted_.contains(effect)) return false;
+        PlannedFix planned{trial.estate.index().servers.at(cause.fix_server), cause.message, *cause.fix};
+        for (auto const& one : cause.assumptions)
+            add_note(planned.fix, fmt::format("(Assumption: {})", one.sentence));
+        // A different change to the same object waits for the next round.
+        if (!round.effects.contains(effect) && round.objects.insert(object_key(planned, now())).second) {
+            round.effects.insert(std::move(effect));
+            round.fixes.push_back(std::move(planned));
+        }
+        return true;
+    }
+
+    void record(std::size_t index, Diagnostic cause) {
+        auto& causes = plan_.causes[index];
+        auto const [position, is_new] = positions_[index].try_emplace(problem_key(cause), causes.size());
+        if (is_new)
+            causes.push_back(std::move(cause));
+        else
+            causes[position->second] = std::move(cause);
+    }
+
+    void grade(std::size_t index) {
+        for (auto& cause : plan_.causes[index]) {
+            if (!cause.fix || cause.fix->grade != sql::Grade::verified) continue;
+            if (accepted_.contains(effect_key(cause.fix_server, cause.fix->change, now()))) continue;
+            if (round_trip(plan_.fixed, conversations_[index], options_.limits).is_blocked()) {
+                leave_to_user(*cause.fix, objections_[index]);
+            } else {
+                cause.fix.reset();
+                cause.advice = "The verified fix for another problem solves this one too.";
+            }
+        }
+    }
+
+    std::span<Conversation const> conversations_;
+    PlanOptions const& options_;
+    Plan plan_;
+    std::vector<std::map<std::string, std::size_t>> positions_;  // of each conversation's causes, by problem
+    std::vector<std::string> objections_;
+    std::set<std::string> accepted_;  // effects
+    Batch rejected_;
+};
+
+}  // namespace
+
+std::string problem_key(Diagnostic const& diagnostic) {
+    return diagnostic.server + '\0' + diagnostic.database + '\0' + diagnostic.message;
+}
+
+Plan plan_fixes(Estate const& estate, std::span<Conversation const> conversations,
+                PlanOptions const& options) {
+    return Planner(estate, conversations, options).run();
+}
+
+sql::FixPlan script_plan(Plan const& plan, std::vector<Diagnostic const*> const& reported) {
+    auto const& estate = plan.fixed;
+    sql::FixPlan script{.has_several_servers = estate.size() > 1};
+    std::set<std::string> listed_already;
+    for (auto const& one : plan.verified) {
+        auto const& server = estate.server(one.server);
+        script.steps.push_back({server.connection_name(), one.reason, one.fix});
+        listed_already.insert(effect_key(server.name, one.fix.change, estate.now()));
+    }
+    for (auto const* one : reported) {
+        if (one->fix && one->fix->grade == sql::Grade::verified) continue;
+        auto key = one->fix ? effect_key(one->fix_server, one->fix->change, estate.now()) : problem_key(*one);
+        if (!listed_already.insert(std::move(key)).second) continue;
+        if (one->fix)
+            script.steps.push_back(
+                {estate.server(estate.index().servers.at(one->fix_server)).connection_name(), one->message,
+                 *one->fix});
+        else
+            script.remaining.push_back(
+                fmt::format("{}{}{}{}", script.has_several_servers ? one->server + ": " : "", one->message,
+                            one->advice.empty() ? "" : " ", one->advice));
+    }
+    return script;
+}
+
+}  // namespace ssbroute::diagnosis

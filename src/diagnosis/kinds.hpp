@@ -1,0 +1,122 @@
+// The catalog of diagnostics.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "model/severity.hpp"
+
+namespace ssbroute::diagnosis {
+
+enum class Kind : std::uint8_t {
+    // Definitions.
+    empty_option,
+    overlong_option,
+    incomplete_mirrored_route,
+    identifier_without_service_name,
+    mirrored_special_address,
+    malformed_address,
+    port_missing,
+    transport_with_service_name,
+    lifetime_out_of_range,
+    mirror_address_repeats_address,
+    dynamic_routing_with_identifier,
+    duplicate_route_name,
+    similar_route_names,
+    identifier_is_no_guid,
+    port_of_database_engine,
+    // Routes that are not chosen.
+    expired_route,
+    route_expires_soon,
+    duplicate_route,
+    different_mirror_addresses,
+    hidden_by_mirrored_route,
+    hidden_by_local_route,
+    hidden_by_network_route,
+    hidden_by_dynamic_routing,
+    // Services of the instance.
+    local_route_for_absent_service,
+    local_route_with_unknown_identifier,
+    local_route_to_database_without_service,
+    identifier_hides_local_service,
+    network_route_hides_local_service,
+    auto_created_local_missing,
+    auto_created_local_altered,
+    service_in_several_databases,
+    target_without_contract,
+    disabled_broker,
+    disabled_msdb,
+    // Names.
+    similar_service_names,
+    service_name_is_route_name,
+    // Addresses.
+    load_balancing_by_name_only,
+    identifier_at_several_addresses,
+    own_address,
+    own_address_without_delivery,
+    transport_without_address,
+    // Forwarding.
+    forwarding_disabled,
+    open_relay,
+    forwarding_to_itself,
+    // Several instances.
+    forwarding_loop,
+    no_delivery_elsewhere,
+    no_way_back,
+    // On a message's path.
+    broker_disabled,
+    route_for_another_service,
+    route_for_another_identifier,
+    route_expired,
+    route_in_another_database,
+    route_with_wrong_address,
+    route_missing,
+    service_missing,
+    message_to_another_service,
+    message_to_another_identifier,
+    duplicate_broker_identifier,
+    // Outside the routing rules.
+    endpoint_stopped,
+    endpoint_missing,
+    replica_port_differs,
+    service_without_contract,
+    contract_not_accepted,
+    queue_disabled,
+    master_key_missing,
+    cross_database_not_trusted,
+    invalid_database_owner,
+    reported_by_the_server,
+    // Reasons why the outcome is not known.
+    status_disagrees,
+    waiting_for_dynamic_routing,
+    server_not_given,
+    not_given,
+};
+
+struct KindEntry {
+    Kind kind = {};
+    std::string_view id;
+    /// The default severity in `lint`. In `where`, everything that blocks a message is an error.
+    Severity severity = {};
+    std::string_view sentence;
+    /// The usual fix.
+    std::string_view remedy;
+    /// The rules and readings behind it (spec/routing.md, spec/readings.md), padded with empty entries.
+    std::array<std::string_view, 4> rules;
+};
+
+/// In the order of the enumeration.
+std::span<KindEntry const> kinds();
+KindEntry const& entry(Kind kind);
+std::string_view id(Kind kind);
+std::optional<Kind> kind_with_id(std::string_view wanted);
+std::vector<std::string_view> rules_of(Kind kind);
+
+/// The cause that `where` reports when the fault behind a finding of a table check blocks a message.
+std::optional<Kind> cause_behind(Kind finding);
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,86 @@
+#include "diagnosis/question.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+#include <utility>
+
+#include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+Error unknown_database(Estate const& estate, std::string const& name) {
+    constexpr std::size_t most_examples = 8;
+    std::vector<std::string> known;
+    for (ServerId id = 0; id < estate.size(); ++id)
+        for (auto const& database : estate.routing(id).databases())
+            if (known.size() < most_examples) add_once(known, database.name);
+    return {"--from " + name,
+            fmt::format("the input has no such database; it includes {}", fmt::join(known, ", "))};
+}
+
+bool mentions(Database const& database, std::vector<std::string_view> const& services) {
+    return any_of(services, [&](std::string_view name) {
+        return !database.routes.named(name).empty() || has_service(database, ServiceName(std::string(name)));
+    });
+}
+
+// An empty origin means "from outside". Database names are case-insensitive under most collations.
+std::vector<std::optional<std::string>> origins_on(Instance const& instance, Message const& message,
+                                                   std::vector<std::string_view> const& spellings) {
+    if (auto const& name = message.origin_database) {
+        if (instance.database(*name) != nullptr) return {name};
+        for (auto const& database : instance.databases())
+            if (ascii::equal_without_case(database.name, *name)) return {database.name};
+        return {};
+    }
+    std::vector<std::optional<std::string>> origins = {std::nullopt};
+    for (auto const& database : instance.databases())
+        if (&database != &instance.msdb() && mentions(database, spellings))
+            origins.emplace_back(database.name);
+    return origins;
+}
+
+// The service that the known conversations of this kind come from, if they agree.
+std::optional<ServiceName> usual_sender(Estate const& estate, Conversation const& asked) {
+    std::set<ServiceName> senders;
+    for (auto const index :
+         values_of(estate.index().conversations_to, asked.message.to_service_name.text())) {
+        auto const& known = estate.index().conversations[index];
+        if (known.server == asked.server && known.message.origin_database == asked.message.origin_database &&
+            known.from_service)
+            senders.insert(*known.from_service);
+    }
+    return senders.size() == 1 ? std::optional(*senders.begin()) : std::nullopt;
+}
+
+}  // namespace
+
+Expected<std::vector<Conversation>> conversations_asked(Estate const& estate, Question const& question) {
+    auto const& message = *question.message;
+    auto spellings = estate.service_names().look_alikes(message.to_service_name.text());
+    spellings.emplace_back(message.to_service_name.text());
+    std::vector<Conversation> asked;
+    for (ServerId id = 0; id < estate.size(); ++id)
+        for (auto& origin : origins_on(estate.routing(id), message, spellings)) {
+            Conversation one{id, message, question.from_service};
+            one.message.origin_database = std::move(origin);
+            if (!one.from_service) one.from_service = usual_sender(estate, one);
+            asked.push_back(std::move(one));
+        }
+    if (asked.empty()) return tl::unexpected(unknown_database(estate, message.origin_database.value_or("")));
+    if (auto const& service = question.from_service) {
+        std::erase_if(asked, [&](Conversation const& one) {
+            auto const& origin = one.message.origin_database;
+            return !origin || !has_service(estate.database({one.server, *origin}), *service);
+        });
+        if (asked.empty())
+            return tl::unexpected(Error{"--from-service " + service->text(),
+                                        "the sending database has no such service in the input"});
+    }
+    return asked;
+}
+
+}  // namespace ssbroute::diagnosis

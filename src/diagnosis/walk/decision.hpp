@@ -1,0 +1,39 @@
+// One routing decision, as the walk needs it from the oracle.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/outcome.hpp"
+#include "model/scenario.hpp"
+#include "oracle/limits.hpp"
+#include "routing/rule.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// What was found in one routing table.
+struct TableLookup {
+    /// Empty if the decision ended before any table was searched.
+    std::string table = {};
+    std::optional<Route> route = {};
+    /// No route matched by service name.
+    bool is_unnamed = false;
+};
+
+struct Decision {
+    Outcome outcome = Delay{};
+    TableLookup lookup = {};
+    /// The lookup in the sender's table, if its route led back to the same server (LOOP-1).
+    std::optional<TableLookup> looped = {};
+    Rule last_rule = {};
+    /// The outcome depends on the server not having the service.
+    bool misses_service = false;
+    /// The identifier for which LOCATE-1 found no database.
+    std::optional<BrokerIdentifier> unlocated = {};
+};
+
+/// Every permitted outcome, once for each route that leads to it. Fails if there are too many.
+Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Limits const& limits);
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,133 @@
+#include "diagnosis/walk/gaps.hpp"
+
+#include <fmt/format.h>
+
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+constexpr auto export_the_primary = "Add an export of the server that has the primary or principal role.";
+
+// The database that would decide the matter is a standby, or could not be read.
+std::optional<Gap> inaccessible_database(Estate const& estate, Addressee const& addressee, ServerId id) {
+    auto const& server = estate.server(id);
+    for (auto const& [name, facts] : server.background.facts.databases) {
+        if (!facts.is_unreadable && !facts.role) continue;
+        auto const* database = server.instance.database(name);
+        if (database == nullptr) continue;
+        bool const may_be_meant = addressee.identifier && server.knows_identifier(name)
+                                      ? addressee.identifier == database->service_broker_guid
+                                      : facts.is_unreadable || has_service(*database, addressee.service);
+        if (may_be_meant && server.is_standby(name))
+            return Gap{fmt::format("Service '{}' may be in database {}, which is a standby on this server.",
+                                   addressee.service.text(), name),
+                       export_the_primary};
+        if (may_be_meant && facts.is_unreadable)
+            return Gap{fmt::format("Service '{}' may be in database {}, which could not be read.",
+                                   addressee.service.text(), name),
+                       "Export the server again while that database is accessible."};
+    }
+    return std::nullopt;
+}
+
+bool depends_on(TableLookup const& lookup, Assumption const& assumption) {
+    return ascii::equal_without_case(lookup.table, assumption.database) &&
+           (assumption.unknown == Unknown::statement || lookup.is_unnamed);
+}
+
+bool depends_on(Decision const& decision, Assumption const& assumption) {
+    if (assumption.unknown == Unknown::services) return decision.misses_service;
+    if (assumption.unknown == Unknown::port) return decision.looped.has_value();
+    return assumption.database.empty() || depends_on(decision.lookup, assumption) ||
+           (decision.looped && depends_on(*decision.looped, assumption));
+}
+
+}  // namespace
+
+Database const* presumed_database(Estate const& estate, Walk const& walk, Hop const& hop) {
+    auto const& identifier = hop.decision.unlocated;
+    if (!identifier || !identifier->is_guid() || is_stand_in(*identifier) ||
+        !estate.sites_with(*identifier).empty())
+        return nullptr;
+    for (auto const* database :
+         estate.routing(hop.server).databases_with_service(walk.message.to_service_name))
+        if (!estate.server(hop.server).knows_identifier(database->name) &&
+            (!walk.intended || *walk.intended == Site{hop.server, database->name}))
+            return database;
+    return nullptr;
+}
+
+Gap identifier_gap(std::string const& database, BrokerIdentifier const& identifier) {
+    return {
+        fmt::format("The service_broker_guid of database {} was not given. Delivery works only if it is {}.",
+                    database, identifier.text()),
+        "Add an export of sys.databases."};
+}
+
+std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop) {
+    auto const& server = estate.server(hop.server);
+    auto const rule = hop.decision.last_rule;
+    auto const& origin = walk.message.origin_database;
+    if (rule == Rule::enabled_2 && server.is_standby(*origin))
+        return Gap{fmt::format("Database {} is a standby on this server, so it sends nothing here.", *origin),
+                   export_the_primary};
+    if (rule == Rule::enabled_2 || rule == Rule::enabled_3) return std::nullopt;
+    if (is_known_to_be(server.background.facts.login_sees_everything, false))
+        return Gap{"The login that made the export cannot see all routes and services.",
+                   "Export the server again as a member of sysadmin."};
+    if (auto const& table = hop.decision.lookup.table; server.facts(table).is_unreadable)
+        return Gap{fmt::format("The routes of database {} could not be read.", table),
+                   "Export the server again while that database is accessible."};
+
+    auto const addressee = walk.addressee(hop);
+    auto const destinations = destinations_of(estate, addressee);
+    if (any_of(destinations.sites, [&](Site const& site) { return site.server == hop.server; }))
+        return std::nullopt;
+    if (rule == Rule::forward_1 && !server.knows_forwarding())
+        return Gap{
+            "The message has to be forwarded, and the endpoint's MESSAGE_FORWARDING setting was not given.",
+            "Add an export of sys.service_broker_endpoints."};
+    if (rule == Rule::match_4)
+        return Gap{
+            fmt::format("Database {} has no route for '{}', so the message waits for the dynamic routing "
+                        "service to supply one.",
+                        hop.decision.lookup.table, addressee.service.text()),
+            "If it keeps waiting, check that service or create a static route.",
+            Kind::waiting_for_dynamic_routing};
+    if (destinations.sites.empty() && hop.decision.misses_service)
+        return inaccessible_database(estate, addressee, hop.server);
+    return std::nullopt;
+}
+
+Assumed assumed_on(Server const& server, Assumption const& assumption) {
+    return {id(assumption.unknown), server.name, assumption.database, assumption.sentence};
+}
+
+std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
+    std::vector<Assumed> found;
+    auto const& server = estate.server(hop.server);
+    for (auto const& one : server.background.assumptions)
+        if (depends_on(hop.decision, one)) found.push_back(assumed_on(server, one));
+    if (!hop.link || !hop.link->to) return found;
+
+    auto const& next = estate.server(hop.link->to->server);
+    auto const used = host_and_port(hop.link->address.text());
+    if (!next.port() && used.port && hop.ending == Ending::none)
+        found.push_back(
+            {id(Unknown::port), next.name, "",
+             fmt::format("The endpoint's port was not given and is assumed to be {}.", *used.port)});
+    if (hop.link->to->is_by_short_name)
+        found.push_back({"host-name-assumed", next.name, "",
+                         fmt::format("{} is assumed to be another name for {}.", used.host, next.name)});
+    return found;
+}
+
+bool has_only_assumed_routes(Server const& server, Database const& database) {
+    return database.routes.size() == 1 && !database.routes.unnamed().without_identifier().local().empty() &&
+           server.assumed(Unknown::routes, database.name) != nullptr;
+}
+
+}  // namespace ssbroute::diagnosis

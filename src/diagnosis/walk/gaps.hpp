@@ -1,0 +1,27 @@
+// Where a hop depends on something that the input does not give.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "diagnosis/walk/walk.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// The database that may well have the identifier that a hop could not locate; nullptr if there is none.
+Database const* presumed_database(Estate const& estate, Walk const& walk, Hop const& hop);
+Gap identifier_gap(std::string const& database, BrokerIdentifier const& identifier);
+
+/// Why a delay or drop may be an artifact of incomplete input. Empty if the input supports it.
+std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop);
+
+/// The defaults on which the outcome of a hop depends.
+std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop);
+
+Assumed assumed_on(Server const& server, Assumption const& assumption);
+
+/// Whether no route of the database was given at all.
+bool has_only_assumed_routes(Server const& server, Database const& database);
+
+}  // namespace ssbroute::diagnosis

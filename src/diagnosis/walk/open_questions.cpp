@@ -1,0 +1,85 @@
+#include "diagnosis/walk/open_questions.hpp"
+
+#include <fmt/format.h>
+#include <utility>
+
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/gaps.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+Diagnostic unanswered(Server const& server, Gap gap) {
+    return {gap.kind, Severity::note, server.name, {}, {}, std::move(gap.sentence), std::move(gap.advice)};
+}
+
+Gap server_not_given(TripHop const& at) {
+    auto const& address = at.hop.link->address.text();
+    Gap gap{fmt::format("The server at {} was not given.", address), "", Kind::server_not_given};
+    auto const sites = at.destinations().sites;
+    if (sites.empty() || sites.front().server == at.hop.server) return gap;
+    auto const& name = at.estate.server(sites.front().server).name;
+    gap.advice = fmt::format(
+        "Service '{}' is on {}. If {} is another name for that server, add it as an alias. Otherwise check "
+        "route {}.",
+        at.service().text(), name, host_and_port(address).host, at.lookup.route->name);
+    return gap;
+}
+
+// Scripts that name no server are read into one, which makes every service look local.
+std::optional<Gap> merged_scripts(TripHop const& at) {
+    if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.answers) return std::nullopt;
+    auto const& origin = *at.walk.message.origin_database;
+    auto const& unnamed = at.server().background.facts.unnamed_scripts;
+    auto const& from = at.server().facts(origin).place.file;
+    auto const& to = at.server().facts(at.hop.database).place.file;
+    if (from == to || from.empty() || to.empty() || (!is_one_of(from, unnamed) && !is_one_of(to, unnamed)))
+        return std::nullopt;
+    return Gap{fmt::format("Delivery assumes that {} and {} describe the same server.", from, to),
+               "Name the server of each file to confirm that, or to keep them apart."};
+}
+
+}  // namespace
+
+std::optional<Diagnostic> open_question(TripHop const& at) {
+    bool const leaves = at.hop.ending == Ending::leaves;
+    auto gap = leaves ? server_not_given(at) : at.hop.gap;
+    if (!gap) gap = merged_scripts(at);
+    if (!gap) return std::nullopt;
+    auto found = unanswered(at.server(), std::move(*gap));
+    found.leg = at.walk.leg;
+    if (leaves) found.unknown_address = at.hop.link->address.text();
+    return found;
+}
+
+std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const& conversation,
+                                       RoundTrip const& trip) {
+    std::vector<Diagnostic> found;
+    for (auto const& walk : trip.walks)
+        for (auto const& hop : walk.hops)
+            if (auto question = open_question({estate, conversation, trip, walk, hop}))
+                found.push_back(std::move(*question));
+    if (trip.is_blocked()) return found;
+
+    for (auto const& walk : trip.walks)
+        for (auto const& hop : walk.hops) {
+            auto const& server = estate.server(hop.server);
+            if ((hop.previous || hop.ending == Ending::none) && !server.endpoint().state)
+                found.push_back(
+                    unanswered(server, {"The state of the Service Broker endpoint was not given."}));
+            if (server.assumed(Unknown::statement, hop.decision.lookup.table) != nullptr)
+                found.push_back(
+                    unanswered(server, {"A statement that could not be evaluated may change the routes."}));
+            if (!hop.gap && is_known_to_be(server.background.facts.login_sees_everything, false))
+                found.push_back(
+                    unanswered(server, {"The export may lack routes that its login cannot see."}));
+        }
+    if (trip.is_sender_unknown)
+        found.push_back(
+            unanswered(estate.server(conversation.server),
+                       {"The sending service was not given, so its return route was not checked."}));
+    return found;
+}
+
+}  // namespace ssbroute::diagnosis

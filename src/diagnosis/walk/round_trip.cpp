@@ -1,0 +1,132 @@
+#include "diagnosis/walk/round_trip.hpp"
+
+#include <fmt/format.h>
+#include <set>
+#include <utility>
+
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/gaps.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+// A queue export or a question alone says nothing about routes, so their absence is not a finding.
+void excuse_missing_routes(Estate const& estate, Conversation const& conversation, Walk& outward) {
+    auto const source = conversation.dialog.source;
+    auto const& origin = estate.database({conversation.server, *conversation.message.origin_database});
+    auto const is_local = [&](Site const& site) { return site.server == conversation.server; };
+    auto& hop = outward.hops.front();
+    if (source == MessageSource::dialog || source == MessageSource::event_notification ||
+        hop.ending != Ending::not_routed || hop.decision.last_rule != Rule::choose_5 ||
+        !has_only_assumed_routes(estate.server(conversation.server), origin) ||
+        any_of(estate.sites_with(outward.message.to_service_name), is_local))
+        return;
+    hop.ending = Ending::undecided;
+    hop.gap = Gap{fmt::format("The routes of database {} were not given.", origin.name),
+                  "Add an export of sys.routes, or the script that creates the routes."};
+}
+
+class ReturnLeg {
+public:
+    ReturnLeg(Estate const& estate, Site sender, Walk const& outward, std::size_t delivery,
+              Limits const& limits)
+        : estate_(estate),
+          limits_(limits),
+          sender_(std::move(sender)),
+          delivery_(delivery),
+          receiver_{outward.hops[delivery].server, outward.hops[delivery].database},
+          side_(outward.message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator) {}
+
+    // If the sender's identifier was not given, it can be any that the return routes have.
+    [[nodiscard]] Walk to(ServiceName const& service) const {
+        auto first = walk(service, *estate_.database(sender_).service_broker_guid);
+        if (!first.is_blocked() || estate_.server(sender_.server).knows_identifier(sender_.database))
+            return first;
+        auto const candidates = unclaimed_identifiers(first);
+        for (auto const& identifier : candidates) {
+            auto other = walk(service, identifier);
+            bool const heads_back = any_of(other.hops, [&](Hop const& hop) {
+                return hop.link && hop.link->to && hop.link->to->server == sender_.server;
+            });
+            if (heads_back) return other;
+            if (!other.is_blocked()) first = std::move(other);
+        }
+        return first;
+    }
+
+    // The first walk that is not blocked, or else the first.
+    [[nodiscard]] Walk to_any(std::vector<ServiceName const*> const& services) const {
+        auto first = to(*services.front());
+        if (!first.is_blocked()) return first;
+        // All services for which no route exists anywhere fare alike.
+        bool tried_unrouted = false;
+        for (auto const* service : services) {
+            if (!estate_.index().tables.contains(service->text()) && std::exchange(tried_unrouted, true))
+                continue;
+            auto other = to(*service);
+            if (!other.is_blocked()) return other;
+            if (other.hops.front().link && !first.hops.front().link) first = std::move(other);
+        }
+        return first;
+    }
+
+private:
+    [[nodiscard]] Walk walk(ServiceName const& service, BrokerIdentifier const& identifier) const {
+        auto const leg = receiver_.server == sender_.server ? Leg::reply : Leg::acknowledgement;
+        return walk_from(estate_, receiver_.server,
+                         {{receiver_.database, side_, service, identifier}, sender_, leg, delivery_},
+                         limits_);
+    }
+
+    [[nodiscard]] std::vector<BrokerIdentifier> unclaimed_identifiers(Walk const& blocked) const {
+        std::vector<BrokerIdentifier> found;
+        for (auto const& hop : blocked.hops) {
+            if (hop.decision.lookup.table.empty()) continue;
+            auto const& routes = estate_.database({hop.server, hop.decision.lookup.table}).routes;
+            for (auto const& set : routes.named(blocked.message.to_service_name.text()).by_identifier())
+                if (auto const& one = *set.all().front().broker_instance; estate_.sites_with(one).empty())
+                    found.push_back(one);
+        }
+        return found;
+    }
+
+    Estate const& estate_;
+    Limits const& limits_;
+    Site sender_;
+    std::size_t delivery_;
+    Site receiver_;
+    SentBy side_;
+};
+
+}  // namespace
+
+bool RoundTrip::is_blocked() const {
+    return any_of(walks, [](Walk const& walk) { return walk.is_blocked(); });
+}
+
+RoundTrip round_trip(Estate const& estate, Conversation const& conversation, Limits const& limits) {
+    RoundTrip trip;
+    trip.walks.push_back(walk_from(estate, conversation.server, {conversation.message}, limits));
+    if (!conversation.message.origin_database) return trip;
+    excuse_missing_routes(estate, conversation, trip.walks.front());
+
+    Site const sender{conversation.server, *conversation.message.origin_database};
+    std::set<Site> receivers;
+    for (std::size_t index = 0; index < trip.outward().hops.size(); ++index) {
+        auto const& hop = trip.outward().hops[index];
+        if (hop.ending != Ending::delivered || !receivers.insert({hop.server, hop.database}).second) continue;
+        ReturnLeg const leg(estate, sender, trip.outward(), index, limits);
+        if (conversation.from_service) {
+            trip.walks.push_back(leg.to(*conversation.from_service));
+            continue;
+        }
+        // Within a server no acknowledgement is routed, so the message arrives whoever sent it.
+        if (hop.server == sender.server) continue;
+        auto const services = user_services(estate.database(sender));
+        trip.is_sender_unknown = services.size() != 1;
+        if (!services.empty()) trip.walks.push_back(leg.to_any(services));
+    }
+    return trip;
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,149 @@
+#include "diagnosis/walk/walk.hpp"
+
+#include <fmt/format.h>
+#include <set>
+#include <utility>
+
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/gaps.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+std::vector<Address> next_addresses(Outcome const& outcome) {
+    auto const both = [](auto const& to) {
+        return to.mirror_address ? std::vector{to.address, *to.mirror_address} : std::vector{to.address};
+    };
+    if (auto const* send = std::get_if<Send>(&outcome)) return both(*send);
+    if (auto const* forward = std::get_if<Forward>(&outcome)) return both(*forward);
+    return {};
+}
+
+class Walker {
+public:
+    Walker(Estate const& estate, Walk& walk, Limits const& limits)
+        : estate_(estate), walk_(walk), limits_(limits) {}
+
+    // Depth first, so that a hop to a server on the current path is a loop.
+    void run(ServerId start) {
+        enter(start, std::nullopt);
+        while (!path_.empty()) {
+            auto& visit = path_.back();
+            if (visit.next_hop == visit.end) {
+                on_path_.erase(visit.server);
+                path_.pop_back();
+                continue;
+            }
+            auto const index = visit.next_hop++;
+            auto& hop = walk_.hops[index];
+            if (hop.ending != Ending::none) continue;
+            auto const next = hop.link->to->server;
+            if (on_path_.contains(next))
+                hop.ending = Ending::loop;
+            else if (!visited_.contains(next))
+                enter(next, index);
+        }
+    }
+
+private:
+    struct Visit {
+        ServerId server;
+        std::size_t next_hop;
+        std::size_t end;
+    };
+
+    void enter(ServerId server, std::optional<std::size_t> previous) {
+        auto message = walk_.message;
+        if (previous) message.origin_database.reset();
+        if (!message.origin_database) {
+            visited_.insert(server);
+            on_path_.insert(server);
+        }
+        auto const first = walk_.hops.size();
+        auto decisions =
+            Scenario::create(estate_.routing(server), std::move(message), estate_.now())
+                .and_then([&](Scenario const& one) { return permitted_decisions(one, limits_); });
+        if (decisions) {
+            for (auto& decision : *decisions) follow({server, previous, std::move(decision)});
+        } else {
+            Hop hop{server, previous, {}, Ending::undecided};
+            hop.gap = Gap{fmt::format("The routes could not be evaluated: {}.", decisions.error().message)};
+            walk_.hops.push_back(std::move(hop));
+        }
+        path_.push_back({server, first, walk_.hops.size()});
+    }
+
+    void follow(Hop hop) {
+        auto const addresses = next_addresses(hop.decision.outcome);
+        if (addresses.empty()) return stay(std::move(hop));
+        for (auto& link : links_to(estate_, hop.server, addresses, walk_.addressee(hop))) {
+            hop.link = std::move(link);
+            hop.ending = connect(hop);
+            if (hop.ending == Ending::leaves) hop.link->to.reset();
+            walk_.hops.push_back(hop);
+        }
+    }
+
+    void stay(Hop hop) {
+        if (hop.decision.looped && estate_.server(hop.server).is_endpoint_down()) {
+            hop.ending = Ending::no_endpoint_here;
+        } else if (auto const* deliver = std::get_if<Deliver>(&hop.decision.outcome)) {
+            hop.database = deliver->database;
+            bool const strays = walk_.intended && *walk_.intended != Site{hop.server, hop.database};
+            hop.ending = strays ? Ending::stray : Ending::delivered;
+        } else if (auto const* presumed = presumed_database(estate_, walk_, hop)) {
+            hop.database = presumed->name;
+            hop.ending = Ending::delivered;
+            hop.gap = identifier_gap(hop.database, *hop.decision.unlocated);
+        } else {
+            hop.gap = gap_behind(estate_, walk_, hop);
+            hop.ending = hop.gap ? Ending::undecided : Ending::not_routed;
+        }
+        walk_.hops.push_back(std::move(hop));
+    }
+
+    [[nodiscard]] Ending connect(Hop const& hop) const {
+        auto const& address = hop.link->address;
+        auto const& to = hop.link->to;
+        if (!address.is_well_formed() || address.text().find('\\') != std::string::npos)
+            return Ending::bad_address;
+        if (estate_.server(hop.server).is_endpoint_down()) return Ending::no_endpoint_here;
+        if (to && to->has_port)
+            return estate_.server(to->server).is_endpoint_down() ? Ending::no_endpoint_there : Ending::none;
+        if (host_and_port(address.text()).port == database_engine_port) return Ending::wrong_port;
+        // Another port of a given computer can belong to an instance that was not given.
+        bool const is_for_given_server =
+            to && (is_one_of(to->server, estate_.index().forwarders) ||
+                   !destinations_of(estate_, walk_.addressee(hop)).sites.empty());
+        return is_for_given_server ? Ending::wrong_port : Ending::leaves;
+    }
+
+    Estate const& estate_;
+    Walk& walk_;
+    Limits const& limits_;
+    std::vector<Visit> path_;
+    // Servers that have received the message from outside.
+    std::set<ServerId> visited_;
+    std::set<ServerId> on_path_;
+};
+
+}  // namespace
+
+bool Walk::is_blocked() const {
+    return any_of(hops, [](Hop const& hop) { return hop.is_blocked(); });
+}
+
+Addressee Walk::addressee(Hop const& hop) const {
+    auto identifier = message.to_broker_instance;
+    for (auto const* one = &hop; one != nullptr && !identifier; one = before(*one))
+        if (auto const& route = one->decision.lookup.route) identifier = route->broker_instance;
+    return {message.to_service_name, std::move(identifier), intended};
+}
+
+Walk walk_from(Estate const& estate, ServerId start, Walk walk, Limits const& limits) {
+    Walker(estate, walk, limits).run(start);
+    return walk;
+}
+
+}  // namespace ssbroute::diagnosis
