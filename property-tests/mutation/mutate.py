@@ -109,9 +109,11 @@ def faulty_mutants(output: str) -> set[int]:
     return faulty
 
 
-def limit_memory() -> None:
+def limit_resources() -> None:
     four_gigabytes = 4 << 30
     resource.setrlimit(resource.RLIMIT_AS, (four_gigabytes, four_gigabytes))
+    # An endless loop is recognized by CPU time, so that a busy machine does not kill healthy mutants.
+    resource.setrlimit(resource.RLIMIT_CPU, (60, 60))
 
 
 def output_of(number: int, command: list[str], given: str = "") -> str | None:
@@ -119,7 +121,7 @@ def output_of(number: int, command: list[str], given: str = "") -> str | None:
     environment = {**os.environ, "RC_PARAMS": "max_success=200 noshrink=1 seed=20260101", "SSBROUTE_MUTANT": str(number)}
     try:
         done = subprocess.run(command, cwd=ROOT, env=environment, input=given, text=True, stdout=subprocess.PIPE,
-                              stderr=subprocess.DEVNULL, timeout=60, preexec_fn=limit_memory, check=False)
+                              stderr=subprocess.DEVNULL, timeout=900, preexec_fn=limit_resources, check=False)
     except subprocess.TimeoutExpired:
         return None
     return done.stdout if done.returncode == 0 else None
