@@ -3,6 +3,8 @@
 
 Each page keeps its introduction; everything below the marker is replaced. --check writes nothing and fails if a page is out of date.
 """
+import html
+import json
 import re
 import subprocess
 import sys
@@ -25,14 +27,22 @@ def commands(program: str, *command: str) -> Iterator[str]:
         yield from commands(program, *command, name)
 
 
+def rule_link(name: str) -> str:
+    return f"[{name}](../spec/{'routing' if name.isupper() else 'readings'}.md#{name})"
+
+
 def diagnostics(program: str) -> Iterator[str]:
-    yield f"```text\n{output_of(program, 'lint', '--list')}```\n"
+    kinds = json.loads(output_of(program, "lint", "--list", "--format", "json"))
+    for kind in sorted(kinds, key=lambda kind: kind["id"]):
+        meaning, fix = (html.escape(kind[member], quote=False) for member in ("meaning", "fix"))
+        rules = f" See {', '.join(map(rule_link, kind['rules']))}." if kind["rules"] else ""
+        yield f"## {kind['id']}\n\n**{kind['severity'].capitalize()}:** {meaning}{rules}\n\n**Fix:** {fix}\n"
 
 
 def main(program: str, *options: str) -> None:
-    for name, sections in (("commands.md", commands), ("diagnostics.md", diagnostics)):
+    for name, sections in (("commands.md", commands(program)), ("diagnostics.md", diagnostics(program))):
         old = (DOCS / name).read_text(encoding="utf-8")
-        new = "\n".join([old[: old.index(MARKER)] + MARKER, *sections(program)])
+        new = "\n".join([old[: old.index(MARKER)] + MARKER, *sections])
         if new == old:
             continue
         if "--check" in options:

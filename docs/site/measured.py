@@ -1,7 +1,6 @@
 """What the golden corpus, the sources, the properties and `ssbroute lint --list` say of each rule and reading."""
 import json
 import pathlib
-import re
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "golden"))
@@ -18,7 +17,7 @@ class Measured:
         self._cases = cases_that_show(root / "golden")
         self._places = places_of_rules(root / "src")
         self._properties = json.loads(properties.read_text(encoding="utf-8"))["properties"]
-        self._findings = re.findall(r"^([\w-]+) +(\w+) +(.*) \(([^()]*)\)$", findings, re.M)
+        self._findings = json.loads(findings)
 
     def places(self, identifier):
         """Where the code of a rule is, `FILE:LINE`; what else names it, such as a check of lint, does not decide."""
@@ -39,4 +38,4 @@ class Measured:
 
     def findings(self, identifier):
         """(id, severity, text) of each finding of lint that rests on it."""
-        return [(id, severity, text) for id, severity, text, rests_on in self._findings if identifier in rests_on.split(", ")]
+        return [(one["id"], one["severity"], one["meaning"]) for one in self._findings if identifier in one["rules"]]
