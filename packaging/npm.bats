@@ -13,6 +13,10 @@ load packages
     alone npx --no-install ssbroute import sales.sql
     [ "$status" -eq 0 ]
     [[ $output == *'"OrderPartsRoute"'* ]]
+    echo '-- mine' >fix.sql
+    alone npx --no-install ssbroute where --fix fix.sql sales.sql
+    grep -q 'ALTER ROUTE' fix.sql
+    grep -q mine fix.sql.bak
 
     has_manual node_modules/ssbroute/ssbroute.1
     [ -s node_modules/ssbroute/completion.bash ]

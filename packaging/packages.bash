@@ -39,7 +39,9 @@ says() {
 # is_ssbroute PROGRAM...: it says where the message of the guide goes, and which commit it is.
 is_ssbroute() {
     says 'OrderParts from Sales: delay' "$@" where sales.sql
-    says 'no findings' "$@" lint sales.sql
+    alone "$@" lint sales.sql
+    [ "$status" -eq 1 ]
+    [[ $output == *route-for-another-service* ]]
     local version
     version=$(sed -n "s/^    version: '\(.*\)',/\1/p" "$CHECKOUT/meson.build")
     says "ssbroute $version ($(git -C "$CHECKOUT" rev-parse --short=8 HEAD))" "$@" --version

@@ -47,7 +47,7 @@ teardown_file() { wineserver --kill; }
 
 @test "it writes the same bytes as on Linux" {
     local command
-    for command in import lint 'where --fix fix.sql'; do
+    for command in import 'lint --ignore route-for-another-service' 'where --fix fix.sql'; do
         # shellcheck disable=SC2086  # a command and its options
         wine "$PROGRAM/ssbroute.exe" $command sales.sql >windows
         [ ! -e fix.sql ] || mv fix.sql windows.sql

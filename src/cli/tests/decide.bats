@@ -465,7 +465,7 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     prints "$dropped" ssbroute decide --json --case rules/matching/incoming group.json
     ssbroute decide --case rules/matching/outgoing --diagram drawn.svg group.json
     grep -q 'data-outcome="send"' drawn.svg
-    refused "--case rules/matching/absent: expected the id of a case" \
+    refused "--case rules/matching/absent: no such case" \
         ssbroute decide --case rules/matching/absent group.json
     refused "--case send: expected the id of a case" ssbroute decide --case send send.json
 }
