@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 #include <iterator>
 #include <map>
+#include <utf8proc.h>
 #include <vector>
 
 #include "model/ascii.hpp"
@@ -15,64 +16,43 @@
 namespace ssbroute::diagnosis {
 namespace {
 
-bool in(char32_t letter, char32_t first, char32_t last) { return letter >= first && letter <= last; }
+// utf8proc treats stray bytes, which lie beyond Unicode, as unassigned code points.
+utf8proc_int32_t code_point(char32_t letter) { return static_cast<utf8proc_int32_t>(letter); }
 
-// Of the scripts in which names of services are usually written.
-char32_t lower(char32_t c) {
-    if (in(c, U'A', U'Z') || in(c, 0xFF21, 0xFF3A)) return c + 0x20;
-    if (in(c, 0xC0, 0xDE) && c != 0xD7) return c + 0x20;
-    // Latin Extended-A: a capital letter and its small one side by side.
-    if (in(c, 0x100, 0x12F) || in(c, 0x132, 0x137) || in(c, 0x14A, 0x177)) return c | 1U;
-    if (in(c, 0x139, 0x148) || in(c, 0x179, 0x17E)) return c % 2 == 1 ? c + 1 : c;
-    if (in(c, 0x391, 0x3A9) && c != 0x3A2) return c + 0x20;
-    if (in(c, 0x410, 0x42F)) return c + 0x20;
-    if (in(c, 0x400, 0x40F)) return c + 0x50;
-    return c;
+// Going through uppercase also unifies letters with two lowercase forms, such as the Greek sigma.
+char32_t lower(char32_t letter) {
+    return static_cast<char32_t>(utf8proc_tolower(utf8proc_toupper(code_point(letter))));
 }
 
-// U+FF61 to U+FF9F as they are written in full width.
-constexpr std::array<char32_t, 63> half_width_forms = {
-    0x3002, 0x300C, 0x300D, 0x3001, 0x30FB, 0x30F2, 0x30A1, 0x30A3, 0x30A5, 0x30A7, 0x30A9, 0x30E3, 0x30E5,
-    0x30E7, 0x30C3, 0x30FC, 0x30A2, 0x30A4, 0x30A6, 0x30A8, 0x30AA, 0x30AB, 0x30AD, 0x30AF, 0x30B1, 0x30B3,
-    0x30B5, 0x30B7, 0x30B9, 0x30BB, 0x30BD, 0x30BF, 0x30C1, 0x30C4, 0x30C6, 0x30C8, 0x30CA, 0x30CB, 0x30CC,
-    0x30CD, 0x30CE, 0x30CF, 0x30D2, 0x30D5, 0x30D8, 0x30DB, 0x30DE, 0x30DF, 0x30E0, 0x30E1, 0x30E2, 0x30E4,
-    0x30E6, 0x30E8, 0x30E9, 0x30EA, 0x30EB, 0x30EC, 0x30ED, 0x30EF, 0x30F3, 0x309B, 0x309C};
-
-bool is_of_the_h_row(char32_t kana) { return in(kana, 0x30CF, 0x30DB) && (kana - 0x30CF) % 3 == 0; }
-
-bool takes_a_voiced_mark(char32_t kana) {
-    bool const k_to_t =
-        (in(kana, 0x30AB, 0x30C1) && kana % 2 == 1) || kana == 0x30C4 || kana == 0x30C6 || kana == 0x30C8;
-    return k_to_t || is_of_the_h_row(kana);
+bool is_width_variant(char32_t letter) {
+    auto const type = utf8proc_get_property(code_point(letter))->decomp_type;
+    return type == UTF8PROC_DECOMP_TYPE_WIDE || type == UTF8PROC_DECOMP_TYPE_NARROW;
 }
 
-// Full-width letters as ASCII, half-width katakana as katakana.
-Letters usual_width(Letters const& text) {
+// Separates accents and voicing marks from their letters, and replaces full-width and half-width forms on
+// request.
+Letters decomposed(Letters const& text, bool folds_width) {
     Letters result;
-    result.reserve(text.size());
-    for (char32_t const c : text) {
-        constexpr char32_t voiced_mark = 0xFF9E;
-        constexpr char32_t half_voiced_mark = 0xFF9F;
-        if (c == voiced_mark && !result.empty() && takes_a_voiced_mark(result.back()))
-            result.back() += 1;
-        else if (c == half_voiced_mark && !result.empty() && is_of_the_h_row(result.back()))
-            result.back() += 2;
-        else if (in(c, 0xFF01, 0xFF5E))
-            result.push_back(c - 0xFEE0);
-        else if (c == 0x3000)
-            result += U' ';
-        else if (in(c, 0xFF61, 0xFF9F))
-            result += half_width_forms[c - 0xFF61];
+    for (char32_t const letter : text) {
+        std::array<utf8proc_int32_t, 4> parts{};
+        auto const options = folds_width && is_width_variant(letter)
+                                 ? static_cast<utf8proc_option_t>(UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT)
+                                 : UTF8PROC_DECOMPOSE;
+        auto const count =
+            utf8proc_decompose_char(code_point(letter), parts.data(), std::ssize(parts), options, nullptr);
+        if (count < 0 || count > std::ssize(parts))
+            result += letter;
         else
-            result += c;
+            std::transform(parts.begin(), parts.begin() + count, std::back_inserter(result),
+                           [](utf8proc_int32_t part) { return static_cast<char32_t>(part); });
     }
     return result;
 }
 
-bool is_space_or_invisible(char32_t c) {
-    bool const space = c <= 0x20 || c == 0x7F || c == 0xA0 || c == 0x3000 || in(c, 0x2000, 0x200A);
-    bool const invisible = in(c, 0x200B, 0x200F) || c == 0x2060 || c == 0xFEFF;
-    return space || invisible;
+bool is_space_or_invisible(char32_t letter) {
+    auto const category = utf8proc_category(code_point(letter));
+    return category == UTF8PROC_CATEGORY_ZS || category == UTF8PROC_CATEGORY_CC ||
+           category == UTF8PROC_CATEGORY_CF;
 }
 
 Letters without_space_at_the_ends(Letters const& text) {
@@ -104,7 +84,7 @@ struct Folds {
 std::string folded_by(std::string_view name, Folds const& folds) {
     auto letters = letters_of(name);
     if (folds.space) letters = without_space_at_the_ends(letters);
-    if (folds.width) letters = usual_width(letters);
+    letters = decomposed(letters, folds.width);
     std::string result;
     result.reserve(letters.size());
     for (char32_t const letter : letters) append(result, folds.letter_case ? lower(letter) : letter);
@@ -229,7 +209,8 @@ std::string difference(std::string_view a, std::string_view b) {
     std::vector<std::string_view> parts;
     if (apart({.letter_case = false})) parts.emplace_back("case");
     if (apart({.width = false})) parts.emplace_back("width");
-    if (apart({.space = false})) parts.emplace_back("space at an end");
+    if (apart({.space = false})) parts.emplace_back("leading or trailing space");
+    if (parts.empty()) return "Unicode normalization";
     return fmt::format("{}", fmt::join(parts, " and "));
 }
 

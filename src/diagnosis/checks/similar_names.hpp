@@ -16,7 +16,7 @@ namespace ssbroute::diagnosis {
 
 /// The spelling that names share which differ only in case, in width (full-width letters, half-width
 /// katakana), or in space and invisible characters at their ends. As the usual collations of a server
-/// compare; letters of Latin, Greek and Cyrillic scripts have case here.
+/// compare. Canonically equivalent Unicode spellings are also folded together.
 std::string folded(std::string_view name);
 
 /// Texts by what they look like. They have to outlive it.

@@ -15,6 +15,9 @@ TEST(SimilarNames, CaseIsFolded) {
     EXPECT_EQ(folded("ЗАКАЗ"), folded("заказ"));
     EXPECT_EQ(folded("ΠΑΡΑΓΓΕΛΙΑ"), folded("παραγγελια"));
     EXPECT_EQ(folded("ŽALUD"), folded("žalud"));
+    EXPECT_EQ(folded("ĐƠN HÀNG"), folded("đơn hàng"));
+    EXPECT_EQ(folded("ΟΔΟΣ"), folded("οδος"));
+    EXPECT_NE(folded("é"), folded("e"));
     EXPECT_NE(folded("×"), folded("÷"));  // U+00D7 and U+00F7 are no letters
 }
 
@@ -53,8 +56,9 @@ TEST(SimilarNames, NamesOnlyLookAlikeIfTheyDiffer) {
 TEST(SimilarNames, TheDifferenceIsNamed) {
     EXPECT_EQ(difference("a", "A"), "case");
     EXPECT_EQ(difference("ａ", "a"), "width");
-    EXPECT_EQ(difference("a ", "a"), "space at an end");
-    EXPECT_EQ(difference("Ａ ", "a"), "case and width and space at an end");
+    EXPECT_EQ(difference("e\u0301", "\u00e9"), "Unicode normalization");
+    EXPECT_EQ(difference("a ", "a"), "leading or trailing space");
+    EXPECT_EQ(difference("Ａ ", "a"), "case and width and leading or trailing space");
 }
 
 TEST(SimilarNames, OneOrTwoTypingErrors) {
