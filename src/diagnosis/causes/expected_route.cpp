@@ -45,16 +45,12 @@ private:
     bool last_ = false;
 };
 
-std::string quoted_table(std::string_view database) { return fmt::format("sys.routes of {}", database); }
-
 // Which table decides, and why not that of another database.
 std::string why_this_table(Scenario const& scenario, std::string_view other) {
     auto const* origin = scenario.origin();
     if (origin == nullptr)
-        return fmt::format("messages from outside are routed by sys.routes of msdb, not by that of {}",
-                           other);
-    return fmt::format("messages from {} are routed by {}, not by that of {}", origin->name,
-                       quoted_table(origin->name), other);
+        return fmt::format("it is in {}, but incoming messages use the routes in msdb", other);
+    return fmt::format("it is in {0}, but messages from {1} use the routes in {1}", other, origin->name);
 }
 
 // The tables that may be in scope: the sender's, and msdb's if a message comes back.
@@ -117,9 +113,8 @@ private:
     void no_table(Rule rule) {
         auto const words =
             rule == Rule::reply_1
-                ? "a target's message with an identifier of this instance is delivered without looking "
-                  "at any route"
-                : "the broker is disabled: no route is looked at";
+                ? "a reply to a broker identifier on this server is delivered without using any route"
+                : "Service Broker is disabled, so no route is used";
         result_.reasons.push_back({"", std::string(name_), rule, words});
     }
 
@@ -137,18 +132,19 @@ private:
     }
 
     void look_for_names() {
-        result_.reasons.push_back({"", std::string(name_), std::nullopt, "there is no route of this name"});
+        result_.reasons.push_back({"", std::string(name_), std::nullopt, "no route has this name"});
         for (auto const& database : scenario_.instance().databases()) {
             for (auto const* route : database.routes.as_given()) {
                 if (result_.alike.size() == most_alike) return;
                 if (only_look_alike(route->name, name_))
                     result_.alike.push_back(
                         {database.name, route->name,
-                         fmt::format("its name differs in {}", difference(route->name, name_))});
+                         fmt::format("its name differs only in {}", difference(route->name, name_))});
                 else if (differ_by_typing(route->name, name_))
-                    result_.alike.push_back({database.name, route->name, "it has a name like it"});
+                    result_.alike.push_back({database.name, route->name, "it has a similar name"});
                 else if (route->remote_service_name && route->remote_service_name->text() == name_)
-                    result_.alike.push_back({database.name, route->name, "it is for a service of this name"});
+                    result_.alike.push_back(
+                        {database.name, route->name, "it routes to a service with this name"});
             }
         }
     }

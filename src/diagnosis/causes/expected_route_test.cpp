@@ -79,20 +79,20 @@ TEST(ExpectedRoute, IsInTheTableOfAnotherDatabase) {
         outgoing("Sales", "OrderParts")
             .in({database("Sales").routing_by({local()}), database("msdb").routing_by({to("OrderParts")})}),
         "R");
-    EXPECT_THAT(text(found.reasons),
-                ElementsAre("msdb.R SCOPE-1: messages from Sales are routed by sys.routes of Sales, "
-                            "not by that of msdb"));
+    EXPECT_THAT(
+        text(found.reasons),
+        ElementsAre("msdb.R SCOPE-1: it is in msdb, but messages from Sales use the routes in Sales"));
 }
 
 TEST(ExpectedRoute, IsNowhere) {
     auto const found = diagnosis::expected_route(from_sales({to("Stock")}), "r");
-    EXPECT_THAT(text(found.reasons), ElementsAre("r: there is no route of this name"));
-    EXPECT_THAT(text(found.alike), ElementsAre("Sales.R: its name differs in case"));
+    EXPECT_THAT(text(found.reasons), ElementsAre("r: no route has this name"));
+    EXPECT_THAT(text(found.alike), ElementsAre("Sales.R: its name differs only in case"));
     EXPECT_THAT(
         text(diagnosis::expected_route(from_sales({route("PartsRoute").to("Stock")}), "PartRoute").alike),
-        ElementsAre("Sales.PartsRoute: it has a name like it"));
+        ElementsAre("Sales.PartsRoute: it has a similar name"));
     EXPECT_THAT(text(diagnosis::expected_route(from_sales({to("Stock")}), "Stock").alike),
-                ElementsAre("Sales.R: it is for a service of this name"));
+                ElementsAre("Sales.R: it routes to a service with this name"));
     EXPECT_THAT(text(diagnosis::expected_route(from_sales({to("Stock")}), "Nothing like it").alike),
                 IsEmpty());
 }
@@ -103,7 +103,7 @@ TEST(ExpectedRoute, NoRouteIsLookedAt) {
         outgoing("Sales", "OrderParts").in({database("Sales").disabled().routing_by({to("OrderParts")})}),
         "R");
     EXPECT_THAT(text(disabled.reasons),
-                ElementsAre("R ENABLED-2: the broker is disabled: no route is looked at"));
+                ElementsAre("R ENABLED-2: Service Broker is disabled, so no route is used"));
     auto const reply =
         diagnosis::expected_route(incoming("OrderParts")
                                       .sent_by(SentBy::target)
