@@ -21,6 +21,7 @@ api_sources = files(
     'catalogue.cpp',
     'diagnosis_json.cpp',
     'diagnostic_json.cpp',
+    'differences.cpp',
     'findings_json.cpp',
     'imported_estate.cpp',
     'oracle.cpp',

@@ -16,6 +16,7 @@ commit_library = static_library(
 if for_browsers
     package_commands = files(
         'text/decision_text.cpp',
+        'text/diff_text.cpp',
         'commands/diff.cpp',
         'commands/import.cpp',
         'options/import_options.cpp',
@@ -76,6 +77,7 @@ cli_library = static_library(
         'corpus.cpp',
         'commands/decide.cpp',
         'text/decision_text.cpp',
+        'text/diff_text.cpp',
         'options/diagram_file.cpp',
         'commands/diff.cpp',
         'commands/fuzz.cpp',

@@ -137,3 +137,34 @@ print(json.dumps({"instance": json.load(open("after.json"))["instances"][0]["ins
     before_and_after
     refused "standard input: expected to be read once" ssbroute diff - - <before.sql
 }
+
+# looks_up DATABASE...: a script that begins a dialog with the broker identifier of each database.
+looks_up() {
+    local name
+    for name in Sales Parts; do
+        printf 'CREATE DATABASE %s\nGO\nUSE %s CREATE QUEUE Q CREATE SERVICE %s ON QUEUE Q ([DEFAULT])\nGO\n' "$name" "$name" "$name"
+    done
+    for name; do
+        echo "USE $name DECLARE @h uniqueidentifier BEGIN DIALOG @h FROM SERVICE $name TO SERVICE '$name', 'CURRENT DATABASE'"
+        echo GO
+    done
+}
+
+@test "looking up a broker identifier is not a difference" {
+    looks_up Sales Parts >a.sql
+    looks_up Parts >b.sql
+    diff_of a.sql b.sql
+    [ "$output" = "no differences" ]
+    diff_of b.sql a.sql
+    [ "$output" = "no differences" ]
+}
+
+@test "an unknown broker identifier is named after its database" {
+    looks_up Sales >a.sql
+    { looks_up Parts; echo "USE Sales CREATE ROUTE R WITH SERVICE_NAME = 'Parts', ADDRESS = 'TCP://a.example:4022'"; } >b.sql
+    diff_of a.sql b.sql
+    contains "from Sales to Parts, with no identifier, with the identifier of Parts"
+    [[ $output != *00000000* ]]
+    diff_of --json a.sql b.sql
+    contains '"identifier_of":"Parts"'
+}

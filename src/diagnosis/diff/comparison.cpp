@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
-#include <map>
+#include <iterator>
 #include <set>
 #include <utility>
 
+#include "diagnosis/diff/changes.hpp"
 #include "model/built_in_services.hpp"
 #include "model/scenario.hpp"
 
@@ -23,10 +24,7 @@ struct Identifier {
     StandsFor stands_for = StandsFor::itself;
 };
 
-struct Both {
-    Answer first;
-    Answer second;
-};
+using Differences = std::vector<Difference>;
 
 // The outcomes in an order that does not hang on how addresses are spelled.
 std::vector<std::string> permitted_of(Answer const& answer) {
@@ -61,25 +59,24 @@ std::vector<ServiceName> named_services(Database const& database) {
 
 class Comparer {
 public:
-    Comparer(Instance const& first, Instance const& second, UtcTime now, Compared compared)
-        : instances_{&first, &second},
-          now_(now),
-          compared_(compared),
-          other_readings_(compared == Compared::permitted ? OtherReadings::left_out
-                                                          : OtherReadings::explored) {
+    Comparer(Instance const& first, Instance const& second, UtcTime now, ComparisonOptions options)
+        : instances_{&first, &second}, changes_(first, second), now_(now), options_(std::move(options)) {
         for (auto const* instance : instances_) {
-            for (auto const& database : instance->databases()) {
+            for (auto const& database : instance->databases())
                 for (auto const& service : named_services(database)) services_.insert(service.text());
-                if (database.service_broker_guid) guids_.insert(*database.service_broker_guid);
-            }
             for (auto const& service : instance->pending_route_requests()) services_.insert(service.text());
             own_addresses_.insert(instance->addresses().begin(), instance->addresses().end());
         }
+        for (auto const& group : changes_.identifier_groups()) guids_.insert(group.begin(), group.end());
+        for (auto const& service : services_)
+            if (changes_.affect_all_to(ServiceName(service))) changed_services_.insert(service);
     }
 
     Comparison run() {
         Comparison result;
+        std::size_t done = 0;
         for (auto const& database : instances_[0]->databases()) {
+            if (options_.progress) options_.progress(done++, instances_[0]->databases().size());
             if (instances_[1]->database(database.name) == nullptr)
                 result.databases_only_in_first.push_back(database.name);
             else
@@ -96,9 +93,56 @@ public:
 private:
     void compare_from(std::optional<std::string> const& origin) {
         auto const tables = tables_for(origin);
-        for (auto const& name : names_in(tables))
-            for (auto const& identifier : identifiers_for(name, tables))
-                compare_one(origin, name, identifier);
+        for (auto const& name : is_wholly_affected(origin) ? names_in(tables) : affected_names(*origin)) {
+            auto found = compare_service(origin, name, tables);
+            std::move(found.begin(), found.end(), std::back_inserter(differences_));
+        }
+    }
+
+    [[nodiscard]] bool is_wholly_affected(std::optional<std::string> const& origin) const {
+        // Under another reading, an identifier leads to its database even if that lacks the service.
+        bool const identifiers_matter = options_.compared == Compared::permitted_and_contested;
+        return !origin || changes_.affect_all_from(*origin) ||
+               (identifiers_matter && changes_.affect_identifiers());
+    }
+
+    [[nodiscard]] std::vector<Name> affected_names(std::string const& origin) const {
+        std::set<ServiceName> routed;
+        for (auto const* instance : instances_)
+            for (auto const* route : instance->database(origin)->routes.as_given())
+                if (route->remote_service_name) routed.insert(*route->remote_service_name);
+        auto names = changed_services_;
+        for (auto const& service : routed)
+            if (changes_.affect_routes(origin, service.text()) ||
+                (is_built_in(service) && changes_.affect_all_to(service)))
+                names.insert(service.text());
+        std::vector<Name> result;
+        result.reserve(names.size());
+        for (auto const& name : names) result.push_back({ServiceName(name)});
+        return result;
+    }
+
+    [[nodiscard]] Differences compare_service(std::optional<std::string> const& origin, Name const& name,
+                                              std::vector<RoutingTable> const& tables) const {
+        auto identifiers = identifiers_for(name, tables);
+        auto const any_other = compare_one(origin, name, {unused_guid(identifiers), StandsFor::any_other});
+        for (auto const& group : changes_.identifier_groups()) {
+            auto const sample = std::find_if(group.begin(), group.end(),
+                                             [&](auto const& guid) { return !identifiers.contains(guid); });
+            if (sample != group.end() && needs_listing(compare_one(origin, name, {*sample}), any_other))
+                identifiers.insert(group.begin(), group.end());
+        }
+        auto found = compare_one(origin, name, {std::nullopt});
+        for (auto const& identifier : identifiers)
+            for (auto& one : compare_one(origin, name, {identifier})) found.push_back(std::move(one));
+        found.insert(found.end(), any_other.begin(), any_other.end());
+        return found;
+    }
+
+    [[nodiscard]] bool needs_listing(Differences const& found, Differences const& any_other) const {
+        if (options_.listed == Listed::every_identifier || any_other.empty()) return !found.empty();
+        return std::any_of(found.begin(), found.end(),
+                           [&](Difference const& one) { return !is_same_change(one, any_other.front()); });
     }
 
     // The tables that may come to decide: of either configuration the sender's, and msdb's.
@@ -152,54 +196,61 @@ private:
         return address;
     }
 
-    // None, those that a route for the name or a database has, and one that nobody has. A route without
-    // service name takes its identifier only by another reading.
-    [[nodiscard]] std::vector<Identifier> identifiers_for(Name const& name,
-                                                          std::vector<RoutingTable> const& tables) const {
-        auto identifiers = guids_;
+    // The identifiers of the service's databases and routes. A route without a service name matches its
+    // identifier only under another reading.
+    [[nodiscard]] std::set<BrokerIdentifier> identifiers_for(Name const& name,
+                                                             std::vector<RoutingTable> const& tables) const {
+        std::set<BrokerIdentifier> identifiers;
+        auto const insert = [&](BrokerIdentifier const& identifier) {
+            auto const as_the_database_spells_it = guids_.find(identifier);
+            identifiers.insert(as_the_database_spells_it == guids_.end() ? identifier
+                                                                         : *as_the_database_spells_it);
+        };
+        for (auto const* instance : instances_)
+            for (auto const* database : instance->databases_with_service(name.name))
+                if (database->service_broker_guid) insert(*database->service_broker_guid);
         auto const add = [&](RoutesOfOneName const& routes) {
-            for (auto const& set : routes.by_identifier())
-                identifiers.insert(*set.all().front().broker_instance);
+            for (auto const& set : routes.by_identifier()) insert(*set.all().front().broker_instance);
         };
         for (auto const& table : tables) {
             add(table.named(name.name.text()));
-            if (compared_ == Compared::permitted_and_contested) add(table.unnamed());
+            if (options_.compared == Compared::permitted_and_contested) add(table.unnamed());
         }
-        std::vector<Identifier> result = {{std::nullopt}};
-        for (auto const& identifier : identifiers) result.push_back({identifier});
-        result.push_back({unused_guid(identifiers), StandsFor::any_other});
-        return result;
+        return identifiers;
     }
 
-    static BrokerIdentifier unused_guid(std::set<BrokerIdentifier> const& taken) {
+    [[nodiscard]] BrokerIdentifier unused_guid(std::set<BrokerIdentifier> const& taken) const {
         for (std::uint64_t number = 0;; ++number) {
             BrokerIdentifier guid(fmt::format("00000000-0000-0000-0000-{:012x}", number));
-            if (!taken.contains(guid)) return guid;
+            if (!taken.contains(guid) && !guids_.contains(guid)) return guid;
         }
     }
 
-    void compare_one(std::optional<std::string> const& origin, Name const& name,
-                     Identifier const& identifier) {
-        Message message{.origin_database = origin,
-                        .to_service_name = name.name,
-                        .to_broker_instance = identifier.identifier};
-        auto from_initiator = ask(message);
-        bool const initiator_differs = differs(from_initiator);
-        if (!side_matters(message)) {
-            if (initiator_differs) add(message, name, identifier, std::nullopt, std::move(from_initiator));
-            return;
-        }
-        auto from_target = message;
-        from_target.sent_by = SentBy::target;
-        auto target_answers = ask(from_target);
-        bool const target_differs = differs(target_answers);
-        bool const alike = same_answer(from_initiator.first, target_answers.first, compared_) &&
-                           same_answer(from_initiator.second, target_answers.second, compared_);
-        if (initiator_differs)
-            add(message, name, identifier, alike ? std::nullopt : std::optional(SentBy::initiator),
-                std::move(from_initiator));
-        if (target_differs && !alike)
-            add(from_target, name, identifier, SentBy::target, std::move(target_answers));
+    // One difference for each side of a conversation, or one for both, or none.
+    [[nodiscard]] Differences compare_one(std::optional<std::string> const& origin, Name const& name,
+                                          Identifier const& identifier) const {
+        auto const sent_by = [&](SentBy side) {
+            Message const message{.origin_database = origin,
+                                  .sent_by = side,
+                                  .to_service_name = name.name,
+                                  .to_broker_instance = identifier.identifier};
+            return Difference{message,
+                              name.stands_for,
+                              identifier.stands_for,
+                              side,
+                              ask(*instances_[0], message),
+                              ask(*instances_[1], message)};
+        };
+        Differences found;
+        found.push_back(sent_by(SentBy::initiator));
+        if (side_matters(found.front().witness))
+            if (auto reply = sent_by(SentBy::target); !is_same_change(found.front(), reply))
+                found.push_back(std::move(reply));
+        if (found.size() == 1) found.front().sent_by.reset();
+        std::erase_if(found, [&](Difference const& one) {
+            return same_answer(one.first, one.second, options_.compared);
+        });
+        return found;
     }
 
     // REPLY-1 is the only rule that asks which side sent a message.
@@ -212,31 +263,25 @@ private:
                });
     }
 
-    [[nodiscard]] Both ask(Message const& message) const {
-        return {ask(*instances_[0], message), ask(*instances_[1], message)};
-    }
-
     [[nodiscard]] Answer ask(Instance const& instance, Message const& message) const {
         // Both have the sending database, and there is a time.
         RoutingProcess process(*Scenario::create(instance, message, now_));
-        return answer(process, {}, other_readings_);
+        return answer(
+            process, {},
+            options_.compared == Compared::permitted ? OtherReadings::left_out : OtherReadings::explored);
     }
 
-    [[nodiscard]] bool differs(Both const& answers) const {
-        return !same_answer(answers.first, answers.second, compared_);
-    }
-
-    void add(Message const& witness, Name const& name, Identifier const& identifier,
-             std::optional<SentBy> sent_by, Both answers) {
-        differences_.push_back({witness, name.stands_for, identifier.stands_for, sent_by,
-                                std::move(answers.first), std::move(answers.second)});
+    [[nodiscard]] bool is_same_change(Difference const& a, Difference const& b) const {
+        return same_answer(a.first, b.first, options_.compared) &&
+               same_answer(a.second, b.second, options_.compared);
     }
 
     std::array<Instance const*, 2> instances_;
+    Changes changes_;
     UtcTime now_;
-    Compared compared_;
-    OtherReadings other_readings_;
+    ComparisonOptions options_;
     std::set<std::string> services_;  // and what requests are pending for
+    std::set<std::string> changed_services_;
     std::set<BrokerIdentifier> guids_;
     std::set<Address> own_addresses_;
     std::vector<Difference> differences_;
@@ -244,8 +289,9 @@ private:
 
 }  // namespace
 
-Comparison compare(Instance const& first, Instance const& second, UtcTime now, Compared compared) {
-    return Comparer(first, second, now, compared).run();
+Comparison compare(Instance const& first, Instance const& second, UtcTime now,
+                   ComparisonOptions const& options) {
+    return Comparer(first, second, now, options).run();
 }
 
 }  // namespace ssbroute::diagnosis

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "diagnosis/progress.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
 #include "model/utc_time.hpp"
@@ -15,6 +16,21 @@ namespace ssbroute::diagnosis {
 
 /// What has to be the same for two answers to be the same.
 enum class Compared : std::uint8_t { permitted, permitted_and_contested };
+
+/// Which identifiers get a difference of their own.
+enum class Listed : std::uint8_t {
+    /// That of every database, which makes the result quadratic in the number of databases.
+    every_identifier,
+    /// `any_other` also covers databases that lack the service, if their answers change in the same way.
+    relevant_identifiers,
+};
+
+struct ComparisonOptions {
+    Compared compared = Compared::permitted;
+    Listed listed = Listed::every_identifier;
+    /// Counts the databases of a server.
+    ReportProgress progress = {};
+};
 
 /// For what the service name or the identifier of a witness stands.
 enum class StandsFor : std::uint8_t {
@@ -58,6 +74,6 @@ struct Comparison {
 /// of the first's databases, outside last; then of names and identifiers, byte by byte, those that stand for
 /// others last.
 Comparison compare(Instance const& first, Instance const& second, UtcTime now,
-                   Compared compared = Compared::permitted);
+                   ComparisonOptions const& options = {});
 
 }  // namespace ssbroute::diagnosis

@@ -56,7 +56,7 @@ Lines lines(Comparison const& comparison) {
 
 Comparison compared(InstanceBuilder const& first, InstanceBuilder const& second,
                     Compared what = Compared::permitted) {
-    return diagnosis::compare(first.made(), second.made(), time(lint_time), what);
+    return diagnosis::compare(first.made(), second.made(), time(lint_time), {what});
 }
 
 InstanceBuilder with(std::vector<Route> routes, std::vector<std::string> const& services = {}) {
@@ -313,6 +313,68 @@ TEST(Comparison, TellsOfEveryMessageThatIsAnsweredDifferently) {
         }
     }
     EXPECT_GT(differing, 1000);
+}
+
+// Changes one thing that routing looks at.
+void change_something(InstanceParts& parts, Dice& dice) {
+    auto& changed = parts.databases[dice.roll(parts.databases.size())];
+    std::vector<Route> routes;
+    for (auto const* one : changed.routes.as_given()) routes.push_back(*one);
+    auto const name = "New" + std::to_string(routes.size());
+    switch (dice.roll(9)) {
+        case 0: changed.broker = Broker::disabled; break;
+        case 1: changed.services = {ServiceName("Svc")}; break;
+        case 2: std::swap(changed.service_broker_guid, parts.databases[1].service_broker_guid); break;
+        case 3: changed.service_broker_guid.reset(); break;
+        case 4: parts.addresses.emplace_back("TCP://a:1"); break;
+        case 5: parts.message_forwarding = MessageForwarding::enabled; break;
+        case 6: parts.pending_route_requests.emplace_back("Svc"); break;
+        case 7: routes.push_back(route(name).to(dynamic_routing_service)); break;
+        default: routes.push_back(some_route(name, dice));
+    }
+    changed.routes = RoutingTable(std::move(routes));
+}
+
+// Most messages are never asked about when two configurations are nearly the same.
+TEST(Comparison, MissesNoEffectOfASingleChange) {
+    Dice dice;
+    int differing = 0;
+    for (int round = 0; round < 200; ++round) {
+        auto parts = diagnosis::parts_of(some_instance(dice).made());
+        parts.databases.front().service_broker_guid = BrokerIdentifier(guid_2);
+        change_something(parts, dice);
+        auto const first = Instance::create(parts).value();
+        change_something(parts, dice);
+        auto const second = Instance::create(parts).value();
+        auto const found = diagnosis::compare(first, second, time(lint_time),
+                                              {.listed = diagnosis::Listed::relevant_identifiers})
+                               .differences;
+        for (auto const& message : every_message()) {
+            if (asked(first, message) == asked(second, message)) continue;
+            ++differing;
+            EXPECT_TRUE(std::any_of(found.begin(), found.end(),
+                                    [&](Difference const& one) { return covers(one, message); }))
+                << "round " << round;
+        }
+    }
+    EXPECT_GT(differing, 200);
+}
+
+TEST(Comparison, ListsIdentifiersOfUnrelatedDatabasesOnRequest) {
+    auto const here = [](std::vector<Route> routes) {
+        return instance()
+            .in({database("Sales").identified_by(guid_1).routing_by(std::move(routes)),
+                 database("Parts").identified_by(guid_2)})
+            .made();
+    };
+    auto const listing = [&](diagnosis::Listed listed) {
+        return lines(diagnosis::compare(here({}), here({route("R").to("Svc").at("TCP://a:1")}),
+                                        time(lint_time), {.listed = listed}));
+    };
+    EXPECT_THAT(listing(diagnosis::Listed::relevant_identifiers),
+                ElementsAre(HasSubstr("Svc:"), HasSubstr("any other:")));
+    EXPECT_THAT(listing(diagnosis::Listed::every_identifier),
+                ElementsAre(HasSubstr("Svc:"), HasSubstr("11:"), HasSubstr("22:"), HasSubstr("any other:")));
 }
 
 }  // namespace

@@ -1,0 +1,140 @@
+#include "cli/text/diff_text.hpp"
+
+#include <cstddef>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "cli/text/decision_text.hpp"
+#include "cli/text/output.hpp"
+#include "model/facts.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using diagnosis::Difference;
+using diagnosis::StandsFor;
+using StandIns = std::map<BrokerIdentifier, std::string>;
+
+// Longer lists of identifiers are only counted.
+constexpr std::size_t most_identifiers = 4;
+
+std::string service_in_words(Difference const& one) {
+    auto const& name = one.witness.to_service_name.text();
+    switch (one.service) {
+        case StandsFor::itself: return name;
+        case StandsFor::any_other: return "any other service";
+        case StandsFor::any_other_with_address: return "any other service whose name begins with an address";
+        case StandsFor::any_other_with_own_address:
+            return fmt::format("any other service whose name begins with {}",
+                               Address::that_begins(name)->text());
+    }
+    return "";
+}
+
+// Differences of one sender and one service that are answered alike, whatever the identifier.
+using Alike = std::vector<Difference const*>;
+
+std::string identifier_in_words(BrokerIdentifier const& identifier, StandIns const& stand_ins) {
+    if (!is_stand_in(identifier)) return "with identifier " + identifier.text();
+    auto const owner = stand_ins.find(identifier);
+    return owner == stand_ins.end() ? "with an identifier that the script looks up"
+                                    : "with the identifier of " + owner->second;
+}
+
+std::string identifiers_in_words(Alike const& alike, StandIns const& stand_ins) {
+    std::vector<std::string> parts;
+    std::size_t identifiers = 0;
+    for (auto const* one : alike)
+        if (one->witness.to_broker_instance && one->identifier == StandsFor::itself) ++identifiers;
+    if (!alike.front()->witness.to_broker_instance) parts.emplace_back("with no identifier");
+    if (identifiers > most_identifiers) parts.push_back(fmt::format("with {} identifiers", identifiers));
+    for (auto const* one : alike) {
+        if (one->identifier == StandsFor::any_other)
+            parts.emplace_back("with any other identifier");
+        else if (identifiers <= most_identifiers && one->witness.to_broker_instance)
+            parts.push_back(identifier_in_words(*one->witness.to_broker_instance, stand_ins));
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+std::string subject(Alike const& alike, StandIns const& stand_ins) {
+    auto const& one = *alike.front();
+    auto text = one.witness.origin_database ? "from " + *one.witness.origin_database : "from outside";
+    text += fmt::format(" to {}, {}", service_in_words(one), identifiers_in_words(alike, stand_ins));
+    if (one.sent_by)
+        text += fmt::format(", sent by the {}", *one.sent_by == SentBy::target ? "target" : "initiator");
+    return text;
+}
+
+std::string answer_text(Answer const& answer, std::string_view sign, Style style) {
+    std::string text;
+    auto const add = [&](std::string const& words) {
+        text += styled(visible(fmt::format("    {} {}", sign, words)), style) + "\n";
+    };
+    for (auto const& outcome : answer.permitted) add(in_words(outcome));
+    for (auto const& one : answer.contested) add(contested_text(in_words(one.outcome), one.readings));
+    return text;
+}
+
+std::string only(std::string_view what, std::vector<std::string> const& names, std::string_view sign,
+                 Style style) {
+    std::string text;
+    for (auto const& one : names)
+        text += styled(visible(fmt::format("{} {} {}", sign, what, one)), style) + "\n";
+    return text;
+}
+
+bool same_sender_and_service(Difference const& a, Difference const& b) {
+    return a.witness.origin_database == b.witness.origin_database &&
+           a.witness.to_service_name == b.witness.to_service_name && a.sent_by == b.sent_by;
+}
+
+// Adjacent differences with the same answers share one entry.
+std::string text_of(std::vector<Difference> const& differences, StandIns const& stand_ins) {
+    std::string text;
+    Alike alike;
+    std::string answers;
+    auto const flush = [&] {
+        if (!alike.empty()) text += visible(subject(alike, stand_ins)) + "\n" + answers;
+        alike.clear();
+    };
+    for (auto const& one : differences) {
+        auto next = answer_text(one.first, "-", Style::bad) + answer_text(one.second, "+", Style::good);
+        if (!alike.empty() && !(same_sender_and_service(*alike.front(), one) && next == answers)) flush();
+        answers = std::move(next);
+        alike.push_back(&one);
+    }
+    flush();
+    return text;
+}
+
+std::string text_of(diagnosis::EstateComparison::OfServer const& compared, StandIns const& stand_ins) {
+    std::string text;
+    if (!compared.name.empty()) text += styled(visible(compared.name), Style::bold) + "\n";
+    text += only("database", compared.comparison.databases_only_in_first, "-", Style::bad);
+    text += only("database", compared.comparison.databases_only_in_second, "+", Style::good);
+    return text + text_of(compared.comparison.differences, stand_ins);
+}
+
+}  // namespace
+
+std::string diff_text(diagnosis::EstateComparison const& result, std::string const& first,
+                      std::string const& second) {
+    std::string text = result.is_same() ? "no differences\n" : "";
+    text += only("instance", result.servers_only_in_first, "-", Style::bad);
+    text += only("instance", result.servers_only_in_second, "+", Style::good);
+    for (auto const& server : result.servers)
+        if (!server.comparison.is_same()) text += text_of(server, result.stand_ins);
+    if (!result.assumptions.empty()) text += "This result depends on incomplete input:\n";
+    for (auto const& one : result.assumptions) {
+        auto const& file = one.side == diagnosis::ComparedSide::first ? first : second;
+        text += visible(fmt::format("    {}: {}", file, one.assumption.sentence)) + "\n";
+    }
+    return text;
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,43 @@
+// The entry point of `diff`: two configurations, each with one or more servers.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "diagnosis/diff/comparison.hpp"
+#include "diagnosis/estate/server.hpp"
+
+namespace ssbroute::diagnosis {
+
+enum class ComparedSide : std::uint8_t { first, second };
+
+/// Server names are empty in `servers` and `assumptions` if each configuration has a single server.
+struct EstateComparison {
+    struct OfServer {
+        std::string name;
+        Comparison comparison;
+    };
+    /// An assumption that may hide or cause a difference.
+    struct Caveat {
+        ComparedSide side;
+        std::string server;
+        Assumption assumption;
+    };
+
+    std::vector<std::string> servers_only_in_first;
+    std::vector<std::string> servers_only_in_second;
+    std::vector<OfServer> servers;
+    std::vector<Caveat> assumptions;
+    /// The database that each stand-in identifier represents.
+    std::map<BrokerIdentifier, std::string> stand_ins;
+
+    [[nodiscard]] bool is_same() const;
+};
+
+/// Servers are paired by name, ignoring case. Two single servers are paired whatever their names.
+EstateComparison compare_estates(std::vector<Server> first, std::vector<Server> second, UtcTime now,
+                                 ComparisonOptions const& options);
+
+}  // namespace ssbroute::diagnosis

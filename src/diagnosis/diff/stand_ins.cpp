@@ -1,0 +1,99 @@
+#include "diagnosis/diff/stand_ins.hpp"
+
+#include <cstdint>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+#include "model/facts.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+std::optional<BrokerIdentifier> identifier_in(Server const* server, std::string const& name) {
+    auto const* database = server == nullptr ? nullptr : server->instance.database(name);
+    return database == nullptr ? std::nullopt : database->service_broker_guid;
+}
+
+// The new identifiers of one configuration.
+class Renumbering {
+public:
+    void assign(Server const* server, std::string const& database, BrokerIdentifier const& identifier) {
+        databases_.emplace(std::pair(server, database), identifier);
+        if (auto const old = identifier_in(server, database)) in_routes_.emplace(*old, identifier);
+    }
+
+    void apply_to(Server* server) const {
+        if (server == nullptr || databases_.empty()) return;
+        auto parts = parts_of(server->instance);
+        for (auto& database : parts.databases) {
+            if (auto const found = databases_.find({server, database.name}); found != databases_.end())
+                database.service_broker_guid = found->second;
+            database.routes = renumbered(database.routes);
+        }
+        // This fails if another database has the real identifier by now. The two do differ then.
+        if (auto instance = Instance::create(std::move(parts))) server->instance = std::move(*instance);
+    }
+
+private:
+    [[nodiscard]] RoutingTable renumbered(RoutingTable const& table) const {
+        std::vector<Route> routes;
+        for (auto const* route : table.as_given()) {
+            auto& identifier = routes.emplace_back(*route).broker_instance;
+            if (identifier && in_routes_.contains(*identifier)) identifier = in_routes_.at(*identifier);
+        }
+        return RoutingTable(std::move(routes));
+    }
+
+    std::map<std::pair<Server const*, std::string>, BrokerIdentifier> databases_;
+    std::map<BrokerIdentifier, BrokerIdentifier> in_routes_;
+};
+
+std::vector<Database const*> databases_with_stand_in(Server const* server) {
+    std::vector<Database const*> found;
+    if (server == nullptr) return found;
+    for (auto const& database : server->instance.databases())
+        if (database.service_broker_guid && is_stand_in(*database.service_broker_guid))
+            found.push_back(&database);
+    return found;
+}
+
+}  // namespace
+
+std::map<BrokerIdentifier, std::string> align_stand_ins(std::vector<ServerPair> const& servers) {
+    std::map<BrokerIdentifier, std::string> owners;
+    Renumbering first;
+    Renumbering second;
+    auto const assign = [&](ServerPair const& pair, std::string const& database,
+                            BrokerIdentifier const& identifier) {
+        first.assign(pair.first, database, identifier);
+        second.assign(pair.second, database, identifier);
+        if (is_stand_in(identifier)) owners.emplace(identifier, database);
+    };
+    for (auto const& pair : servers)
+        for (auto const* database : databases_with_stand_in(pair.first)) {
+            auto const other = identifier_in(pair.second, database->name);
+            assign(pair, database->name,
+                   other && !is_stand_in(*other) ? *other : *database->service_broker_guid);
+        }
+
+    std::uint64_t number = 0;
+    auto const unused = [&](BrokerIdentifier wanted) {
+        while (owners.contains(wanted))
+            wanted = BrokerIdentifier(fmt::format("00000000-0000-0000-0000-{:012x}", ++number));
+        return wanted;
+    };
+    for (auto const& pair : servers)
+        for (auto const* database : databases_with_stand_in(pair.second)) {
+            auto const other = identifier_in(pair.first, database->name);
+            assign(pair, database->name, other ? *other : unused(*database->service_broker_guid));
+        }
+
+    for (auto const& pair : servers) {
+        first.apply_to(pair.first);
+        second.apply_to(pair.second);
+    }
+    return owners;
+}
+
+}  // namespace ssbroute::diagnosis
