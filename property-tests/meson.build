@@ -59,3 +59,20 @@ test(
     suite: 'property-tests',
     timeout: 900,
 )
+
+# The diagnosis and its fixes, on generated estates.
+estate_properties = executable(
+    'estate-properties',
+    files('estates/deployment.cpp', 'estates/diagnosis_test.cpp', 'estates/generator.cpp'),
+    include_directories: property_include,
+    dependencies: [api_dep, formats_dep, rapidcheck, gtest],
+    override_options: 'optimization=0',
+)
+test(
+    'estate-properties',
+    estate_properties,
+    protocol: 'gtest',
+    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
+    suite: 'property-tests',
+    timeout: 300,
+)

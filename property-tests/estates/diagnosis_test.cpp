@@ -1,0 +1,143 @@
+// Properties of the diagnosis and its fixes, judged by the simulator. A failure prints the files that
+// reproduce it.
+#include <algorithm>
+#include <gtest/gtest.h>
+#include <rapidcheck.h>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/imported_estate.hpp"
+#include "diagnosis/diagnose.hpp"
+#include "estates/generator.hpp"
+#include "sql/fix_script.hpp"
+
+namespace ssbroute::estates {
+namespace {
+
+using diagnosis::Verdict;
+using Files = std::vector<formats::InstanceSources>;
+
+void log_file(formats::Source const& file) {
+    RC_LOG() << "==> " << file.name << " <==\n" << file.text << '\n';
+}
+
+formats::Import import_files(Files const& files) {
+    auto import = formats::import(files, {.now = now()});
+    if (!import) RC_FAIL(import.error().message);
+    for (auto const& report : import->reported)
+        if (report.severity == Severity::error) RC_FAIL(report.message);
+    RC_ASSERT(import->instances.size() == files.size());
+    return std::move(*import);
+}
+
+diagnosis::Diagnosis diagnose_import(formats::Import import) {
+    return diagnosis::diagnose(api::estate_of(std::move(import), {}, now()).value()).value();
+}
+
+diagnosis::Diagnosis diagnose_exports(Deployment const& deployment) {
+    auto const files = exports_of(deployment);
+    for (auto const& server : files) log_file(server.sources.front());
+    return diagnose_import(import_files(files));
+}
+
+formats::Import run_script(Deployment const& deployment, sql::FixPlan const& plan) {
+    auto files = exports_of(deployment);
+    files.back().sources.push_back({"fix.sql", sql::fix_script(plan, now())});
+    log_file(files.back().sources.back());
+    return import_files(files);
+}
+
+Verdict verdict_on(delivery::Conversation const& conversation, diagnosis::Diagnosis const& found) {
+    auto const answer = std::find_if(found.answers.begin(), found.answers.end(), [&](auto const& one) {
+        auto const& message = one.scenario.message();
+        return message.to_service_name == conversation.to_service_name &&
+               message.to_broker_instance == conversation.to_broker_instance;
+    });
+    RC_ASSERT(answer != found.answers.end());
+    return answer->verdict;
+}
+
+bool all_messages_arrive(Deployment const& deployment) {
+    return std::all_of(deployment.waiting.begin(), deployment.waiting.end(),
+                       [&](auto const& one) { return simulate(deployment, one).works; });
+}
+
+bool is_executable(sql::FixStep const& step) { return step.fix.grade == sql::Grade::verified; }
+
+bool changes_something(sql::FixPlan const& plan) {
+    return std::any_of(plan.steps.begin(), plan.steps.end(), is_executable);
+}
+
+bool claims_to_be_complete(sql::FixPlan const& plan) {
+    return plan.remaining.empty() && std::all_of(plan.steps.begin(), plan.steps.end(), is_executable);
+}
+
+TEST(Estates, AHealthyEstateGetsNoCauseAndNoFix) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = healthy_deployment();
+        auto const found = diagnose_exports(deployment);
+        RC_ASSERT(all_messages_arrive(deployment));
+        for (auto const& conversation : deployment.waiting)
+            RC_ASSERT(verdict_on(conversation, found) == Verdict::arrives);
+        for (auto const& answer : found.answers)
+            if (!answer.diagnostics.empty()) RC_FAIL(answer.diagnostics.front().message);
+        RC_ASSERT(found.plan.steps.empty());
+        RC_ASSERT(found.plan.remaining.empty());
+    }));
+}
+
+TEST(Estates, TheWalkAgreesWithTheSimulator) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = faulty_deployment();
+        auto const found = diagnose_exports(deployment);
+        for (auto const& conversation : deployment.waiting) {
+            auto const trip = simulate(deployment, conversation);
+            auto const verdict = verdict_on(conversation, found);
+            RC_ASSERT((verdict == Verdict::arrives) == trip.works);
+            if (!trip.starts) RC_ASSERT(verdict == Verdict::blocked);
+        }
+    }));
+}
+
+TEST(Estates, TheScriptFixesTheFault) {
+    EXPECT_TRUE(rc::check([] {
+        auto const before = faulty_deployment();
+        RC_PRE(!all_messages_arrive(before));
+        auto const plan = diagnose_exports(before).plan;
+        RC_PRE(!before.is_ambiguous || claims_to_be_complete(plan));
+        auto const after = updated(before, run_script(before, plan));
+        RC_ASSERT(all_messages_arrive(after));
+    }));
+}
+
+TEST(Estates, TheScriptBreaksNothingThatWorked) {
+    EXPECT_TRUE(rc::check([] {
+        auto const before = faulty_deployment();
+        auto const plan = diagnose_exports(before).plan;
+        RC_PRE(changes_something(plan));
+        auto const after = updated(before, run_script(before, plan));
+        for (auto const* conversations : {&before.waiting, &before.idle})
+            for (auto const& conversation : *conversations) {
+                auto const old_trip = simulate(before, conversation);
+                if (!old_trip.works) continue;
+                auto const new_trip = simulate(after, conversation);
+                RC_ASSERT(new_trip.works);
+                RC_ASSERT(new_trip.targets == old_trip.targets);
+            }
+    }));
+}
+
+TEST(Estates, ASecondRunProposesNothingNew) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = faulty_deployment();
+        auto const first = diagnose_exports(deployment).plan;
+        RC_PRE(changes_something(first));
+        auto const second = diagnose_import(run_script(deployment, first)).plan;
+        RC_ASSERT(!changes_something(second));
+        RC_ASSERT(claims_to_be_complete(second) == claims_to_be_complete(first));
+    }));
+}
+
+}  // namespace
+}  // namespace ssbroute::estates
