@@ -31,16 +31,19 @@ public:
         auto const message = returning(set);
         bool const is_unknown = message.to_service_name == unknown_;
         auto const reception = reception_of(message);
-        auto const about = is_unknown ? std::string("a service that is not here")
-                                      : in_quotes(message.to_service_name.text());
+        auto const about =
+            is_unknown ? std::string("an unknown service") : in_quotes(message.to_service_name.text());
+        bool const is_open = !reception.arrives && depends_on_missing_input(message);
+        auto const result =
+            is_open ? fmt::format("The input does not show whether a message to {} then arrives.", about)
+                    : fmt::format("A message to {} is then {}.", about, reception.words);
         findings_.add(
-            reception.arrives ? Kind::own_address : Kind::own_address_without_delivery, table_, own,
-            fmt::format("{} leads to {}, which is this instance: there the routes of msdb decide, and a "
-                        "message to {} is {}",
-                        routes_listed(own), own.front()->address.text(), about, reception.words),
-            "Use the address LOCAL within an instance. If the address is intended, make sure that msdb has a "
-            "route for "
-            "the service.");
+            reception.arrives || is_open ? Kind::own_address : Kind::own_address_without_delivery, table_,
+            own,
+            fmt::format("{} to this server ({}), so the routes in msdb apply next. {}",
+                        routes_with_verb(own, "points", "point"), own.front()->address.text(), result),
+            "If the service is always on this server, use the address LOCAL. Otherwise, check the address "
+            "and make sure that msdb has a route for the service.");
     }
 
 private:
@@ -49,6 +52,15 @@ private:
         bool arrives;
         std::string words;
     };
+
+    [[nodiscard]] bool depends_on_missing_input(Message const& message) const {
+        auto const& service = message.to_service_name;
+        if (message.to_broker_instance &&
+            may_identify_host(table_.owner, *message.to_broker_instance, service))
+            return true;
+        return table_.instance().databases_with_service(service).empty() &&
+               may_have_other_services(table_.owner);
+    }
 
     [[nodiscard]] Reception ask(Message const& message) const {
         auto const outcomes = permitted(table_.instance(), message, now_);
@@ -79,9 +91,9 @@ private:
         if (own.empty()) return;
         findings_.add(
             Kind::own_address, table_, own,
-            fmt::format("{} has the mirror address {}, which is this instance; whether messages then are "
-                        "routed by msdb is an open question (self-address)",
-                        routes_listed(own), own.front()->mirror_address->text()),
+            fmt::format("{} this server ({}) as the mirror. The documentation does not say whether the "
+                        "routes in msdb then apply (reading self-address).",
+                        routes_with_verb(own, "names", "name"), own.front()->mirror_address->text()),
             "Make sure that msdb has a route for the service.");
     }
 
@@ -140,12 +152,11 @@ void check_transport(Table const& table, RouteSet const& set, KnownServices cons
 
     auto const names = names_without_address(table, set, services);
     if (names.empty()) return;
-    findings.add(
-        Kind::transport_without_address, table, pointers(routes),
-        fmt::format("{} takes messages to {}, and the {} no network address: they cannot be sent",
-                    routes_listed(pointers(routes)), listed(names),
-                    names.size() == 1 ? "name begins with" : "names begin with"),
-        "Create a route for each of these services, or give them names that begin with TCP://host:port.");
+    findings.add(Kind::transport_without_address, table, pointers(routes),
+                 fmt::format("{} TRANSPORT, which needs a service name that begins with an address. Messages "
+                             "to {} cannot be sent.",
+                             routes_with_verb(pointers(routes), "uses", "use"), listed(names)),
+                 "Create a route with a service name for each of these services.");
 }
 
 }  // namespace

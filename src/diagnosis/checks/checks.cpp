@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 #include <variant>
 
+#include "diagnosis/lookup.hpp"
 #include "model/scenario.hpp"
 #include "model/utf_8.hpp"
 #include "oracle/answer.hpp"
@@ -128,6 +129,25 @@ Diagnostic& Findings::add(Kind kind, Server const& instance, std::string const& 
     return found_.back();
 }
 
+bool may_have_other_services(Server const& server) {
+    return server.assumed(Unknown::services) != nullptr ||
+           any_of(server.instance.databases(), [&](Database const& one) {
+               return server.facts(one.name).is_unreadable ||
+                      (server.is_standby(one.name) && user_services(one).empty());
+           });
+}
+
+bool may_identify_host(Server const& server, BrokerIdentifier const& identifier, ServiceName const& service) {
+    auto const& instance = server.instance;
+    if (!identifier.is_guid() || instance.database_with_identifier(identifier) != nullptr) return false;
+    auto const hosts = instance.databases_with_service(service);
+    if (!hosts.empty())
+        return any_of(hosts, [&](Database const* one) { return !server.knows_identifier(one->name); });
+    return may_have_other_services(server) && any_of(instance.databases(), [&](Database const& one) {
+               return !server.knows_identifier(one.name);
+           });
+}
+
 Database const* disabled_database_with(Instance const& instance, BrokerIdentifier const& identifier) {
     for (auto const& database : instance.databases())
         if (database.broker == Broker::disabled && database.service_broker_guid == identifier)
@@ -159,6 +179,12 @@ std::string listed(std::vector<Route const*> const& routes) {
 
 std::string routes_listed(std::vector<Route const*> const& routes) {
     return fmt::format("{} {}", routes.size() == 1 ? "route" : "routes", listed(routes));
+}
+
+std::string routes_with_verb(std::vector<Route const*> const& routes, std::string_view singular,
+                             std::string_view plural) {
+    bool const is_one = routes.size() == 1;
+    return fmt::format("{} {} {}", is_one ? "Route" : "Routes", listed(routes), is_one ? singular : plural);
 }
 
 std::string as_done(std::vector<Outcome> const& outcomes) {

@@ -89,6 +89,11 @@ private:
     std::vector<Diagnostic> found_;
 };
 
+/// Whether the server may have services that the input does not show.
+bool may_have_other_services(Server const& server);
+/// Whether the identifier may be that of a database with the service, whose own identifier was not given.
+bool may_identify_host(Server const& server, BrokerIdentifier const& identifier, ServiceName const& service);
+
 /// The database that would have this identifier if its broker were enabled; nullptr: there is none.
 Database const* disabled_database_with(Instance const& instance, BrokerIdentifier const& identifier);
 
@@ -99,6 +104,9 @@ std::string listed(std::vector<std::string_view> const& names);
 std::string listed(std::vector<Route const*> const& routes);
 /// "route 'A'", "routes 'A' and 'B'".
 std::string routes_listed(std::vector<Route const*> const& routes);
+/// The start of a sentence, with the verb that fits: "Route 'A' has", "Routes 'A' and 'B' have".
+std::string routes_with_verb(std::vector<Route const*> const& routes, std::string_view singular,
+                             std::string_view plural);
 /// "delivered to the service in database 'A' or dropped".
 std::string as_done(std::vector<Outcome> const& outcomes);
 

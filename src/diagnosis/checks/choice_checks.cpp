@@ -47,11 +47,13 @@ void check_one_address(Table const& table, RouteSet const& set, std::vector<Rout
     for (auto const* route : routes) {
         auto const& equal = by_mirror.at(mirror_of(*route));
         if (equal.front() != route || equal.size() == 1) continue;
-        findings.add(Kind::duplicate_route, table, equal,
-                     fmt::format("{} {} have the same identifier and address{}, so they count as one route",
-                                 routes_listed(equal), to_whom(set),
-                                 route->mirror_address ? " and mirror address" : ""),
-                     "Drop all but one.");
+        findings.add(
+            Kind::duplicate_route, table, equal,
+            fmt::format(
+                "Routes {} {} have the same broker identifier and address{}, so they count as one route.",
+                listed(equal), to_whom(set), route->mirror_address ? "es" : ""),
+            "Keep one of them and drop the others. If their lifetimes differ, keep the one that lasts "
+            "longest.");
     }
 
     std::vector<Route const*> mirrored;
@@ -60,9 +62,9 @@ void check_one_address(Table const& table, RouteSet const& set, std::vector<Rout
     bool const differ = by_mirror.size() - by_mirror.count("") > 1;
     if (differ)
         findings.add(Kind::different_mirror_addresses, table, mirrored,
-                     fmt::format("{} {} have the same address, {}, and different mirror addresses: which of "
-                                 "them is chosen is left to chance",
-                                 routes_listed(mirrored), to_whom(set), mirrored.front()->address.text()),
+                     fmt::format("Routes {} {} have the same address, {}, but different mirror addresses. "
+                                 "SQL Server picks one of them arbitrarily.",
+                                 listed(mirrored), to_whom(set), mirrored.front()->address.text()),
                      "Keep the route with the current mirror address.");
 }
 
@@ -90,11 +92,12 @@ void check_hidden_by_mirrored(Table const& table, RouteSet const& set, Findings&
     if (hidden.empty()) return;
     auto const hiding = pointers(set.mirrored());
     findings.add(Kind::hidden_by_mirrored_route, table, joined(hidden, hiding),
-                 fmt::format("{} {} {} never chosen: {} {} a mirror address and the same service name and "
-                             "identifier",
-                             routes_listed(hidden), to_whom(set), hidden.size() == 1 ? "is" : "are",
-                             routes_listed(hiding), hiding.size() == 1 ? "has" : "have"),
-                 "Drop the routes without a mirror address, or the others if those are the intended ones.");
+                 fmt::format("{} never chosen for messages {}, because {} {} a mirror address and the same "
+                             "service name and broker identifier.",
+                             routes_with_verb(hidden, "is", "are"), to_whom(set), routes_listed(hiding),
+                             hiding.size() == 1 ? "has" : "have"),
+                 "If the target database is mirrored, drop the routes without a mirror address. Otherwise, "
+                 "drop the mirrored routes.");
 }
 
 // CHOOSE-2 chooses a LOCAL route before those that lead elsewhere, if the instance has the service. For
@@ -106,13 +109,15 @@ void check_hidden_by_local(Table const& table, RouteSet const& set, Findings& fi
     auto const hiding = pointers(set.local());
     // Without identifier in the route a conversation may bring one that leads nowhere here.
     auto const* const unless = identifier_of(set) ? ""
-                                                  : ", unless a conversation gives an identifier that leads "
-                                                    "nowhere here, and then by chance only";
-    findings.add(Kind::hidden_by_local_route, table, joined(hidden, hiding),
-                 fmt::format("{} {} {} not chosen: {} LOCAL, and the service is in this instance{}",
-                             routes_listed(hidden), to_whom(set), hidden.size() == 1 ? "is" : "are",
-                             routes_listed(hiding) + (hiding.size() == 1 ? " is" : " are"), unless),
-                 "Drop the LOCAL route if messages should leave this instance, otherwise drop the others.");
+                                                  : " SQL Server may still fall back to the network for a "
+                                                    "conversation that specifies a remote broker identifier.";
+    findings.add(
+        Kind::hidden_by_local_route, table, joined(hidden, hiding),
+        fmt::format("{} shadowed for messages {}, because {} LOCAL and the service is on this server.{}",
+                    routes_with_verb(hidden, "is", "are"), to_whom(set),
+                    routes_listed(hiding) + (hiding.size() == 1 ? " is" : " are"), unless),
+        "If the messages should leave this server, drop the LOCAL route once its conversations have ended. "
+        "Keep both if the service can move or fail over.");
 }
 
 // CHOOSE-3 comes before CHOOSE-4.
@@ -122,11 +127,12 @@ void check_hidden_by_network(Table const& table, RouteSet const& set, Findings& 
         set.all(), [](Route const& route) { return route.address.is_transport() && !route.mirror_address; });
     if (hidden.empty()) return;
     auto const hiding = pointers(set.network());
-    findings.add(Kind::hidden_by_network_route, table, joined(hidden, hiding),
-                 fmt::format("{} {} {} never chosen: {} {} a network address", routes_listed(hidden),
-                             to_whom(set), hidden.size() == 1 ? "is" : "are", routes_listed(hiding),
-                             hiding.size() == 1 ? "has" : "have"),
-                 "Drop the TRANSPORT route, or give the other one a service name.");
+    findings.add(
+        Kind::hidden_by_network_route, table, joined(hidden, hiding),
+        fmt::format("{} never chosen for messages {}, because {} {} a network address.",
+                    routes_with_verb(hidden, "is", "are"), to_whom(set), routes_listed(hiding),
+                    hiding.size() == 1 ? "has" : "have"),
+        "Drop the TRANSPORT route, or replace the other route with one for each service that uses it.");
 }
 
 // CHOOSE-3, or CHOOSE-1 for mirrored routes: which of several is left to chance, anew for each message until
@@ -140,25 +146,23 @@ void check_load_balancing(Table const& table, RouteSet const& set, Findings& fin
 
     auto const routes = pointers(candidates);
     if (identifier_of(set)) {
-        findings.add(
-            Kind::identifier_at_several_addresses, table, routes,
-            fmt::format("{} {} have the identifier {} and lead to {} addresses, but only one database "
-                        "has it: which address gets a message is left to chance",
-                        routes_listed(routes), to_whom(set), in_quotes(identifier_of(set)->text()),
-                        addresses.size()),
-            "Keep the address at which the database is. For mirroring, give one route both addresses; "
-            "for an availability group, give the listener.");
+        findings.add(Kind::identifier_at_several_addresses, table, routes,
+                     fmt::format("Routes {} {} have the same broker identifier but {} addresses. SQL Server "
+                                 "picks one of them arbitrarily.",
+                                 listed(routes), to_whom(set), addresses.size()),
+                     "Unless every address leads to the database, as with redundant forwarders, keep only "
+                     "the correct one. For mirroring, use one route with MIRROR_ADDRESS. For an availability "
+                     "group, use the listener.");
         return;
     }
-    findings.add(
-        Kind::load_balancing_by_name_only, table, routes,
-        fmt::format("{} {} lead to {} addresses and give no identifier: until the first "
-                    "acknowledgement each message of a conversation may go to another",
-                    routes_listed(routes), to_whom(set), addresses.size()),
-        set.all().front().remote_service_name
-            ? "Give each route the BROKER_INSTANCE of the database at its address: then one identifier is "
-              "picked, and conversations that know theirs keep to it."
-            : "Keep one of them, or give them service names.");
+    findings.add(Kind::load_balancing_by_name_only, table, routes,
+                 fmt::format("Routes {} {} have {} addresses and no broker identifier, so the messages of "
+                             "one conversation can go to different servers.",
+                             listed(routes), to_whom(set), addresses.size()),
+                 set.all().front().remote_service_name
+                     ? "Set BROKER_INSTANCE on each route to the service_broker_guid of its target database, "
+                       "so that each conversation stays with one database."
+                     : "Unless these are redundant forwarders, replace them with a route for each service.");
 }
 
 }  // namespace

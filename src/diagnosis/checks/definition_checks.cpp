@@ -17,23 +17,25 @@ struct Refused {
 
 // DEFINE-1 to DEFINE-10, in the order of the rules.
 constexpr std::array refused = {
-    Refused{DefinitionRule::define_1, Kind::empty_option, "Leave the option out: NULL matches any."},
-    Refused{DefinitionRule::define_2, Kind::overlong_option, "Shorten it to fit its column."},
-    Refused{DefinitionRule::define_3, Kind::incomplete_mirrored_route,
-            "Give SERVICE_NAME and BROKER_INSTANCE, the service_broker_guid of the mirrored database."},
+    Refused{DefinitionRule::define_1, Kind::empty_option, "Omit the option to match any value."},
+    Refused{DefinitionRule::define_2, Kind::overlong_option,
+            "Check the value; it must fit its column in sys.routes."},
+    Refused{
+        DefinitionRule::define_3, Kind::incomplete_mirrored_route,
+        "Specify SERVICE_NAME, and set BROKER_INSTANCE to the service_broker_guid of the mirrored database."},
     Refused{DefinitionRule::define_4, Kind::identifier_without_service_name,
-            "Give SERVICE_NAME as well, or leave BROKER_INSTANCE out."},
+            "Specify SERVICE_NAME too. Omitting both options would make this a catch-all route."},
     Refused{DefinitionRule::define_5, Kind::mirrored_special_address,
-            "Give the network addresses of both partners, or leave MIRROR_ADDRESS out."},
+            "Specify the network addresses of both mirroring partners, or omit MIRROR_ADDRESS."},
     Refused{DefinitionRule::define_6, Kind::malformed_address,
-            "Write it as TCP://host:port, with the port of the Service Broker endpoint there."},
+            "Use the format TCP://host:port, with the port of that server's Service Broker endpoint."},
     Refused{DefinitionRule::define_7, Kind::transport_with_service_name,
-            "Leave SERVICE_NAME out, or give the network address itself in place of TRANSPORT."},
+            "Replace TRANSPORT with the network address of the service."},
     Refused{DefinitionRule::define_8, Kind::lifetime_out_of_range,
-            "Leave LIFETIME out if the route should never expire."},
+            "Omit LIFETIME if the route should never expire."},
     Refused{DefinitionRule::define_9, Kind::mirror_address_repeats_address,
-            "Give the other partner's address, or leave MIRROR_ADDRESS out."},
-    Refused{DefinitionRule::define_10, Kind::dynamic_routing_with_identifier, "Leave BROKER_INSTANCE out."},
+            "Specify the other mirroring partner's address, or omit MIRROR_ADDRESS."},
+    Refused{DefinitionRule::define_10, Kind::dynamic_routing_with_identifier, "Omit BROKER_INSTANCE."},
 };
 
 bool lacks_only_the_port(Address const& address) {
@@ -50,6 +52,9 @@ bool only_ports_are_missing(Route const& route) {
 // The route as the server would be asked for it now.
 RouteDefinition definition_at(Route const& route, UtcTime now) {
     auto definition = definition_of(route);
+    // Refusals quote the identifier.
+    if (route.broker_instance && is_stand_in(*route.broker_instance))
+        definition.broker_instance = "<service_broker_guid>";
     // What has expired was in range once.
     if (route.lifetime && *route.lifetime > now)
         definition.lifetime = std::max<std::int64_t>(1, route.lifetime->unix_seconds() - now.unix_seconds());
@@ -66,7 +71,8 @@ void check_refusals(Table const& table, Route const& route, UtcTime now, Finding
         auto const number =
             refusal.message_number ? fmt::format(" (message {})", *refusal.message_number) : std::string();
         findings.add(kind, table, {&route},
-                     fmt::format("route {}: {}{}", in_quotes(route.name), refusal.message, number),
+                     fmt::format("SQL Server would reject route {}: {}{}.", in_quotes(route.name),
+                                 refusal.message, number),
                      std::string(found.advice));
     }
 }
@@ -76,9 +82,9 @@ void check_identifier(Table const& table, Route const& route, Findings& findings
     auto const& identifier = route.broker_instance;
     if (!identifier || identifier->is_guid() || identifier->text().empty()) return;
     findings.add(Kind::identifier_is_no_guid, table, {&route},
-                 fmt::format("route {} has the identifier {}, which is not a GUID", in_quotes(route.name),
-                             in_quotes(identifier->text())),
-                 "Copy service_broker_guid from sys.databases of the instance that has the service.");
+                 fmt::format("Route {} has the broker identifier {}, which is not a GUID.",
+                             in_quotes(route.name), in_quotes(identifier->text())),
+                 "Use the target database's service_broker_guid from sys.databases.");
 }
 
 bool has_port_of_database_engine(Address const& address) {
@@ -90,9 +96,10 @@ void check_port(Table const& table, Route const& route, Findings& findings) {
     bool const in_address = has_port_of_database_engine(route.address);
     if (!in_address && !(mirror && has_port_of_database_engine(*mirror))) return;
     findings.add(Kind::port_of_database_engine, table, {&route},
-                 fmt::format("route {} leads to {}, but 1433 is the port to which clients connect",
+                 fmt::format("Route {} points to {}, but 1433 is the default port for client connections.",
                              in_quotes(route.name), in_address ? route.address.text() : mirror->text()),
-                 "Give the port of the Service Broker endpoint there (sys.tcp_endpoints), usually 4022.");
+                 "Use the port of that server's Service Broker endpoint (see sys.tcp_endpoints), which is "
+                 "usually 4022.");
 }
 
 bool is_suspicious(Route const& route, UtcTime now) {
@@ -113,15 +120,16 @@ void check_route_names(Table const& table, std::vector<Route const*> const& as_g
             return other->name == alike.front()->name;
         });
         if (equal)
-            findings.add(Kind::duplicate_route_name, table, alike,
-                         fmt::format("{} routes are named {}", alike.size(), in_quotes(alike.front()->name)),
-                         "Give each route a name of its own.");
+            findings.add(
+                Kind::duplicate_route_name, table, alike,
+                fmt::format("There are {} routes named {}.", alike.size(), in_quotes(alike.front()->name)),
+                "Give each route a unique name.");
         else
             findings.add(Kind::similar_route_names, table, alike,
-                         fmt::format("{} differ only in case, width or space at an end: under most "
-                                     "collations these are the same name",
-                                     routes_listed(alike)),
-                         "Rename one of them, or drop it.");
+                         fmt::format("The names of routes {} differ only in case, width or surrounding "
+                                     "space. Many collations treat them as the same name.",
+                                     listed(alike)),
+                         "Re-create one of them under a distinct name.");
     }
 }
 

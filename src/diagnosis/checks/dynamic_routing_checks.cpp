@@ -40,19 +40,19 @@ void check_dynamic_routing(Table const& table, Findings& findings) {
 
     auto const hidden = pointers(last_resort.all());
     auto const what_is_hidden =
-        hidden.empty() ? std::string("services of this instance are not reached by an identifier alone")
-                       : fmt::format("{} {} tried only while such a request is pending",
-                                     routes_listed(hidden), hidden.size() == 1 ? "is" : "are");
+        hidden.empty() ? std::string("A broker identifier alone no longer reaches a local service.")
+                       : routes_with_verb(hidden, "is", "are") + " tried only while a request is pending.";
     auto const services_hidden =
         services.empty() ? std::string()
-                         : fmt::format("; messages to the local {} {} wait for an answer",
+                         : fmt::format(" Messages to the local {} {} wait for a response.",
                                        services.size() == 1 ? "service" : "services", listed(services));
     findings.add(
         Kind::hidden_by_dynamic_routing, table, joined(hidden, pointers(asking)),
-        fmt::format("{} asks the dynamic routing service for every service that no route names: {}{}",
-                    routes_listed(pointers(asking)), what_is_hidden, services_hidden),
-        "Create a route with the service name and the address LOCAL for each local service, the built-in "
-        "ones too (EventNotificationService, QueryNotificationService, ServiceBroker).");
+        fmt::format("{} a dynamic routing request for every service without a route of its own. {}{}",
+                    routes_with_verb(pointers(asking), "triggers", "trigger"), what_is_hidden,
+                    services_hidden),
+        "Create a LOCAL route for each local service by name, including the built-in "
+        "EventNotificationService, QueryNotificationService and ServiceBroker.");
 }
 
 }  // namespace ssbroute::diagnosis

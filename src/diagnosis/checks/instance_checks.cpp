@@ -58,17 +58,17 @@ void check_services(Server const& instance, Findings& findings) {
         for (auto const& service : database.services) {
             if (is_built_in(service) || !seen.insert(service.text()).second) continue;
             auto const having_it = instance.instance.databases_with_service(service);
-            if (having_it.size() < 2) continue;
             std::vector<std::string_view> names;
             names.reserve(having_it.size());
-            for (auto const* one : having_it) names.emplace_back(one->name);
-            findings.add(
-                Kind::service_in_several_databases, instance, "",
-                fmt::format("databases {} have the service {}: a conversation that gives no identifier is "
-                            "delivered to any of them, unless it is sent by one of them",
-                            listed(names), in_quotes(service.text())),
-                "Give the identifier of the intended database in BEGIN DIALOG, or as BROKER_INSTANCE of the "
-                "route.");
+            for (auto const* one : having_it)
+                if (!instance.is_standby(one->name)) names.emplace_back(one->name);
+            if (names.size() < 2) continue;
+            findings.add(Kind::service_in_several_databases, instance, "",
+                         fmt::format("Databases {} each have service {}. A conversation from elsewhere "
+                                     "without a broker identifier can be delivered to any of them.",
+                                     listed(names), in_quotes(service.text())),
+                         "Specify the intended database's broker identifier in BEGIN DIALOG, or as the "
+                         "route's BROKER_INSTANCE.");
         }
     }
 }
@@ -98,12 +98,11 @@ void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings
     if (routes.empty()) return;
     findings.add(
         Kind::forwarding_disabled, msdb, routes,
-        fmt::format("messages from outside that choose {} are dropped, because message forwarding is "
-                    "disabled",
+        fmt::format("Incoming messages that use {} are dropped, because message forwarding is disabled.",
                     routes_listed(routes)),
-        "If messages should pass through this instance, ALTER ENDPOINT ... FOR SERVICE_BROKER "
-        "(MESSAGE_FORWARDING = ENABLED). Keep routes that msdb's own messages need, such as those of event "
-        "notifications ON SERVER. Messages of another database use the routes of that database.");
+        "If this server is meant to forward messages, set MESSAGE_FORWARDING = ENABLED on its endpoint. Keep "
+        "any routes that msdb needs for its own messages, such as server-level event notifications. Other "
+        "databases need routes of their own.");
 }
 
 // MATCH-5 and FORWARD-2: whoever can connect to the endpoint can have anything passed on.
@@ -113,9 +112,17 @@ void check_open_relay(Table const& msdb, Findings& findings) {
     bool const to_anywhere = routes.front()->address.is_transport();
     findings.add(
         Kind::open_relay, msdb, routes,
-        fmt::format("messages from outside for any service that is not here are forwarded by {}{}",
-                    routes_listed(routes), to_anywhere ? ", to whatever address the service name gives" : ""),
-        "Create a route with a service name for each service that should be forwarded, and drop this one.");
+        fmt::format("Incoming messages for any unknown service are forwarded by {}{}.", routes_listed(routes),
+                    to_anywhere ? " to whatever address the service name contains" : ""),
+        "To restrict forwarding, create a route for each service that needs it, including the initiating "
+        "services. Then drop the catch-all route.");
+}
+
+// A mirrored route leads to the principal, which is the other partner while this server has the mirror.
+bool leads_to_mirroring_partner(Server const& server, Route const& route) {
+    return route.mirror_address && any_of(server.instance.databases(), [&](Database const& one) {
+               return one.service_broker_guid == route.broker_instance && server.is_standby(one.name);
+           });
 }
 
 // FORWARD-2. A message that is incoming already is forwarded to such an address like to any other (LOOP-1),
@@ -124,12 +131,12 @@ void check_forwarding_to_itself(Table const& msdb, Findings& findings) {
     for (auto const& set : msdb.sets()) {
         for (auto const& route : set.all()) {
             if (!is_matched(set) || !msdb.instance().is_own_address(route.address)) continue;
+            if (leads_to_mirroring_partner(msdb.owner, route)) continue;
             findings.add(
                 Kind::forwarding_to_itself, msdb, {&route},
-                fmt::format("messages from outside that choose route {} are forwarded to {}, which is this "
-                            "instance, again and again",
+                fmt::format("Route {} forwards incoming messages to {}, which is this server, so they loop.",
                             in_quotes(route.name), route.address.text()),
-                "Change its address to LOCAL, or to the address of the intended instance.");
+                "Change its address to LOCAL, or to the address of the intended server.");
         }
     }
 }

@@ -8,7 +8,8 @@ namespace ssbroute::diagnosis {
 namespace {
 
 constexpr auto renew =
-    "ALTER ROUTE ... WITH LIFETIME = ... renews it. If it is not needed any more, drop it.";
+    "If the route is still needed, set a new LIFETIME with ALTER ROUTE, or re-create it without one. "
+    "Otherwise, drop it.";
 
 std::string what_it_is_for(Route const& route) {
     if (!route.remote_service_name) return "any service";
@@ -21,16 +22,16 @@ std::string what_it_is_for(Route const& route) {
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings) {
     Expiry const expiry{now};
     for (auto const* route : table.database.routes.by_lifetime()) {
-        auto const about = fmt::format("route {} for {}", in_quotes(route->name), what_it_is_for(*route));
+        auto const about = fmt::format("Route {} for {}", in_quotes(route->name), what_it_is_for(*route));
         if (expiry.removes(*route)) {
             findings.add(Kind::expired_route, table, {route},
-                         fmt::format("{} expired at {} and is ignored", about, route->lifetime->text()),
+                         fmt::format("{} expired at {} and is ignored.", about, route->lifetime->text()),
                          renew);
             continue;
         }
         if (route->lifetime->unix_seconds() - now.unix_seconds() > options.soon) return;
         findings.add(Kind::route_expires_soon, table, {route},
-                     fmt::format("{} expires at {}", about, route->lifetime->text()), renew);
+                     fmt::format("{} expires at {}.", about, route->lifetime->text()), renew);
     }
 }
 

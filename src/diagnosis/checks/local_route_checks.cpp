@@ -6,10 +6,15 @@
 #include <unordered_map>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr auto enable_or_redirect =
+    "Enable Service Broker if this is the live database. If it is a copy, point the route at the live one.";
 
 // The service of msdb that takes the mails.
 constexpr auto database_mail = "ExternalMailService";
@@ -21,9 +26,12 @@ std::string databases_listed(std::vector<Database const*> const& databases) {
     return fmt::format("{} {}", names.size() == 1 ? "database" : "databases", listed(names));
 }
 
-std::vector<Database const*> having(Instance const& instance, ServiceName const& service) {
-    auto const found = instance.databases_with_service(service);
-    return {found.begin(), found.end()};
+// Without standby replicas, which receive no messages.
+std::vector<Database const*> having(Server const& server, ServiceName const& service) {
+    std::vector<Database const*> hosts;
+    for (auto const* database : server.instance.databases_with_service(service))
+        if (!server.is_standby(database->name)) hosts.push_back(database);
+    return hosts;
 }
 
 std::unordered_map<std::string_view, Database const*> services_of_disabled(Instance const& instance) {
@@ -35,21 +43,11 @@ std::unordered_map<std::string_view, Database const*> services_of_disabled(Insta
     return result;
 }
 
-std::vector<Database const*> without_known_identifier(Instance const& instance) {
-    std::vector<Database const*> result;
-    for (auto const& database : instance.databases())
-        if (database.broker == Broker::enabled && !database.service_broker_guid) result.push_back(&database);
-    return result;
-}
-
 // The answers that the checks of one table ask for again and again.
 class LocalRoutesCheck {
 public:
     LocalRoutesCheck(Table const& table, Findings& findings)
-        : table_(table),
-          findings_(findings),
-          unknown_(without_known_identifier(table.instance())),
-          services_of_disabled_(services_of_disabled(table.instance())) {}
+        : table_(table), findings_(findings), services_of_disabled_(services_of_disabled(table.instance())) {}
 
     void run() {
         for (auto const& name : table_.names) {
@@ -72,51 +70,75 @@ private:
 
         auto const* database = table_.instance().database_with_identifier(*identifier);
         if (database == nullptr) return unknown_identifier(routes, service, *identifier);
-        if (table_.instance().has_service(*database, service)) return;
+        if (table_.instance().has_service(*database, service) || is_opaque(*database)) return;
 
-        auto const elsewhere = having(table_.instance(), service);
-        auto const where = elsewhere.empty() ? "no enabled database of the instance has it"
-                                             : databases_listed(elsewhere) + " has it";
+        auto const elsewhere = having(table_.owner, service);
+        auto const where =
+            elsewhere.empty() ? "" : fmt::format(" The service is in {}.", databases_listed(elsewhere));
         findings_.add(
             Kind::local_route_to_database_without_service, table_, routes,
-            fmt::format("{} to {}: the identifier is that of database {}, which lacks the service; {}",
-                        routes_listed(routes), in_quotes(service.text()), in_quotes(database->name), where),
-            "Leave BROKER_INSTANCE out, or give it service_broker_guid of the database that has the "
-            "service.");
+            fmt::format("{} the broker identifier of database {}, where service {} was not found.{}",
+                        routes_with_verb(routes, "has", "have"), in_quotes(database->name),
+                        in_quotes(service.text()), where),
+            "Set BROKER_INSTANCE to the service_broker_guid of the database that has the service.",
+            note_if(table_.owner.assumed(Unknown::services) != nullptr));
+    }
+
+    // A finding that more input could refute is only a note.
+    static std::optional<Severity> note_if(bool is_uncertain) {
+        return is_uncertain ? std::optional(Severity::note) : std::nullopt;
+    }
+
+    // The input cannot show what the database will contain when it is in use.
+    [[nodiscard]] bool is_opaque(Database const& database) const {
+        return table_.owner.facts(database.name).is_unreadable || table_.owner.is_standby(database.name);
     }
 
     void check_presence(std::vector<Route const*> const& routes, ServiceName const& service) {
         if (!table_.instance().databases_with_service(service).empty()) return;
         if (table_.is_msdb() && service.text() == database_mail) return;
         auto const disabled = services_of_disabled_.find(service.text());
-        auto const but = disabled == services_of_disabled_.end()
-                             ? std::string()
-                             : fmt::format("; database {} has it, but its broker is disabled",
-                                           in_quotes(disabled->second->name));
-        findings_.add(Kind::local_route_for_absent_service, table_, routes,
-                      fmt::format("{} to {}: no enabled database of the instance has this service{}",
-                                  routes_listed(routes), in_quotes(service.text()), but),
-                      "Create the service, enable the broker of its database, correct the name, or drop the "
-                      "route.");
+        bool const is_disabled = disabled != services_of_disabled_.end();
+        if (is_disabled && is_opaque(*disabled->second)) return;
+        auto const problem = is_disabled ? fmt::format("is in database {}, where Service Broker is disabled",
+                                                       in_quotes(disabled->second->name))
+                                         : "was not found on this server";
+        findings_.add(
+            Kind::local_route_for_absent_service, table_, routes,
+            fmt::format("{} LOCAL, but service {} {}.", routes_with_verb(routes, "is", "are"),
+                        in_quotes(service.text()), problem),
+            is_disabled
+                ? enable_or_redirect
+                : "Check the service name. If the service is on another server, use that server's address.",
+            note_if(!is_disabled && may_have_other_services(table_.owner)));
+    }
+
+    void unconfirmed_identifier(std::vector<Route const*> const& routes) {
+        findings_.add(Kind::local_route_with_unknown_identifier, table_, routes,
+                      routes_with_verb(routes, "has", "have") +
+                          " a broker identifier that cannot be checked, because the target database's "
+                          "identifier was not given.",
+                      "Compare it with service_broker_guid in sys.databases, which changes with NEW_BROKER.",
+                      Severity::note);
     }
 
     void unknown_identifier(std::vector<Route const*> const& routes, ServiceName const& service,
                             BrokerIdentifier const& identifier) {
         auto const* disabled = disabled_database_with(table_.instance(), identifier);
-        auto what = fmt::format("{} to {}: no enabled database of the instance {} the identifier {}",
-                                routes_listed(routes), in_quotes(service.text()),
-                                unknown_.empty() ? "has" : "is known to have", in_quotes(identifier.text()));
-        if (disabled != nullptr)
-            what += fmt::format("; it is that of database {}, whose broker is disabled",
-                                in_quotes(disabled->name));
-        else if (!unknown_.empty())
-            what += fmt::format("; that of {} is not known", databases_listed(unknown_));
-        bool const certain = disabled != nullptr || unknown_.empty();
-        findings_.add(
-            Kind::local_route_with_unknown_identifier, table_, routes, std::move(what),
-            "Leave BROKER_INSTANCE out, or copy service_broker_guid from sys.databases again: NEW_BROKER has "
-            "changed it.",
-            certain ? std::nullopt : std::optional(Severity::warning));
+        if (disabled != nullptr && is_opaque(*disabled)) return;
+        if (disabled == nullptr && may_identify_host(table_.owner, identifier, service))
+            return unconfirmed_identifier(routes);
+        auto const shown = is_stand_in(identifier) ? "" : " " + in_quotes(identifier.text());
+        auto const owner =
+            disabled != nullptr
+                ? fmt::format("database {}, where Service Broker is disabled", in_quotes(disabled->name))
+                : fmt::format("no database on this server that has service {}", in_quotes(service.text()));
+        findings_.add(Kind::local_route_with_unknown_identifier, table_, routes,
+                      fmt::format("{} LOCAL, but the broker identifier{} belongs to {}.",
+                                  routes_with_verb(routes, "is", "are"), shown, owner),
+                      disabled != nullptr ? enable_or_redirect
+                                          : "Set BROKER_INSTANCE to the target database's current "
+                                            "service_broker_guid, which changes with NEW_BROKER.");
     }
 
     // MATCH-3 takes routes with an identifier for conversations without one, and so keeps them from the LOCAL
@@ -126,25 +148,40 @@ private:
         if (!name.without_identifier().empty() || table_.last_resort().local().empty()) return;
         auto const& service = *name.all().front().remote_service_name;
         if (is_built_in(service)) return;  // every database has it, and the routes are for that of another
-        auto hidden = having(table_.instance(), service);
+        auto hidden = having(table_.owner, service);
         hidden.erase(std::remove_if(hidden.begin(), hidden.end(),
                                     [&](Database const* database) { return is_reached(name, *database); }),
                      hidden.end());
         if (hidden.empty()) return;
 
         auto const routes = pointers(name.all());
-        findings_.add(
-            Kind::identifier_hides_local_service, table_, routes,
-            fmt::format("conversations to {} that give no identifier go by {}, never by {} to {}, "
-                        "which has the service",
-                        in_quotes(service.text()), routes_listed(routes),
-                        listed(pointers(table_.last_resort().local())), databases_listed(hidden)),
-            "If they should stay here, create a LOCAL route with the service name and no identifier.");
+        findings_.add(Kind::identifier_hides_local_service, table_, routes,
+                      fmt::format("Conversations to {} without a broker identifier use {} instead of {}, "
+                                  "although the service is also in {}.",
+                                  in_quotes(service.text()), routes_listed(routes),
+                                  listed(pointers(table_.last_resort().local())), databases_listed(hidden)),
+                      "If they should stay on this server, create a LOCAL route with the service name and no "
+                      "BROKER_INSTANCE.");
     }
 
-    static bool is_reached(RoutesOfOneName const& name, Database const& database) {
-        auto const& guid = database.service_broker_guid;
-        return guid && !name.with_identifier(*guid).local().empty();
+    [[nodiscard]] bool is_reached(RoutesOfOneName const& name, Database const& database) const {
+        if (!table_.owner.knows_identifier(database.name))
+            return any_of(name.all(), [&](Route const& route) {
+                return route.address.is_local() &&
+                       may_identify_host(table_.owner, *route.broker_instance, *route.remote_service_name);
+            });
+        auto const routes = name.with_identifier(*database.service_broker_guid);
+        // A database that can fail over is reached through its listener or its mirroring partners.
+        return !routes.local().empty() ||
+               (!routes.empty() && table_.owner.facts(database.name).role.has_value());
+    }
+
+    [[nodiscard]] bool leads_here(Address const& address) const {
+        return table_.instance().is_own_address(address) ||
+               any_of(table_.owner.background.facts.listeners, [&](std::string const& listener) {
+                   return ascii::equal_without_case(first_label(listener),
+                                                    first_label(host_and_port(address.text()).host));
+               });
     }
 
     // MATCH-2 takes a route that names the service before any last-resort route.
@@ -153,17 +190,17 @@ private:
         if (set.empty() || !set.local().empty()) return;
         auto const& service = *set.all().front().remote_service_name;
         if (is_built_in(service)) return;  // as above
-        auto const here = having(table_.instance(), service);
+        auto const here = having(table_.owner, service);
         std::vector<Route const*> leading_away;
         for (auto const& route : set.all())
-            if (!route.address.is_local() && !table_.instance().is_own_address(route.address))
-                leading_away.push_back(&route);
+            if (!route.address.is_local() && !leads_here(route.address)) leading_away.push_back(&route);
         if (here.empty() || leading_away.empty()) return;
         findings_.add(
             Kind::network_route_hides_local_service, table_, leading_away,
-            fmt::format("messages to {} leave by {}, although {} has the service", in_quotes(service.text()),
-                        routes_listed(leading_away), databases_listed(here)),
-            "If the messages should stay here, drop the route.");
+            fmt::format("Messages to {} leave this server by {}, although the service is also in {}.",
+                        in_quotes(service.text()), routes_listed(leading_away), databases_listed(here)),
+            "If the messages should stay on this server, change the route's address to LOCAL once its "
+            "conversations have ended.");
     }
 
     // Every database but master is made with AutoCreatedLocal: neither service name nor identifier, LOCAL.
@@ -177,11 +214,11 @@ private:
             return;
         }
         if (table_.database.name == "master" || !table_.last_resort().local().empty()) return;
+        if (is_opaque(table_.database)) return;
         if (table_.is_msdb() && exposes_services()) return check_database_mail();
-        findings_.add(
-            Kind::auto_created_local_missing, table_, {}, what_is_missing(),
-            "CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL', or a LOCAL route for each service "
-            "that is to be reached.");
+        findings_.add(Kind::auto_created_local_missing, table_, {}, what_is_missing(),
+                      "Create a LOCAL route for each service that should be reachable. To make all of them "
+                      "reachable, run CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL'.");
     }
 
     // The procedures of msdb begin a dialog with this service for each mail.
@@ -189,11 +226,11 @@ private:
         if (!table_.live.named(database_mail).empty()) return;
         findings_.add(
             Kind::auto_created_local_missing, table_, {},
-            fmt::format("no route of msdb leads to {}, so Database Mail sends nothing; event "
-                        "notifications ON SERVER need a route, too",
+            fmt::format("No route in msdb leads to {}, so Database Mail cannot send mail. Server-level event "
+                        "notifications also need a route.",
                         in_quotes(database_mail)),
-            "CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL', or a LOCAL route for this service and "
-            "one for each service that is notified.");
+            "If you use these features, create a LOCAL route for this service and for each notified service. "
+            "Restoring AutoCreatedLocal would expose every service to incoming messages.");
     }
 
     static bool is_as_made(Route const& route) {
@@ -204,15 +241,15 @@ private:
     void altered(Route const& route) {
         std::vector<std::string_view> parts;
         if (route.remote_service_name) parts.emplace_back("a service name");
-        if (route.broker_instance) parts.emplace_back("an identifier");
+        if (route.broker_instance) parts.emplace_back("a broker identifier");
         if (route.lifetime) parts.emplace_back("a lifetime");
-        if (!route.address.is_local()) parts.emplace_back("another address than LOCAL");
+        if (!route.address.is_local()) parts.emplace_back("an address other than LOCAL");
         if (route.mirror_address) parts.emplace_back("a mirror address");
-        findings_.add(
-            Kind::auto_created_local_altered, table_, {&route},
-            fmt::format("route {} has {}", in_quotes(route.name), fmt::join(parts, ", ")),
-            "Drop it, since ALTER ROUTE cannot set a column back to NULL, CREATE ROUTE AutoCreatedLocal WITH "
-            "ADDRESS = 'LOCAL', and create another route for the other purpose.");
+        findings_.add(Kind::auto_created_local_altered, table_, {&route},
+                      fmt::format("Route {} is no longer the default route: it has {}.",
+                                  in_quotes(route.name), fmt::join(parts, ", ")),
+                      "To restore the default, first create a copy of this route under another name. Then "
+                      "drop this one and run CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL'.");
     }
 
     // msdb with a LOCAL route for each service that outsiders may reach is a known set-up.
@@ -224,19 +261,20 @@ private:
     }
 
     [[nodiscard]] std::string what_is_missing() const {
-        auto const* const whose = table_.is_msdb() ? "from outside" : "of this database";
+        auto const* const whose = table_.is_msdb() ? "Incoming messages" : "Messages from this database";
         if (!table_.last_resort().empty())
-            return fmt::format("messages {} to services of this instance that no route names go by {}", whose,
-                               routes_listed(pointers(table_.last_resort().all())));
+            return fmt::format(
+                "{} to local services without a route of their own use {}, because there is no LOCAL "
+                "catch-all route.",
+                whose, routes_listed(pointers(table_.last_resort().all())));
         return fmt::format(
-            "messages {} to services of this instance that no route names wait, unless their "
-            "conversation gives an identifier (MATCH-6)",
+            "{} to local services without a route of their own wait, unless the conversation specifies a "
+            "broker identifier (MATCH-6).",
             whose);
     }
 
     Table const& table_;
     Findings& findings_;
-    std::vector<Database const*> unknown_;
     std::unordered_map<std::string_view, Database const*> services_of_disabled_;
 };
 

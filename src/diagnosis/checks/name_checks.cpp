@@ -9,14 +9,15 @@ namespace ssbroute::diagnosis {
 namespace {
 
 std::string place(KnownService const& service) {
-    return fmt::format("database {} of {}", in_quotes(service.database->name),
+    return fmt::format("database {} on {}", in_quotes(service.database->name),
                        in_quotes(service.instance->name));
 }
 
 ServiceName const& service_of(RoutesOfOneName const& name) { return *name.all().front().remote_service_name; }
 
 constexpr auto spell_it_right =
-    "Names of services are compared byte by byte: write the name exactly as in CREATE SERVICE.";
+    "Service names are case-sensitive and compared byte by byte. Spell the name exactly as in CREATE "
+    "SERVICE.";
 
 // A name that no service has, where a service, or the dynamic routing service, has one like it.
 bool check_beside_service(Table const& table, RoutesOfOneName const& name, KnownServices const& services,
@@ -29,8 +30,9 @@ bool check_beside_service(Table const& table, RoutesOfOneName const& name, Known
     auto const whose = known != nullptr ? "the service in " + place(*known) : "the dynamic routing service";
     auto const routes = pointers(name.all());
     findings.add(Kind::similar_service_names, table, routes,
-                 fmt::format("{} to {}: {} is {}, which differs in {}", routes_listed(routes),
-                             in_quotes(wrong), whose, in_quotes(right), difference(wrong, right)),
+                 fmt::format("{} for {}, but {} is named {}. The names differ in {}.",
+                             routes_with_verb(routes, "is", "are"), in_quotes(wrong), whose, in_quotes(right),
+                             difference(wrong, right)),
                  spell_it_right);
     return true;
 }
@@ -52,11 +54,10 @@ void check_similar(Table const& table, KnownServices const& services, Findings& 
         for (auto const number : alike) routes = joined(std::move(routes), pointers(names[number]->all()));
         auto const one = untold[alike.front()].text;
         auto const other = untold[alike.back()].text;
-        findings.add(
-            Kind::similar_service_names, table, routes,
-            fmt::format("{} have names that look alike: {} and {} differ in {}", routes_listed(routes),
-                        in_quotes(one), in_quotes(other), difference(one, other)),
-            spell_it_right);
+        findings.add(Kind::similar_service_names, table, routes,
+                     fmt::format("Routes {} are for {} and {}, which differ only in {}.", listed(routes),
+                                 in_quotes(one), in_quotes(other), difference(one, other)),
+                     spell_it_right);
     }
 }
 
@@ -72,11 +73,10 @@ void check_names_of_routes(Table const& table, KnownServices const& services, Fi
                                       ? "its own name"
                                       : "the name of a route";
         findings.add(Kind::service_name_is_route_name, table, routes,
-                     fmt::format("{} is for the service {}, which is {}, and no service is known by it",
-                                 routes_listed(routes), in_quotes(service.text()), whose),
-                     "SERVICE_NAME is the name that BEGIN DIALOG gives as TO SERVICE. Ignore this if another "
-                     "instance has a "
-                     "service of this name.");
+                     fmt::format("{} for service {}, which is {}. No known service has that name.",
+                                 routes_with_verb(routes, "is", "are"), in_quotes(service.text()), whose),
+                     "SERVICE_NAME must match TO SERVICE in BEGIN DIALOG. Ignore this if another server has "
+                     "a service with that name.");
     }
 }
 
