@@ -63,6 +63,17 @@ bool all_messages_arrive(Deployment const& deployment) {
                        [&](auto const& one) { return simulate(deployment, one).works; });
 }
 
+// Restoring the route to one load-balanced database, for a message that names it, unavoidably offers that
+// route to dialogs that name none (MATCH-3).
+bool rejoins_pool(Deployment const& fixed, delivery::Conversation const& conversation,
+                  RoundTrip const& old_trip, RoundTrip const& new_trip) {
+    auto pool = old_trip.targets;
+    for (auto const& other : fixed.waiting)
+        if (other.to_service_name == conversation.to_service_name && other.to_broker_instance)
+            pool.merge(simulate(fixed, other).targets);
+    return !conversation.to_broker_instance && new_trip.targets == pool;
+}
+
 bool is_executable(sql::FixStep const& step) { return step.fix.grade == sql::Grade::verified; }
 
 bool changes_something(sql::FixPlan const& plan) {
@@ -123,7 +134,8 @@ TEST(Estates, TheScriptBreaksNothingThatWorked) {
                 if (!old_trip.works) continue;
                 auto const new_trip = simulate(after, conversation);
                 RC_ASSERT(new_trip.works);
-                RC_ASSERT(new_trip.targets == old_trip.targets);
+                RC_ASSERT(new_trip.targets == old_trip.targets ||
+                          rejoins_pool(after, conversation, old_trip, new_trip));
             }
     }));
 }

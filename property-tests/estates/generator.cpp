@@ -198,6 +198,11 @@ void break_route(Deployment& deployment, std::vector<Route>& table, std::size_t 
             auto const& server = one_of(deployment.servers);
             route.address = address_of(server.name, server.port);
             route.mirror_address.reset();
+            // The service could be in a mirror on that server, which no export can read.
+            for (auto const& database : deployment.databases)
+                if (database.replication == Replication::mirroring && !route.broker_instance &&
+                    &deployment.servers[database.standby.value()] == &server)
+                    deployment.is_ambiguous = true;
             break;
         }
         case RouteFault::wrong_case:

@@ -103,12 +103,26 @@ Diagnostic stray_delivery(TripHop const& at) {
     return found;
 }
 
+Diagnostic stale_mirrored_route(TripHop const& at) {
+    auto const& route = *at.lookup.route;
+    auto const partner = at.hop.link->to->server;
+    auto const& principal = *at.estate.server(partner).instance.databases_with_service(at.service()).front();
+    auto corrected = route;
+    corrected.broker_instance = principal.service_broker_guid;
+    return blame(at, Kind::route_for_another_identifier, &route,
+                 fmt::format("Mirrored route {} names broker identifier {}, but the principal, {}, has {}.",
+                             route.name, route.broker_instance->text(),
+                             site_in_words(at, {partner, principal.name}), corrected.broker_instance->text()),
+                 sql::Fix{sql::AlterRoute{at.table().database, route, corrected}, sql::Grade::verified});
+}
+
 Diagnostic cause_by_ending(TripHop const& at) {
     switch (at.hop.ending) {
         case Ending::no_endpoint_here: return endpoint_down(at, at.hop.server);
         case Ending::no_endpoint_there: return endpoint_down(at, at.hop.link->to->server);
         case Ending::bad_address:
         case Ending::wrong_port: return wrong_address(at);
+        case Ending::no_principal: return stale_mirrored_route(at);
         case Ending::loop: return forwarding_loop(at);
         case Ending::stray: return stray_delivery(at);
         default: return routing_cause(at);

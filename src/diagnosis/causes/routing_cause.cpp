@@ -317,7 +317,9 @@ Suspicion dead_end(TripHop const& at) {
                      fmt::format("Route {} leads back to this server, which has no service '{}'.", route.name,
                                  at.service().text()),
                      std::move(fix));
-    if (!at.identifier() && at.server().assumed(Unknown::services) != nullptr)
+    bool const names_destination =
+        at.identifier() || (route.broker_instance && !at.estate.sites_with(*route.broker_instance).empty());
+    if (!names_destination && at.server().assumed(Unknown::services) != nullptr)
         leave_to_user(
             fix,
             fmt::format("Not all services of {} were given. If it has this one too, the route is correct.",

@@ -128,8 +128,12 @@ private:
     Trial try_fixes(Batch const& batch) {
         Trial trial{plan_.fixed};
         Round round;
-        for (auto const index : batch)
-            if (examine(index, trial, round)) trial.treated.push_back(index);
+        for (auto const index : batch) {
+            if (examine(index, trial, round))
+                trial.treated.push_back(index);
+            else if (trial.uncured.contains(index))
+                rejected_.push_back(index);  // another conversation's fix can uncover its next problem
+        }
         while (!round.fixes.empty()) {
             auto changed = with_fixes(trial.estate, round.fixes);
             if (!changed) {

@@ -103,12 +103,25 @@ private:
         walk_.hops.push_back(std::move(hop));
     }
 
+    // Mirroring partners are asked about the route's identifier, even if the message has none.
+    [[nodiscard]] bool finds_no_principal(Hop const& hop) const {
+        auto const& route = hop.decision.lookup.route;
+        if (walk_.message.to_broker_instance || !route || !route->mirror_address || !route->broker_instance ||
+            is_stand_in(*route->broker_instance) || !estate_.sites_with(*route->broker_instance).empty())
+            return false;
+        auto const& partner = estate_.server(hop.link->to->server);
+        auto const hosts = partner.instance.databases_with_service(walk_.message.to_service_name);
+        return hosts.size() == 1 && partner.knows_identifier(hosts.front()->name) &&
+               is_known_to_be(partner.facts(hosts.front()->name).role, ReplicaRole::principal);
+    }
+
     [[nodiscard]] Ending connect(Hop const& hop) const {
         auto const& address = hop.link->address;
         auto const& to = hop.link->to;
         if (!address.is_well_formed() || address.text().find('\\') != std::string::npos)
             return Ending::bad_address;
         if (estate_.server(hop.server).is_endpoint_down()) return Ending::no_endpoint_here;
+        if (to && to->has_port && finds_no_principal(hop)) return Ending::no_principal;
         if (to && to->has_port)
             return estate_.server(to->server).is_endpoint_down() ? Ending::no_endpoint_there : Ending::none;
         if (host_and_port(address.text()).port == database_engine_port) return Ending::wrong_port;

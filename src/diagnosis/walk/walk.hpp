@@ -27,6 +27,7 @@ enum class Ending : std::uint8_t {
     wrong_port,
     no_endpoint_here,
     no_endpoint_there,
+    no_principal,  ///< neither mirroring partner has the route's identifier
 };
 
 /// What the input lacks, and how to supply it.
