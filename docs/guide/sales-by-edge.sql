@@ -9,12 +9,12 @@ GO
 USE Sales;
 GO
 CREATE SERVICE [OrderEntry] ON QUEUE dbo.OrderEntryQueue ([//example/Orders]);
--- the way to the parts warehouse
+-- Route to the parts warehouse
 CREATE ROUTE OrderPartsRoute
     WITH SERVICE_NAME = 'OrderParts',
          ADDRESS = 'TCP://edge.example:4022';
 GO
 DECLARE @h uniqueidentifier;
 BEGIN DIALOG CONVERSATION @h
-    FROM SERVICE [OrderEntry] TO SERVICE 'OrderParts' ON CONTRACT [//example/Orders];
+    FROM SERVICE [OrderEntry] TO SERVICE 'OrderParts' ON CONTRACT [//example/Orders] WITH ENCRYPTION = OFF;
 GO

@@ -8,17 +8,17 @@
 namespace ssbroute::api {
 namespace {
 
-using diagnosis::Finding;
+using diagnosis::Diagnostic;
 using diagnosis::Kind;
 using formats::Json;
 
-Finding about_routes() {
+Diagnostic about_routes() {
     return {Kind::hidden_by_network_route,
             Severity::warning,
             "Server1",
             "Sales",
-            {{"Server1", "Sales", "T"}, {"Server1", "Sales", "R"}},
-            "T is hidden",
+            {"T", "R"},
+            "T is hidden.",
             "Drop it."};
 }
 
@@ -26,22 +26,18 @@ formats::Reported remark(std::string file) {
     return {{std::move(file), 3, 7}, Severity::error, "no such route"};
 }
 
-Json json(std::vector<Finding> const& findings, std::vector<formats::Reported> const& reported = {}) {
-    return Json::parse(write_findings(findings, reported).dump());
+Json json(std::vector<Diagnostic> const& findings, std::vector<formats::Reported> const& reported = {}) {
+    return Json::parse(write_findings({findings}, reported, UtcTime::from_unix_seconds(0)).dump());
 }
 
 // Of the only run.
-Json sarif(std::vector<Finding> const& findings, std::vector<formats::Reported> const& reported = {},
-           std::vector<formats::InstanceSources> const& sources = {}) {
-    return Json::parse(write_sarif(findings, reported, sources).dump()).at("runs").at(0);
+Json sarif(std::vector<Diagnostic> const& findings, std::vector<formats::Reported> const& reported = {},
+           std::string const& default_file = {}) {
+    return Json::parse(write_sarif({findings}, reported, default_file).dump()).at("runs").at(0);
 }
 
-Json location(Finding const& finding, std::string file) {
-    return sarif({finding}, {}, {{"Server1", {{std::move(file), ""}}}})
-        .at("results")
-        .at(0)
-        .at("locations")
-        .at(0);
+Json location(Diagnostic const& finding, std::string const& file) {
+    return sarif({finding}, {}, file).at("results").at(0).at("locations").at(0);
 }
 
 TEST(FindingsJson, AFindingHasAllThatIsKnownOfIt) {
@@ -50,7 +46,7 @@ TEST(FindingsJson, AFindingHasAllThatIsKnownOfIt) {
                       "instance": "Server1", "database": "Sales",
                       "routes": [{"instance": "Server1", "database": "Sales", "route": "T"},
                                  {"instance": "Server1", "database": "Sales", "route": "R"}],
-                      "message": "T is hidden", "advice": "Drop it."}],
+                      "message": "T is hidden.", "advice": "Drop it."}],
         "reported": []})"));
 }
 
@@ -85,10 +81,10 @@ TEST(Sarif, ADocumentNamesItsFormAndItsTool) {
 
 TEST(Sarif, EveryKindIsARuleOfTheTool) {
     auto const rules = sarif({}).at("tool").at("driver").at("rules");
-    ASSERT_EQ(rules.size(), diagnosis::kinds.size());
+    ASSERT_EQ(rules.size(), diagnosis::kinds().size());
     for (std::size_t i = 0; i < rules.size(); ++i) {
-        EXPECT_EQ(rules.at(i).at("id"), diagnosis::kinds.at(i).id);
-        EXPECT_EQ(rules.at(i).at("defaultConfiguration").at("level"), name(diagnosis::kinds.at(i).severity));
+        EXPECT_EQ(rules.at(i).at("id"), diagnosis::kinds()[i].id);
+        EXPECT_EQ(rules.at(i).at("defaultConfiguration").at("level"), name(diagnosis::kinds()[i].severity));
     }
 }
 
@@ -115,8 +111,8 @@ TEST(Sarif, AResultNamesItsRoutesDatabaseOrInstance) {
               Json::parse(R"([{"fullyQualifiedName": "Server1", "kind": "instance"}])"));
 }
 
-std::string uri_of(std::string file) {
-    return location(about_routes(), std::move(file)).at("physicalLocation").at("artifactLocation").at("uri");
+std::string uri_of(std::string const& file) {
+    return location(about_routes(), file).at("physicalLocation").at("artifactLocation").at("uri");
 }
 
 TEST(Sarif, AFileIsAUri) {
@@ -135,25 +131,11 @@ TEST(Sarif, StandardInputIsNoFile) {
                      .contains("locations"));
 }
 
-TEST(Sarif, AFindingIsInTheFirstFileOfItsInstance) {
-    std::vector<formats::InstanceSources> const sources = {{"Other", {{"o.sql", ""}}},
-                                                           {"Server1", {{"s.sql", ""}, {"t.sql", ""}}}};
+TEST(Sarif, AFindingHasTheFileAndLineOfItsSubject) {
     auto finding = about_routes();
-    auto const file_of = [&] {
-        return sarif({finding}, {}, sources)
-            .at("results")
-            .at(0)
-            .at("locations")
-            .at(0)
-            .at("physicalLocation")
-            .at("artifactLocation")
-            .at("uri")
-            .get<std::string>();
-    };
-    EXPECT_EQ(file_of(), "s.sql");
-    // A script connected to it.
-    finding.instance = "Elsewhere";
-    EXPECT_EQ(file_of(), "o.sql");
+    finding.place = {"routes.sql", 12, 5};
+    EXPECT_EQ(location(finding, "first.sql").at("physicalLocation"), Json::parse(R"({
+        "artifactLocation": {"uri": "routes.sql"}, "region": {"startLine": 12, "startColumn": 5}})"));
 }
 
 TEST(Sarif, ARemarkIsANotificationWithItsPlace) {

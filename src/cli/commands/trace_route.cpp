@@ -11,8 +11,8 @@
 #include "cli/text/output.hpp"
 #include "delivery/simulation/trace_route.hpp"
 #include "delivery/simulation/what_if.hpp"
+#include "diagnosis/estate/server.hpp"
 #include "json/history_json.hpp"
-#include "model/built_in_services.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -68,7 +68,7 @@ std::string failure_text(delivery::Timeline const& timeline, delivery::LinkFailu
     auto text =
         styled(visible(fmt::format("{} - {}", instances[failure.one].name, instances[failure.other].name)),
                Style::bold);
-    if (failure.stopped.empty()) return text + ": every conversation finds another way\n";
+    if (failure.stopped.empty()) return text + ": every conversation finds another path\n";
     std::vector<std::string_view> ids;
     std::set<delivery::InstanceNumber> holders;
     for (auto const& one : failure.stopped) {
@@ -117,7 +117,7 @@ TraceRoute::TraceRoute(CLI::App& program)
         ->check(CLI::IsMember({link_down}))
         ->excludes(conversation)
         ->excludes(from);
-    command_->add_flag("--json", json_, "Print JSON: a line for each permitted way, or for each link");
+    command_->add_flag("--json", json_, "Print JSON: a line for each permitted path, or for each link");
     options_.add_to(*command_);
 }
 
@@ -125,7 +125,7 @@ Expected<delivery::Conversation> TraceRoute::conversation(delivery::Timeline con
     auto const fault = [](std::string where, std::string message) {
         return tl::unexpected(Error{std::move(where), std::move(message)});
     };
-    if (from_.empty() != to_.empty()) return fault("--from, --to", "expected both or neither");
+    if (from_.empty() != to_.empty()) return fault("--from, --to", "give both options or neither");
     auto const& known = timeline.conversations();
     if (from_.empty()) {
         auto const found = conversation_.empty()
@@ -133,10 +133,9 @@ Expected<delivery::Conversation> TraceRoute::conversation(delivery::Timeline con
                                : std::find_if(known.begin(), known.end(),
                                               [&](auto const& one) { return one.id == conversation_; });
         if (found == known.end())
-            return fault("--conversation",
-                         known.empty()
-                             ? "expected --from and --to: the network has no conversation of its own"
-                             : "expected the id of a conversation of the timeline");
+            return fault("--conversation", known.empty()
+                                               ? "the input has no conversation; give --from and --to"
+                                               : "no conversation has this id");
         return *found;
     }
     auto const slash = from_.find('/');
@@ -144,20 +143,19 @@ Expected<delivery::Conversation> TraceRoute::conversation(delivery::Timeline con
     auto const place = std::find_if(instances.begin(), instances.end(),
                                     [&](auto const& one) { return one.name == from_.substr(0, slash); });
     if (slash == std::string::npos || place == instances.end())
-        return fault("--from " + from_, "expected INSTANCE/DATABASE with an instance of the timeline");
+        return fault("--from " + from_, "no such server; use INSTANCE/DATABASE");
     auto const* database = place->instance.database(from_.substr(slash + 1));
-    if (database == nullptr) return fault("--from " + from_, "expected a database of the instance");
+    if (database == nullptr) return fault("--from " + from_, "the server has no such database");
     // What comes back is for it.
     auto from_service = ServiceName(from_service_);
     if (from_service_.empty()) {
-        std::vector<ServiceName> own;
-        std::remove_copy_if(database->services.begin(), database->services.end(), std::back_inserter(own),
-                            is_built_in);
+        auto const own = diagnosis::user_services(*database);
         if (own.size() != 1)
-            return fault("--from-service", fmt::format("expected the service that begins the conversation: "
-                                                       "the database has {} services of its own",
-                                                       own.size()));
-        from_service = own.front();
+            return fault(
+                "--from-service",
+                fmt::format("the database has {} services; name the one that begins the conversation",
+                            own.size()));
+        from_service = *own.front();
     }
     delivery::Conversation made{"conversation",
                                 {static_cast<std::size_t>(place - instances.begin()), database->name},
@@ -186,8 +184,8 @@ ExitStatus TraceRoute::run() const {
         auto const given = UtcTime::parse(at_);
         if (!given) return complain({"--at " + at_, "expected a time like 2026-01-01T00:00:00Z"});
         if (*given < timeline->start())
-            return complain({"--at " + at_, "expected a time from the timeline's start on, which is " +
-                                                timeline->start().text()});
+            return complain(
+                {"--at " + at_, "the time is before the start of the timeline, " + timeline->start().text()});
         at = *given;
     }
     if (!what_if_.empty()) return print_failures(*timeline, at, *profile);
@@ -213,7 +211,7 @@ ExitStatus TraceRoute::run() const {
     auto const status = output.finish();
     if (status != ExitStatus::done) return status;
     if (found->end != delivery::Histories::End::complete) {
-        complain({"", "there are more ways than are shown"});
+        complain({"", "too many paths; not all are shown"});
         return ExitStatus::failure;
     }
     return all_arrive ? ExitStatus::done : ExitStatus::failure;

@@ -7,7 +7,6 @@
 
 #include "cli/text/output.hpp"
 #include "diagnosis/estate/simulated_network.hpp"
-#include "files/files.hpp"
 #include "json/golden_timeline_json.hpp"
 #include "json/object_reader.hpp"
 #include "json/timeline_json.hpp"
@@ -52,8 +51,8 @@ Expected<std::vector<NamedTimeline>> timelines_in(Json const& document, formats:
 }  // namespace
 
 void NetworkInput::add_to(CLI::App& command, std::string const& what) {
-    command.add_option("TIMELINE", file_,
-                       what + ", a script, an export, or the output of import; - is standard input");
+    command.add_option("TIMELINE", estate_.import.files,
+                       what + ", or scripts, exports, database projects and folders; - is standard input");
     command
         .add_option("--instance", estate_.import.files_of_instances,
                     "Read FILE as part of the server NAME; can be repeated")
@@ -72,26 +71,22 @@ Expected<delivery::Timeline> NetworkInput::timeline() const {
 }
 
 Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
-    if (file_.empty() && estate_.import.files_of_instances.empty())
+    auto const& import = estate_.import;
+    if (import.files.empty() && import.files_of_instances.empty())
         return tl::unexpected(Error{"TIMELINE", "no input; give a file or --instance NAME=FILE"});
-    std::vector<formats::InstanceSources> all;
-    if (!file_.empty()) {
-        auto sources = formats::read_sources({file_});
-        if (!sources) return tl::unexpected(std::move(sources.error()));
-        bool const is_alone = sources->size() == 1 && estate_.import.files_of_instances.empty();
-        if (is_alone && begins_as_object(sources->front().text)) {
-            auto const document = formats::parse_json(sources->front().text);
-            if (!document) return tl::unexpected(formats::in_source(sources->front(), document.error()));
-            if (is_timeline(*document)) return timelines_in(*document, {file_, ""}, in_cases);
-        }
-        all.push_back({std::string(local_instance), std::move(*sources)});
+    auto const all = import.sources();
+    if (!all) return tl::unexpected(all.error());
+    auto const& sources = all->front().sources;
+    if (sources.size() == 1 && import.files_of_instances.empty() && begins_as_object(sources.front().text)) {
+        auto const document = formats::parse_json(sources.front().text);
+        // sqlcmd breaks a JSON export into lines, which only the importer can join.
+        bool const is_export = sources.front().text.find("\"sys") < sources.front().text.find(':');
+        if (!document && !is_export)
+            return tl::unexpected(formats::in_source(sources.front(), document.error()));
+        if (!is_export && is_timeline(*document))
+            return timelines_in(*document, {sources.front().name, ""}, in_cases);
     }
-    if (!estate_.import.files_of_instances.empty()) {
-        auto of_instances = estate_.import.sources();
-        if (!of_instances) return tl::unexpected(std::move(of_instances.error()));
-        for (auto& one : *of_instances) all.push_back(std::move(one));
-    }
-    return network(all).map([](delivery::Timeline timeline) {
+    return network(*all).map([](delivery::Timeline timeline) {
         return std::vector{NamedTimeline{"", "", std::move(timeline)}};
     });
 }

@@ -34,7 +34,6 @@ private:
     [[nodiscard]] Expected<delivery::Timeline> network(
         std::vector<formats::InstanceSources> const& sources) const;
 
-    std::string file_;
     EstateOptions estate_;
 };
 

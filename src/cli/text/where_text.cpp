@@ -138,7 +138,11 @@ std::string answer_text(diagnosis::Estate const& estate, MessageAnswer const& an
     auto text = styled(visible(line), Style::bold) + "\n" + arrival_line(answer);
     for (auto const& one : answer.diagnostics) text += diagnostic_lines(estate, one, depth);
     text += assumptions_text(estate, answer.assumptions);
-    if (depth == Depth::causes) return text;
+    // Without a verified fix, the predicted status lets the user check the diagnosis on the server.
+    auto const& all = answer.diagnostics;
+    bool const is_unconfirmed = !answer.status && answer.verdict == diagnosis::Verdict::blocked &&
+                                !(all.front().fix && all.front().fix->grade == sql::Grade::verified);
+    if (depth == Depth::causes) return is_unconfirmed ? text + status_line(answer) : text;
     text += status_line(answer) + rules_text(answer);
     if (estate.size() > 1)
         for (auto const& hop : answer.path) text += hop_line(hop);

@@ -50,10 +50,8 @@ TEST(InstanceChecks, WithoutMsdbsBrokerNothingArrives) {
 TEST(InstanceChecks, TheDatabaseIsNamedAsTSqlNamesIt) {
     std::vector<diagnosis::Server> const instances = {
         instance().in({database("Sales [old]").disabled().offering({"Orders"})})};
-    for (auto const& finding : findings_of(instances))
-        if (finding.kind == Kind::disabled_broker) {
-            EXPECT_THAT(finding.advice, HasSubstr("ALTER DATABASE [Sales [old]]] SET ENABLE_BROKER"));
-        }
+    EXPECT_EQ(sql::statement(findings_of(instances).at(0).fix.value().change, time(lint_time)),
+              "ALTER DATABASE [Sales [old]]] SET ENABLE_BROKER;");
 }
 
 // LOCATE-3.

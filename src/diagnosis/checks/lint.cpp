@@ -53,7 +53,7 @@ void add_assumption(Server const& server, Diagnostic& finding) {
         finding.assumptions.push_back(assumed_on(server, *assumption));
     if (finding.kind == Kind::forwarding_disabled && !server.knows_forwarding())
         finding.assumptions.push_back({"forwarding-not-given", server.name, "",
-                                       "MESSAGE_FORWARDING was not given and is assumed to be disabled."});
+                                       "message forwarding is disabled (the setting was not given)"});
 }
 
 void add_unseen_tables(Server const& server, std::vector<Assumed>& unseen) {
@@ -79,8 +79,8 @@ void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
                         continue;
                     unseen.push_back(
                         {id(Kind::server_not_given), estate.server(from).name, database.name,
-                         fmt::format("No given server listens at {}, so route {} was not followed there.",
-                                     address.text(), route->name)});
+                         fmt::format("route {} was not followed to {} (no given server listens there)",
+                                     route->name, address.text())});
                 }
 }
 

@@ -63,7 +63,7 @@ TEST(Lint, AFindingTellsItsPlaceAndWhatToDo) {
     EXPECT_EQ(finding.severity, Severity::error);
     EXPECT_EQ(finding.server, "Server1");
     EXPECT_EQ(finding.database, "Sales");
-    EXPECT_THAT(finding.routes, ElementsAre(diagnosis::RoutePlace{"Server1", "Sales", "R"}));
+    EXPECT_THAT(finding.routes, ElementsAre("R"));
     EXPECT_FALSE(finding.message.empty());
     EXPECT_FALSE(finding.advice.empty());
 }
@@ -149,12 +149,12 @@ TEST(Lint, WhatIsSaidToBeNeverChosenIsNeverChosen) {
                 finding.kind == Kind::hidden_by_network_route) {
                 never = finding.routes.size();
                 // Those that hide stand behind those that are hidden, and are chosen.
-                while (never > 0 && chosen.contains("Sales." + finding.routes[never - 1].route)) --never;
+                while (never > 0 && chosen.contains("Sales." + finding.routes[never - 1])) --never;
                 EXPECT_LT(never, finding.routes.size()) << finding.message;
                 EXPECT_GT(never, 0U) << finding.message;
             }
             for (std::size_t i = 0; i < never; ++i)
-                EXPECT_FALSE(chosen.contains("Sales." + finding.routes[i].route)) << finding.message;
+                EXPECT_FALSE(chosen.contains("Sales." + finding.routes[i])) << finding.message;
             if (never > 0) ++told[finding.kind];
         }
     }

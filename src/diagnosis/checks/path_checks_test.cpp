@@ -47,7 +47,7 @@ TEST(BetweenInstances, WithoutRouteInTheTargetsDatabaseThereIsNoWayBack) {
     Instances const without = {initiator({to("Stock", at_b)}), target({})};
     EXPECT_THAT(found(Kind::no_way_back, without), ElementsAre("Sales.ToStock"));
     EXPECT_THAT(said(Kind::no_way_back, without),
-                AllOf(HasSubstr("database 'Parts' of 'B'"), HasSubstr("'Orders'")));
+                AllOf(HasSubstr("On B: Database Parts"), HasSubstr("'Orders'")));
     EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("Orders", at_a)})}),
                 IsEmpty());
 }
@@ -117,8 +117,7 @@ TEST(BetweenInstances, AForwarderThatDoesNotForwardIsTold) {
     auto const off = instance("C").in({database("msdb").routing_by(routes)}).own_address(at_c);
     Instances const broken = {there, target({to("Orders", at_c)}), off};
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, broken), ElementsAre("Sales.ToStock", "Parts.ToOrders"));
-    EXPECT_THAT(said(Kind::no_delivery_elsewhere, broken),
-                HasSubstr("come to 'C', and there they are dropped"));
+    EXPECT_THAT(said(Kind::no_delivery_elsewhere, broken), HasSubstr("On C: Route ToStock in msdb"));
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, {there, target({to("Orders", at_c)}), forwarder(routes)}),
                 IsEmpty());
 }
@@ -149,7 +148,7 @@ TEST(BetweenInstances, TwoForwardersSendEachOtherTheirMessages) {
     };
     Instances const circle = {one("A", at_a, at_b), one("B", at_b, at_a)};
     EXPECT_THAT(found(Kind::forwarding_loop, circle), ElementsAre("msdb.ToStock"));
-    EXPECT_THAT(said(Kind::forwarding_loop, circle), HasSubstr("'A' to 'B' to 'A'"));
+    EXPECT_THAT(said(Kind::forwarding_loop, circle), HasSubstr("A to B to A"));
     EXPECT_THAT(found(Kind::forwarding_loop, {one("A", at_a, at_b), one("B", at_b, at_c)}), IsEmpty());
 }
 
@@ -160,7 +159,7 @@ TEST(BetweenInstances, ACircleNeedsEveryoneToForward) {
     EXPECT_THAT(found(Kind::forwarding_loop, {first, last}), IsEmpty());
     Instances const all = {first, InstanceBuilder(last).forwarding()};
     EXPECT_THAT(found(Kind::forwarding_loop, all), ElementsAre("msdb.Out"));
-    EXPECT_THAT(said(Kind::forwarding_loop, all), HasSubstr("a service that none of them knows"));
+    EXPECT_THAT(said(Kind::forwarding_loop, all), HasSubstr("an unknown service"));
 }
 
 // C forwards to B, which sends it back to C or on to D, and D back to B.
@@ -178,7 +177,7 @@ TEST(BetweenInstances, EachOfSeveralCirclesIsTold) {
     Instances const instances = {one("C", at_c, {at_b}), one("B", at_b, {at_c, at_d}),
                                  one("D", at_d, {at_b})};
     EXPECT_THAT(said(Kind::forwarding_loop, instances),
-                AllOf(HasSubstr("'C' to 'B' to 'C'"), HasSubstr("'D' to 'B' to 'D'")));
+                AllOf(HasSubstr("C to B to C"), HasSubstr("B to D to B")));
 }
 
 // Example 7 at both ends: each delivers what it has.

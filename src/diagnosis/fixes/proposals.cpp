@@ -211,6 +211,8 @@ sql::Fix enable_broker(Estate const& estate, Site const& site) {
         sql::EnableBroker{site.database}, sql::Grade::verified,
         "The statement waits for exclusive access to the database. Do not run it on a restored copy whose "
         "original is still in use: the copy would send its old messages."};
+    if (estate.server(site.server).facts(site.database).is_unreadable)
+        leave_to_user(fix, "The database could not be read; it may be offline or a standby.");
     if (twin != nullptr) leave_to_user(fix, "Enable only one of the databases that share this identifier.");
     if (estate.server(site.server).facts(site.database).role)
         leave_to_user(fix,

@@ -74,6 +74,9 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
     if (rule == Rule::enabled_2 && server.is_standby(*origin))
         return Gap{fmt::format("Database {} is a standby on this server, so it sends nothing here.", *origin),
                    export_the_primary};
+    if (rule == Rule::enabled_2 && server.facts(*origin).is_unreadable)
+        return Gap{fmt::format("Database {} could not be read.", *origin),
+                   "Export the server again while that database is accessible."};
     if (rule == Rule::enabled_2 || rule == Rule::enabled_3) return std::nullopt;
     if (is_known_to_be(server.background.facts.login_sees_everything, false))
         return Gap{"The login that made the export cannot see all routes and services.",
@@ -118,10 +121,11 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
     if (!next.port() && used.port && hop.ending == Ending::none)
         found.push_back(
             {id(Unknown::port), next.name, "",
-             fmt::format("The endpoint's port was not given and is assumed to be {}.", *used.port)});
+             fmt::format("the Service Broker endpoint listens on port {} (its port was not given)",
+                         *used.port)});
     if (hop.link->to->is_by_short_name)
         found.push_back({"host-name-assumed", next.name, "",
-                         fmt::format("{} is assumed to be another name for {}.", used.host, next.name)});
+                         fmt::format("{} is another name for {}", used.host, next.name)});
     return found;
 }
 

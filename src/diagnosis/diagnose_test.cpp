@@ -1,0 +1,198 @@
+#include "diagnosis/diagnose.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "diagnosis/estate_testing.hpp"
+
+namespace ssbroute::test {
+namespace {
+
+using testing::HasSubstr;
+class Diagnose : public EstateTest {};
+
+// No false alarms.
+
+TEST_F(Diagnose, HealthyEstates) {
+    EXPECT_EQ(result(), "arrives");
+    add_hub();
+    EXPECT_EQ(result(), "arrives");
+    EXPECT_EQ(answered().path.size(), 6U);
+}
+
+TEST_F(Diagnose, TheMirrorPartnerWithTheDatabaseIsThePrincipal) {
+    sales.routes = {route_via("Stock", "standby").with(guid_2).mirrored_at("TCP://depot:4022")};
+    EXPECT_EQ(result(), "arrives");
+    hosts["standby"] = {};
+    EXPECT_EQ(result(), "arrives");
+    facts("depot", "Parts").role = {{ReplicaRole::mirror}};
+    hosts.erase("standby");
+    EXPECT_EQ(result(), "cannot tell; server-not-given shop");
+}
+
+TEST_F(Diagnose, AListenerLeadsBackToTheReplicaThatSent) {
+    hosts["replica"] = hosts["shop"];
+    aliases = {{"group", "replica"}, {"group", "shop"}};
+    parts.routes = {route_via("Orders", "group")};
+    EXPECT_EQ(result(), "arrives");
+    hosts["replica"].port = 4023;
+    EXPECT_EQ(result(), "cannot tell; replica-port-differs replica");
+}
+
+TEST_F(Diagnose, AnIdentifierThatIsNeitherConfirmedNorContradicted) {
+    parts.identifier = "";
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_EQ(result(), "cannot tell; not-given depot");
+    sales.identifier = "";
+    parts.routes = {route_via("Orders", "shop").with(guid_1)};
+    EXPECT_EQ(result(), "cannot tell; not-given depot; not-given shop");
+}
+
+TEST_F(Diagnose, HostNamesInTheirUsualForms) {
+    sales.routes = {route_via("Stock", "DEPOT.example.com")};
+    EXPECT_EQ(result(), "arrives");
+    EXPECT_EQ(answered().assumptions.at(0).id, "host-name-assumed");
+    hosts["depot"].background.facts.hosts = {"depot.test"};
+    EXPECT_EQ(result(), "cannot tell; server-not-given shop");
+    sales.routes = {route_via("Stock", "").at("TCP://192.0.2.7:14022")};
+    aliases = {{"192.0.2.7:14022", "DEPOT"}};
+    EXPECT_EQ(result(), "arrives");
+}
+
+TEST_F(Diagnose, AnUnreadableDatabaseMayHaveTheService) {
+    parts.services.clear();
+    EXPECT_EQ(result(), "blocked; service-missing depot");
+    facts("depot", "Parts").is_unreadable = true;
+    EXPECT_EQ(result(), "cannot tell; not-given depot");
+}
+
+// No false all-clears.
+
+TEST_F(Diagnose, TheReturnRouteMustBeForTheSendingService) {
+    sales.services = {"Billing", "Orders"};
+    parts.routes = {route_via("Billing", "shop")};
+    EXPECT_EQ(result(), "blocked; route-missing depot");
+    order.from_service.reset();
+    EXPECT_EQ(result(), "cannot tell; not-given shop");
+}
+
+TEST_F(Diagnose, AWaitingReplyIsFollowed) {
+    add_hub();
+    hosts["hub"].forwards = false;
+    order.message = {"Sales", SentBy::target, ServiceName("Stock"), BrokerIdentifier(guid_2)};
+    EXPECT_EQ(result(), "blocked; forwarding-disabled hub ToStock");
+}
+
+TEST_F(Diagnose, AForwardingLoopIsBlamedOnTheServerNextToTheTarget) {
+    add_hub().front() = route_via("Stock", "relay");
+    hosts["relay"].forwards = true;
+    hosts["relay"].databases["msdb"].routes = {route_via("Stock", "hub")};
+    EXPECT_EQ(result(), "blocked; forwarding-loop hub ToStock");
+    EXPECT_EQ(fixes(), "hub: ALTER ROUTE ToStock WITH ADDRESS = 'TCP://depot:4022';");
+}
+
+TEST_F(Diagnose, AnEndpointThatIsStoppedUnknownOrMissing) {
+    auto& endpoint = hosts["depot"].background.facts.endpoint;
+    endpoint.state = {{EndpointState::stopped}};
+    EXPECT_EQ(result(), "blocked; endpoint-stopped depot");
+    endpoint = {};
+    EXPECT_EQ(result(), "cannot tell; not-given depot");
+    endpoint.exists = Known<bool>{false};
+    EXPECT_EQ(result(), "blocked; endpoint-missing depot");
+    EXPECT_EQ(fixes(), "");
+}
+
+TEST_F(Diagnose, AStatementThatWasNotEvaluated) {
+    hosts["depot"].background.assumptions = {{Unknown::statement, "Parts", "dynamic SQL"}};
+    EXPECT_EQ(result(), "cannot tell; not-given depot");
+    parts.routes.clear();
+    EXPECT_EQ(fixes(), "");
+}
+
+// ACK-1.
+TEST_F(Diagnose, AStaleRouteThatCarriesOnlyTheFirstMessage) {
+    sales.routes = {route_via("Stock", "depot").with(guid_3)};
+    EXPECT_EQ(result(), "cannot tell; route-for-another-identifier shop ToStock");
+}
+
+// The object at fault.
+
+TEST_F(Diagnose, BlamesTheRoute) {
+    hosts["former"] = {};
+    std::vector<std::pair<Route, std::string>> const faults = {
+        {route_via("Stock", "former"), "route-with-wrong-address shop ToStock"},
+        {route_via("Stock", "").at("TCP://depot:4023"), "route-with-wrong-address shop ToStock"},
+        {route_via("Stock", "").at("depot"), "route-with-wrong-address shop ToStock"},
+        {route_via("Stock", "shop"), "route-with-wrong-address shop ToStock"},
+        {route_via("Stock", "").at("LOCAL"), "service-missing shop ToStock"},
+        {route_via("Stcok", "depot"), "route-for-another-service shop ToStcok"},
+        {route_via("STOCK", "depot"), "route-for-another-service shop ToSTOCK"},
+        {route("Any").at("TCP://depot:4022").until("2025-01-01T00:00:00Z"), "route-expired shop Any"}};
+    for (auto const& [faulty, cause] : faults) {
+        sales.routes = {faulty};
+        EXPECT_EQ(result(), "blocked; " + cause);
+        EXPECT_EQ(diagnosis::diagnose(estate(), {.after_fixes = true})->answers.at(0).verdict,
+                  diagnosis::Verdict::arrives)
+            << cause;
+    }
+}
+
+TEST_F(Diagnose, DynamicRoutingShadowsOnlyALocalService) {
+    sales.routes = {route("Dynamic").to(dynamic_routing_service)};
+    EXPECT_EQ(result(), "cannot tell; waiting-for-dynamic-routing shop");
+    hosts["shop"].databases["Local"] = {guid_3, {"Stock"}};
+    EXPECT_EQ(result(), "blocked; hidden-by-dynamic-routing shop Dynamic");
+}
+
+TEST_F(Diagnose, AStaleIdentifierInALocalRoute) {
+    sales.services.emplace_back("Stock");
+    sales.routes = {route("Here").to("Stock").with(guid_3)};
+    EXPECT_EQ(result(), "blocked; route-for-another-identifier shop Here");
+    EXPECT_THAT(fixes(), HasSubstr(guid_1));
+}
+
+TEST_F(Diagnose, AnEventNotificationWithAStaleIdentifier) {
+    order.dialog = {.source = MessageSource::event_notification, .notification = "Deadlocks"};
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_EQ(result(), "blocked; message-to-another-identifier shop");
+    EXPECT_THAT(answered().diagnostics.at(0).message, HasSubstr("Deadlocks"));
+}
+
+// Beyond routes.
+
+TEST_F(Diagnose, ContractQueueMasterKeyAndOwner) {
+    order.dialog = {.contract = "Urgent", .is_encrypted = true};
+    EXPECT_EQ(result(), "arrives");
+    auto& known = facts("depot", "Parts");
+    known.services["Stock"].contracts = Known<std::vector<std::string>>{{"urgent"}};
+    known.services["Stock"].is_queue_enabled = known.has_master_key = known.has_valid_owner =
+        Known<bool>{false};
+    EXPECT_EQ(result(),
+              "blocked; contract-not-accepted depot; queue-disabled depot; invalid-database-owner depot; "
+              "master-key-missing depot");
+    EXPECT_EQ(fixes(), "");
+}
+
+TEST_F(Diagnose, CrossDatabaseDeliveryNeedsTrustOrDialogSecurity) {
+    sales.routes.clear();
+    hosts["shop"].databases["Local"] = {guid_3, {"Stock"}};
+    facts("shop", "Sales").is_trustworthy = Known<bool>{false};
+    EXPECT_EQ(result(), "cannot tell; cross-database-not-trusted shop");
+    facts("shop", "Sales").bound_services = Known<std::vector<std::string>>{{"Stock"}};
+    EXPECT_EQ(result(), "arrives");
+}
+
+TEST_F(Diagnose, GroupsCountWaitingMessagesAndKeepStatusesApart) {
+    other_conversations = {order, order, order};
+    other_conversations[0].transmission_status = "Zertifikat abgelaufen";
+    other_conversations[1].transmission_status = other_conversations[2].transmission_status =
+        "Zertifikat fehlt";
+    other_conversations[2].dialog.count = 30000;
+    auto const groups = diagnosis::diagnose(estate())->groups;
+    ASSERT_EQ(groups.size(), 2U);
+    EXPECT_EQ(groups[0].messages, 30001U);
+    EXPECT_EQ(groups[1].messages, 1U);
+}
+
+}  // namespace
+}  // namespace ssbroute::test
