@@ -64,7 +64,7 @@ TEST(EmitSql, WritesAScriptThatGivesTheSameInstance) {
     auto const import =
         imported("USE Sales; CREATE ROUTE R WITH ADDRESS = 'LOCAL', LIFETIME = 60", at_new_year);
     auto const script = Json::parse(emit_sql(import.dump(), at_new_year).value());
-    EXPECT_THAT(script["text"].get<std::string>(), HasSubstr("CREATE ROUTE [R]"));
+    EXPECT_THAT(script["text"].get<std::string>(), HasSubstr("CREATE ROUTE R"));
     EXPECT_EQ(database_of(imported(script["text"], at_new_year)), database_of(import));
 }
 

@@ -69,9 +69,11 @@ public:
         auto others = trip_.is_blocked() ? check_dialog(fixed, conversation_,
                                                         round_trip(fixed, conversation_, question_.limits))
                                          : check_dialog(estate_, conversation_, trip_);
-        for (auto& one : others) report(std::move(one));
+        for (auto const& one : others)
+            if (one.severity == Severity::error) report(one);
         if (conversation_.transmission_status) report_status(*conversation_.transmission_status);
         for (auto& one : open_questions(estate_, conversation_, trip_)) report(std::move(one));
+        for (auto& one : others) report(std::move(one));
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
         answer_.verdict = verdict();

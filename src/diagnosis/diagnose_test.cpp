@@ -168,8 +168,8 @@ TEST_F(Diagnose, ContractQueueMasterKeyAndOwner) {
     known.services["Stock"].is_queue_enabled = known.has_master_key = known.has_valid_owner =
         Known<bool>{false};
     EXPECT_EQ(result(),
-              "blocked; contract-not-accepted depot; queue-disabled depot; invalid-database-owner depot; "
-              "master-key-missing depot");
+              "blocked; contract-not-accepted depot; queue-disabled depot; master-key-missing depot; "
+              "invalid-database-owner depot");
     EXPECT_EQ(fixes(), "");
 }
 

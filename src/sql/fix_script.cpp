@@ -13,6 +13,8 @@
 namespace ssbroute::sql {
 namespace {
 
+constexpr auto fix_title = "Service Broker fixes. Review them before you run this script.";
+
 // The steps for one server. They form one batch.
 struct ServerPart {
     std::string_view server;
@@ -116,7 +118,7 @@ void write_parts(Script& script, FixPlan const& plan, UtcTime now) {
 }  // namespace
 
 std::string fix_script(FixPlan const& plan, UtcTime now) {
-    Script script("Service Broker fixes. Review them before you run this script.");
+    Script script(fix_title);
     if (plan.steps.empty())
         script.comment("No changes are proposed.");
     else
@@ -127,6 +129,10 @@ std::string fix_script(FixPlan const& plan, UtcTime now) {
     }
     for (auto const& problem : plan.remaining) script.comment("- " + problem);
     return script.text();
+}
+
+bool is_fix_script(std::string_view text) {
+    return text.substr(0, text.find('\n')).find(fix_title) != std::string_view::npos;
 }
 
 }  // namespace ssbroute::sql

@@ -43,4 +43,7 @@ struct FixPlan {
 /// beside each change. Only verified steps execute.
 std::string fix_script(FixPlan const& plan, UtcTime now);
 
+/// Whether the text has the heading of such a script.
+bool is_fix_script(std::string_view text);
+
 }  // namespace ssbroute::sql

@@ -10,6 +10,7 @@
 #include "cli/text/output.hpp"
 #include "import/sets/disk.hpp"
 #include "model/ascii.hpp"
+#include "sql/fix_script.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -59,6 +60,20 @@ void add_live_options(CLI::App& command, LiveOptions& live) {
     command.add_option("--sqlcmd", live.sqlcmd, "The sqlcmd program (default: found in PATH)")
         ->type_name("PATH")
         ->needs(server);
+}
+
+// Unnamed files are read first, but a fix script only makes sense after the files of the servers that it
+// changes.
+void apply_fixes_last(std::vector<formats::InstanceSources>& groups) {
+    auto& unnamed = groups.front().sources;
+    auto const fixes = std::stable_partition(unnamed.begin(), unnamed.end(), [](formats::Source const& one) {
+        return !sql::is_fix_script(one.text);
+    });
+    if (fixes == unnamed.end()) return;
+    formats::InstanceSources last{groups.front().name, {fixes, unnamed.end()}};
+    unnamed.erase(fixes, unnamed.end());
+    if (unnamed.empty()) groups.erase(groups.begin());
+    groups.push_back(std::move(last));
 }
 
 }  // namespace
@@ -129,6 +144,7 @@ Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
         if (auto fault = groups.add(named->name, named->value)) return tl::unexpected(std::move(*fault));
     }
     auto from_files = groups.take();
+    if (!files.empty() && from_files.size() > 1) apply_fixes_last(from_files);
     if (live.servers.empty()) return from_files;
     auto all = export_servers(live);
     if (all) std::move(from_files.begin(), from_files.end(), std::back_inserter(*all));

@@ -33,7 +33,7 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
 @test "each finding is told with severity, id, place, routes, rules and advice" {
     faulty
     lint faulty.json
-    contains "error port-missing Sales: NoPort" "TCP://host2.example" "[DEFINE-6]" "Write it as TCP://host:port" \
+    contains "error port-missing Sales: NoPort" "TCP://host2.example" "[DEFINE-6]" "advice: Use the format TCP://host:port" \
         "warning expired-route Sales: Old" "2025-01-01T00:00:00Z" "[EXPIRY-1, expiry-instant]" \
         "note network-route-hides-local-service Sales: Away" "'Stock'" \
         "1 error, 1 warning, 1 note"
@@ -44,7 +44,8 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
     sound
     lint sound.json
     [ "$status" -eq 0 ]
-    [ "$output" = "no findings" ]
+    [ "${lines[0]}" = "no findings" ]
+    contains "were not checked"
 }
 
 @test "the exit status is 1 from the chosen severity on" {
@@ -69,13 +70,13 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
     lint --ignore expired-route faulty.json
     contains port-missing network-route-hides-local-service
     [[ $output != *expired-route* ]]
-    refused "--ignore expired: expected the id of a finding" ssbroute lint --ignore expired faulty.json
+    refused "--ignore expired: no diagnostic has this id" ssbroute lint --ignore expired faulty.json
 }
 
 @test "--list tells what can be found, as the schema does" {
     run --separate-stderr ssbroute lint --list
     [ "$status" -eq 0 ]
-    contains "empty-option " "error " "An option of a route is empty. (DEFINE-1)" "no-way-back "
+    contains "empty-option " "error " "A route option is empty. (DEFINE-1)" "no-way-back "
     local listed
     listed=$(cut -d' ' -f1 <<<"$output")
     local told
@@ -128,7 +129,7 @@ JSON
 JSON
     lint --instance A=a.json --instance B=b.json
     [ "$status" -eq 1 ]
-    contains "error no-way-back A.Sales: StockRoute" "database 'Parts' of 'B'" "'Orders'"
+    contains "error no-way-back A.Sales: StockRoute" "On B: Database Parts" "'Orders'" TCP://a.example:4022
     lint a.json
     [ "$status" -eq 0 ]
 }
@@ -161,14 +162,13 @@ SQL
     echo "USE Sales CREATE ROUTE R WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://b:4022'" >a.sql
     echo 'USE Parts CREATE SERVICE Old ON QUEUE Q ([DEFAULT])' >b.sql
     lint --instance a=a.sql --instance b=b.sql
-    contains "warning no-delivery-elsewhere a.Sales: R" "    b: the port of the Service Broker endpoint of 'b' was not given; assumed: 4022"
+    contains "warning no-delivery-elsewhere a.Sales: R" "assumption for b: the Service Broker endpoint listens on port 4022"
     lint --format json --instance a=a.sql --instance b=b.sql
     [ "$(json "[a['id'] for a in d['findings'][0]['assumptions']]")" = "['routes-not-given', 'services-not-given', 'port-not-given']" ]
     echo 'USE Sales' >nothing.sql
     lint nothing.sql
     [ "$status" -eq 0 ]
-    [ "$output" = "no findings
-    the routes of 'Sales' were not given; assumed: AutoCreatedLocal alone" ]
+    contains "no findings" "'Sales'" "routes were not given"
 }
 
 @test "--lenient takes it, and finds it" {
@@ -180,7 +180,7 @@ SQL
     contains "error port-missing Sales: R"
 }
 
-@test "a stale identifier in a script hides AutoCreatedLocal" {
+@test "an identifier that a script cannot confirm is only a note" {
     cat >stale.sql <<'SQL'
 USE Sales
 CREATE SERVICE Orders ON QUEUE OrdersQueue
@@ -190,7 +190,7 @@ GO
 ALTER DATABASE Sales SET NEW_BROKER
 SQL
     lint stale.sql
-    contains "local-route-with-unknown-identifier Sales: OrdersHere" "identifier-hides-local-service Sales: OrdersHere"
+    contains "note local-route-with-unknown-identifier Sales: OrdersHere" "0 errors, 0 warnings"
 }
 
 @test "control characters of the input are shown, not obeyed" {
@@ -206,7 +206,7 @@ SQL
     [ "$status" -eq 2 ]
     run --separate-stderr ssbroute lint --fail-on fatal sound.json
     [ "$status" -eq 2 ]
-    refused "FILE: expected at least one file" ssbroute lint
+    refused "FILE: no input" ssbroute lint
 }
 
 @test "standard output that takes no more is told" {

@@ -107,13 +107,13 @@ SQL
     ssbroute import --instance shop=shop.sql --instance store=store.sql >network.json
     run --separate-stderr ssbroute trace-route --from shop/Shop --to Stock network.json
     [ "$status" -eq 1 ]
-    [[ $stderr == *'route ToStock of Shop leads to TCP://listener:4022, which is none of the given servers'* ]]
+    [[ $stderr == *'route ToStock in Shop leads to TCP://listener:4022, where no given server listens'* ]]
     run --separate-stderr ssbroute simulate --alias listener=store network.json
     [ "$status" -eq 0 ]
     [ "$output" = "nothing is sent" ]
     run --separate-stderr ssbroute trace-route network.json
     [ "$status" -eq 2 ]
-    [[ $stderr == *'--conversation: expected --from and --to'* ]]
+    [[ $stderr == *'--conversation: the input has no conversation'* ]]
 }
 
 @test "the dialogs of a script are begun, and what waits in a queue is sent" {
@@ -237,8 +237,8 @@ PYTHON
     timeline "" >timeline.json
     run ssbroute trace-route timeline.json --from there/Parts --to Orders --from-service OrderParts
     contains "message: waiting, because of middle"
-    refused "--from there: expected INSTANCE/DATABASE" ssbroute trace-route timeline.json --from there --to Orders
-    refused "--from, --to: expected both or neither" ssbroute trace-route timeline.json --to Orders
+    refused "--from there: no such server" ssbroute trace-route timeline.json --from there --to Orders
+    refused "--from, --to: give both options or neither" ssbroute trace-route timeline.json --to Orders
     refused "--at 2025-12-31T00:00:00Z: expected a time from the timeline's start on" ssbroute trace-route timeline.json --at 2025-12-31T00:00:00Z
     run ssbroute trace-route timeline.json --identifier x
     [ "$status" -eq 2 ]
@@ -249,7 +249,7 @@ PYTHON
     run ssbroute trace-route timeline.json --from here/Shop --to OrderParts
     contains "message: delivered" "acknowledgement: dropped, because of middle"
     sed 's/"services": \["Orders"\]/"services": ["Orders", "Bills"]/' timeline.json >two-services.json
-    refused "--from-service: expected the service that begins the conversation: the database has 2" \
+    refused "--from-service: the database has 2" \
         ssbroute trace-route two-services.json --from here/Shop --to OrderParts
 }
 

@@ -28,13 +28,14 @@ SQL
 where() {
     run --separate-stderr ssbroute where --now "$now" "$@"
     show
-    [ "$status" -eq 0 ] && [ -z "$stderr" ]
+    [ "$status" -eq 0 ]
+    [ -z "$stderr" ]
 }
 
 @test "the answer stands in the first line, and with --explain the rules below" {
     tables
     where --to OrderParts --from Sales tables.sql
-    [ "$output" = "OrderParts from Sales: send to TCP://host2.example:4022, by route OrderPartsRoute" ]
+    [ "${lines[0]}" = "OrderParts from Sales: send to TCP://host2.example:4022, by route OrderPartsRoute" ]
     where --explain --to OrderParts --from Sales tables.sql
     contains SCOPE-1 Sales MATCH-2 OrderPartsRoute CHOOSE-3 OrderPartsRoute SEND-1
 }
@@ -60,7 +61,7 @@ where() {
 @test "why the service is not found is told, with the status that the queue shows" {
     tables
     where --explain --to Nobody --from Sales tables.sql
-    contains "Nobody from Sales: delay" "transmission_status, 9796" 9793 MATCH-5 AutoCreatedLocal \
+    contains "Nobody from Sales: delay" "transmission_status: 9796" 9793 MATCH-5 AutoCreatedLocal \
         "CHOOSE-2    no database of the instance has the service" CHOOSE-5 \
         "the documents disagree; they also permit: drop (absent-service-outgoing)"
 }
@@ -69,29 +70,29 @@ where() {
     tables
     where --to OrderLines --from Sales tables.sql
     [ "${lines[0]}" = "OrderLines from Sales: delay" ]
-    [ "${lines[1]}" = "    Route OrderLinesRoute is for 'orderlines', the message for 'OrderLines': letter case counts." ]
-    [ "${lines[2]}" = "    ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
+    [ "${lines[1]}" = "    cause: Route OrderLinesRoute is for 'orderlines', but the message is for 'OrderLines'. Service names are case-sensitive." ]
+    [ "${lines[2]}" = "    fix (verified): USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
 }
 
 @test "where no statement helps, the advice stands in its place" {
     tables
     where --to stock tables.sql
-    contains "The service is called 'Stock', the message is for 'stock': letter case counts." \
-        "Begin the conversation again with TO SERVICE 'Stock'."
+    contains "the service is named 'Stock'" \
+        "begin a new dialog"
 }
 
 @test "a new route comes with its database" {
     tables
     where --to Nobody --from Sales tables.sql
-    contains "USE Sales; CREATE ROUTE Nobody WITH SERVICE_NAME = 'Nobody', ADDRESS = 'TCP://SERVER:4022';"
+    contains "(needs a value): USE Sales; CREATE ROUTE To_Nobody WITH SERVICE_NAME = 'Nobody', ADDRESS = 'TCP://<host>:<port>';"
 }
 
 @test "--fix writes a script that makes the answer right behind the tables" {
     tables
     where --to OrderLines --from Sales --fix repairs.sql tables.sql
-    grep -qx "ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" repairs.sql
+    grep -qx " *ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" repairs.sql
     where --to OrderLines --from Sales tables.sql repairs.sql
-    [ "$output" = "OrderLines from Sales: send to TCP://host3.example:4022, by route OrderLinesRoute" ]
+    [ "${lines[0]}" = "OrderLines from Sales: send to TCP://host3.example:4022, by route OrderLinesRoute" ]
 }
 
 @test "--fix does not write over what it reads" {
@@ -111,9 +112,9 @@ where() {
     } >queue.csv
     where --summary tables.sql queue.csv
     [ "$(grep -c '^[^ ]' <<<"$output")" -eq 3 ]
-    [ "${lines[0]}" = "3 messages: Route OrderLinesRoute is for 'orderlines', the message for 'OrderLines': letter case counts." ]
-    [ "${lines[1]}" = "    USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
-    contains "2 messages: The server says that the target queue is disabled (message 9617)." "STATUS = ON" "1 message: send to TCP://host2.example:4022"
+    [ "${lines[0]}" = "3 messages: Route OrderLinesRoute is for 'orderlines', but the message is for 'OrderLines'. Service names are case-sensitive." ]
+    [ "${lines[1]}" = "    fix (verified): USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
+    contains "2 messages: SQL Server reports that the target queue is disabled (message 9617)" "STATUS = ON" "1 message: send to TCP://host2.example:4022"
 }
 
 @test "--json says the same to programs" {
@@ -144,26 +145,26 @@ SQL
     two_servers Stock
     where --to OrderParts --from Sales --instance sales=sales.sql --instance parts=parts.sql
     contains "sales: OrderParts from Sales: send to TCP://parts.example:4022" \
-        "On parts: No database on this server has the service 'OrderParts'."
+        "cause on parts: No database on this server has the service 'OrderParts'."
 }
 
 @test "the way back is followed, and mended" {
     two_servers OrderParts
     where --to OrderParts --from Sales --fix repairs.sql --instance sales=sales.sql --instance parts=parts.sql
-    contains "On parts, for the way back: Service 'OrderEntry' is on sales, but Parts has no route to it." \
-        "USE Parts; CREATE ROUTE OrderEntry WITH SERVICE_NAME = 'OrderEntry', ADDRESS = 'TCP://sales:4022';"
-    where --to OrderParts --from Sales --instance sales=sales.sql --instance parts=parts.sql --instance parts=repairs.sql
-    [[ $output != *"On parts"* ]]
+    contains "cause on parts (return path): Database Parts has no return route for 'OrderEntry'" \
+        "USE Parts; CREATE ROUTE To_OrderEntry WITH SERVICE_NAME = 'OrderEntry', ADDRESS = 'TCP://sales:4022';"
+    where --to OrderParts --from Sales --instance sales=sales.sql --instance parts=parts.sql repairs.sql
+    [[ $output != *cause* ]]
 }
 
 @test "an address that belongs to no file is told, and --alias gives it to a server" {
     two_servers OrderParts
     sed -i 's/parts.example/listener.example/' sales.sql
     where --to OrderParts --from Sales --instance sales=sales.sql --instance parts=parts.sql
-    contains "listener.example:4022, of which no file is given" "--alias"
+    contains "listener.example:4022 was not given" "--alias"
     where --to OrderParts --from Sales --alias listener.example=parts --instance sales=sales.sql --instance parts=parts.sql
-    contains "On parts, for the way back"
-    refused "listener.example=nobody: expected the name of a server" \
+    contains "cause on parts (return path)"
+    refused "--alias listener.example=nobody: no given server" \
         ssbroute where --to OrderParts --alias listener.example=nobody --instance sales=sales.sql --instance parts=parts.sql
 }
 
@@ -171,7 +172,7 @@ SQL
     tables
     where --to OrderLines --from Sales --expected OrderLinesRoute tables.sql
     contains "OrderLines from Sales: delay" \
-        "why not OrderLinesRoute of Sales: MATCH-2: this route is for 'orderlines', the message is for 'OrderLines': letter case counts"
+        "why not OrderLinesRoute of Sales: MATCH-2: this route is for 'orderlines', the message is for 'OrderLines': service names are case-sensitive"
 }
 
 @test "--expected tells that the route is taken" {
@@ -183,19 +184,19 @@ SQL
 @test "--expected tells whose table the route is in" {
     tables
     where --to Stock --from Sales --expected StockRoute tables.sql
-    contains "why not StockRoute of msdb: SCOPE-1: messages from Sales are routed by sys.routes of Sales"
+    contains "why not StockRoute of msdb: SCOPE-1: it is in msdb"
 }
 
 @test "--expected tells of a route that is not there" {
     tables
     where --to OrderParts --from Sales --expected OrderPartRoute tables.sql
-    contains "why not OrderPartRoute: there is no route of this name" "did you mean route OrderPartsRoute of Sales"
+    contains "why not OrderPartRoute: no route has this name" "did you mean route OrderPartsRoute of Sales"
 }
 
 @test "the name of a route is no name of a service" {
     tables
     where --to OrderPartsRoute --from Sales tables.sql
-    contains "'OrderPartsRoute' is the name of a route; the service is called 'OrderParts'."
+    contains "'OrderPartsRoute' is the name of a route. Its service is named 'OrderParts'."
 }
 
 @test "an identifier may be given" {
@@ -222,7 +223,7 @@ JSON
     run ssbroute where --to Orders --from Sales --now 2025-12-31T23:59:59Z expiring.json
     contains "Orders from Sales: send to TCP://a:1"
     run ssbroute where --to Orders --from Sales --now 2026-01-01T00:00:01Z expiring.json
-    contains "Orders from Sales: delay" "Route R for 'Orders' expired at 2026-01-01T00:00:00Z." "ALTER ROUTE R WITH LIFETIME"
+    contains "Orders from Sales: delay" "Route R in Sales expired at 2026-01-01T00:00:00Z." "CREATE ROUTE To_Orders"
 }
 
 @test "the sending database is found without regard to case" {
@@ -264,7 +265,7 @@ JSON
 
 @test "a database that is not there is refused, with those that are" {
     tables
-    refused "--from Sale: expected a database of the input, such as " ssbroute where --to OrderParts --from Sale tables.sql
+    refused "--from Sale: the input has no such database; it includes " ssbroute where --to OrderParts --from Sale tables.sql
 }
 
 @test "what is needed is asked for" {
@@ -272,7 +273,7 @@ JSON
     run --separate-stderr ssbroute where tables.sql
     [ "$status" -eq 2 ]
     [[ $stderr == *--to* ]]
-    refused "FILE: expected at least one file" ssbroute where --to OrderParts
+    refused "FILE: no input" ssbroute where --to OrderParts
     refused "--now soon: expected a time" ssbroute where --to OrderParts --now soon tables.sql
     run --separate-stderr ssbroute where --to OrderParts --sent-by both tables.sql
     [ "$status" -eq 2 ]
@@ -302,8 +303,9 @@ SQL
 @test "without --to and without a message there is nothing to answer" {
     tables
     run --separate-stderr ssbroute where tables.sql
-    [ "$status" -eq 2 ] && [ -z "$output" ]
-    [[ $stderr == *"expected --to SERVICE, or a script or an export in which there are messages"* ]]
+    [ "$status" -eq 2 ]
+    [ -z "$output" ]
+    [[ $stderr == *"no dialogs or waiting messages"* ]]
     run --separate-stderr ssbroute where --from Sales tables.sql
     [ "$status" -eq 2 ]
 }
@@ -317,7 +319,7 @@ SQL
 
 @test "an export that cannot be read whole is no ground for an answer" {
     printf 'database_name,name,address,remote_service_name,broker_instance\nSales,R,"TCP://x:1,A,\n' >routes.csv
-    refused "routes.csv: line 2, column 9: expected a quotation mark" ssbroute where --to A routes.csv
+    refused "routes.csv: line 2, column 9: this quoted value has no closing quote" ssbroute where --to A routes.csv
     run ssbroute where --to A --lenient routes.csv
     [ "$status" -eq 0 ]
     contains "A from outside: drop"
@@ -364,9 +366,9 @@ SQL
     printf 'database_name,to_service_name,transmission_status\nSales,OrderParts,"No route matches the destination service name."\n' >queue.csv
     where queue.csv
     [ "${lines[0]}" = "OrderParts from Sales: delay" ]
-    [ "${lines[1]}" = "    The server says that no route matches (message 9750)." ]
-    contains "the routes of 'Sales' were not given"
-    [[ $output != *"CREATE ROUTE OrderParts"* ]]
+    [[ ${lines[1]} == *"no route matches (message 9750)"* ]]
+    contains "cannot tell: The routes of database Sales were not given"
+    [[ $output != *"CREATE ROUTE"* ]]
 }
 
 @test "the routes that a script gives count, though others may be there" {
@@ -382,5 +384,55 @@ USE Parts
 CREATE SERVICE Counter ON QUEUE CounterQueue
 SQL
     where --to Counter --from Parts tables.sql
-    contains "deliver to the service in database Parts" "has no contract, so it refuses every conversation"
+    contains "deliver to the service in database Parts" "has no contract, so it rejects every dialog"
+}
+
+guide=$BATS_TEST_DIRNAME/../../../docs/guide
+
+@test "--check fails until the script of where or lint is applied, and trace-route agrees" {
+    local command servers=(--instance "sales.example=$guide/sales-by-edge.sql" --instance "edge.example=$guide/edge.sql"
+        --instance "parts.example=$guide/parts.sql")
+    where "${servers[@]}"
+    run -1 ssbroute where --check "${servers[@]}"
+    run -1 ssbroute trace-route "${servers[@]}"
+    for command in where lint; do
+        run ssbroute "$command" --fix "$command.sql" "${servers[@]}"
+        where --check "${servers[@]}" "$command.sql"
+        contains "arrives:" "database Parts on parts.example" "were not checked"
+        run -0 ssbroute trace-route "${servers[@]}" "$command.sql"
+    done
+}
+
+@test "--fix - prints the script and nothing else" {
+    where --fix - "$guide/sales.sql"
+    [[ $output == "-- Generated by ssbroute"* && $output != *cause:* ]]
+}
+
+@test "lint reports what blocks a known dialog, with its line" {
+    run -1 ssbroute lint "$guide/sales.sql"
+    contains "error route-for-another-service" "sales.sql:$(grep -n 'CREATE ROUTE' "$guide/sales.sql" | cut -d: -f1)"
+}
+
+@test "an answer that depends on merging unnamed scripts says so" {
+    where "$guide/sales.sql" "$guide/parts.sql"
+    contains "cannot tell" "describe the same server"
+}
+
+@test "--from-service selects the return route to check" {
+    two_servers OrderParts
+    echo 'CREATE SERVICE Billing ON QUEUE Q' >>sales.sql
+    echo "CREATE ROUTE Back WITH SERVICE_NAME = 'Billing', ADDRESS = 'TCP://sales:4022'" >>parts.sql
+    local question=(where --check --to OrderParts --from Sales --instance "sales=sales.sql" --instance "parts=parts.sql")
+    run -0 ssbroute "${question[@]}" --from-service Billing
+    run -1 ssbroute "${question[@]}" --from-service OrderEntry
+    refused "--from-service Nobody" ssbroute "${question[@]}" --from-service Nobody
+}
+
+@test "a stand-in identifier is never shown" {
+    tables
+    printf '%s\n' "USE Parts BEGIN DIALOG @h FROM SERVICE Stock TO SERVICE 'Stock', 'CURRENT DATABASE'" >>tables.sql
+    for form in --explain --json; do
+        where "$form" tables.sql
+        [[ $output == *deliver* && $output != *00000000-* ]]
+    done
 }

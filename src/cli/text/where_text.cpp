@@ -98,7 +98,7 @@ std::string arrival_line(MessageAnswer const& answer) {
             places.push_back(fmt::format("database {} on {}", hop.database, hop.server));
     if (answer.verdict == diagnosis::Verdict::blocked || places.empty()) return "";
     bool const arrives = answer.verdict == diagnosis::Verdict::arrives;
-    return labeled_line(arrives ? "arrives" : "routes",
+    return labeled_line(arrives ? "arrives" : "path",
                         fmt::format("The routes lead to {}{}.", fmt::join(places, " or "),
                                     arrives && answer.scenario.origin() != nullptr ? " and back" : ""),
                         arrives ? Style::good : Style::dim);

@@ -15,19 +15,19 @@ using testing::IsEmpty;
 using testing::SizeIs;
 using testing::StartsWith;
 
-using Lines = std::vector<std::string>;
+using ReasonLines = std::vector<std::string>;
 constexpr auto now = "2026-01-01T00:00:00Z";
 
 // `Sales.R: it is for ...`.
-Lines text(std::vector<diagnosis::AlikeRoute> const& alike) {
-    Lines result;
+ReasonLines lines_of(std::vector<diagnosis::AlikeRoute> const& alike) {
+    ReasonLines result;
     for (auto const& one : alike) result.push_back(one.database + "." + one.route + ": " + one.words);
     return result;
 }
 
 // `Sales.R MATCH-2: ...`.
-Lines text(std::vector<diagnosis::Reason> const& reasons) {
-    Lines result;
+ReasonLines lines_of(std::vector<diagnosis::Reason> const& reasons) {
+    ReasonLines result;
     for (auto const& one : reasons)
         result.push_back(one.database + (one.database.empty() ? "" : ".") + one.route +
                          (one.rule ? " " + std::string(id(*one.rule)) : "") + ": " + one.words);
@@ -47,8 +47,8 @@ RouteBuilder to(std::string service) { return route("R").to(std::move(service)).
 TEST(ExpectedRoute, IsTaken) {
     auto const found = diagnosis::expected_route(from_sales({to("OrderParts")}), "R");
     EXPECT_THAT(found.taken_for, ElementsAre("sent to TCP://a:1"));
-    EXPECT_THAT(text(found.reasons), IsEmpty());
-    EXPECT_THAT(text(found.alike), IsEmpty());
+    EXPECT_THAT(lines_of(found.reasons), IsEmpty());
+    EXPECT_THAT(lines_of(found.alike), IsEmpty());
 }
 
 // CHOOSE-3 picks one of them.
@@ -56,22 +56,22 @@ TEST(ExpectedRoute, IsTakenSometimes) {
     auto const found = diagnosis::expected_route(
         from_sales({to("OrderParts"), route("S").to("OrderParts").at("TCP://b:1")}), "S");
     EXPECT_THAT(found.taken_for, ElementsAre("sent to TCP://b:1"));
-    EXPECT_THAT(text(found.reasons), ElementsAre("Sales.S CHOOSE-3: 'R' was picked among 2"));
+    EXPECT_THAT(lines_of(found.reasons), ElementsAre("Sales.S CHOOSE-3: 'R' was picked among 2"));
 }
 
 TEST(ExpectedRoute, IsNotTakenForItsName) {
     auto const found = diagnosis::expected_route(from_sales({to("orderparts")}), "R");
     EXPECT_THAT(found.taken_for, IsEmpty());
-    EXPECT_THAT(text(found.reasons), ElementsAre("Sales.R MATCH-2: this route is for 'orderparts', the "
-                                                 "message is for 'OrderParts': letter case counts"));
+    EXPECT_THAT(lines_of(found.reasons), ElementsAre("Sales.R MATCH-2: this route is for 'orderparts', the "
+                                                     "message is for 'OrderParts': letter case counts"));
 }
 
 TEST(ExpectedRoute, IsNotTakenBecauseAnotherMatchesBefore) {
     auto const found = diagnosis::expected_route(from_sales({to("OrderParts")}), "AutoCreatedLocal");
     EXPECT_THAT(
-        text(found.reasons),
+        lines_of(found.reasons),
         ElementsAre("Sales.AutoCreatedLocal MATCH-2: a route for exactly this service was found first"));
-    EXPECT_THAT(text(found.alike), IsEmpty());
+    EXPECT_THAT(lines_of(found.alike), IsEmpty());
 }
 
 TEST(ExpectedRoute, IsInTheTableOfAnotherDatabase) {
@@ -80,20 +80,20 @@ TEST(ExpectedRoute, IsInTheTableOfAnotherDatabase) {
             .in({database("Sales").routing_by({local()}), database("msdb").routing_by({to("OrderParts")})}),
         "R");
     EXPECT_THAT(
-        text(found.reasons),
+        lines_of(found.reasons),
         ElementsAre("msdb.R SCOPE-1: it is in msdb, but messages from Sales use the routes in Sales"));
 }
 
 TEST(ExpectedRoute, IsNowhere) {
     auto const found = diagnosis::expected_route(from_sales({to("Stock")}), "r");
-    EXPECT_THAT(text(found.reasons), ElementsAre("r: no route has this name"));
-    EXPECT_THAT(text(found.alike), ElementsAre("Sales.R: its name differs only in case"));
+    EXPECT_THAT(lines_of(found.reasons), ElementsAre("r: no route has this name"));
+    EXPECT_THAT(lines_of(found.alike), ElementsAre("Sales.R: its name differs only in case"));
     EXPECT_THAT(
-        text(diagnosis::expected_route(from_sales({route("PartsRoute").to("Stock")}), "PartRoute").alike),
+        lines_of(diagnosis::expected_route(from_sales({route("PartsRoute").to("Stock")}), "PartRoute").alike),
         ElementsAre("Sales.PartsRoute: it has a similar name"));
-    EXPECT_THAT(text(diagnosis::expected_route(from_sales({to("Stock")}), "Stock").alike),
+    EXPECT_THAT(lines_of(diagnosis::expected_route(from_sales({to("Stock")}), "Stock").alike),
                 ElementsAre("Sales.R: it routes to a service with this name"));
-    EXPECT_THAT(text(diagnosis::expected_route(from_sales({to("Stock")}), "Nothing like it").alike),
+    EXPECT_THAT(lines_of(diagnosis::expected_route(from_sales({to("Stock")}), "Nothing like it").alike),
                 IsEmpty());
 }
 
@@ -102,7 +102,7 @@ TEST(ExpectedRoute, NoRouteIsLookedAt) {
     auto const disabled = diagnosis::expected_route(
         outgoing("Sales", "OrderParts").in({database("Sales").disabled().routing_by({to("OrderParts")})}),
         "R");
-    EXPECT_THAT(text(disabled.reasons),
+    EXPECT_THAT(lines_of(disabled.reasons),
                 ElementsAre("R ENABLED-2: Service Broker is disabled, so no route is used"));
     auto const reply =
         diagnosis::expected_route(incoming("OrderParts")
@@ -111,7 +111,7 @@ TEST(ExpectedRoute, NoRouteIsLookedAt) {
                                       .in({database("Sales").identified_by(guid_1).offering({"OrderParts"}),
                                            database("msdb").routing_by({to("OrderParts")})}),
                                   "R");
-    EXPECT_THAT(text(reply.reasons), ElementsAre(StartsWith("R REPLY-1: ")));
+    EXPECT_THAT(lines_of(reply.reasons), ElementsAre(StartsWith("R REPLY-1: ")));
 }
 
 // LOOP-1: first the table of Sales, then that of msdb.
@@ -126,7 +126,7 @@ TEST(ExpectedRoute, OfMsdbIsTakenWhenAMessageComesBack) {
     EXPECT_THAT(diagnosis::expected_route(scenario, "R").taken_for,
                 ElementsAre("delivered to the service in database 'Parts'"));
     EXPECT_THAT(
-        text(diagnosis::expected_route(scenario, "AutoCreatedLocal").reasons),
+        lines_of(diagnosis::expected_route(scenario, "AutoCreatedLocal").reasons),
         ElementsAre("msdb.AutoCreatedLocal MATCH-2: a route for exactly this service was found first"));
 }
 

@@ -394,7 +394,7 @@ Diagnostic missing_route(TripHop const& at) {
                                      at.service().text(), whereabouts),
                          add_route(at));
     auto found = blame(at, Kind::route_missing, nullptr,
-                       fmt::format("Database {} has no {}route for '{}', and {}.", at.table().database,
+                       fmt::format("Database {} has no {}route for '{}'; {}.", at.table().database,
                                    at.walk.answers ? "return " : "", at.service().text(), whereabouts),
                        add_route(at));
     if (at.lookup.route && at.lookup.route->address.is_transport())

@@ -91,7 +91,8 @@ private:
         auto const kind = reported_as(index, cause);
         auto const* existing = table_finding(cause);
         if (existing != nullptr && is_one_of(existing->kind, options_.ignored)) return true;
-        return kind ? is_one_of(*kind, options_.ignored) : existing == nullptr;
+        if (kind) return is_one_of(*kind, options_.ignored);
+        return existing == nullptr || conversations_[index].message.to_service_name.text().empty();
     }
 
     void report(std::size_t index, Diagnostic const& cause) {

@@ -75,15 +75,19 @@ std::string Server::host() const {
     auto hosts = background.facts.hosts;
     for (auto const& address : instance.addresses())
         if (background.facts.hosts.empty()) hosts.push_back(host_and_port(address.text()).host);
-    for (auto const& one : hosts)
-        if (!is_loopback_host(one) && !ascii::equal_without_case(first_label(one), first_label(label)))
-            return one;
+    for (auto const& one : hosts) {
+        if (is_loopback_host(one)) continue;
+        if (!ascii::equal_without_case(first_label(one), first_label(label))) return one;
+        if (one.size() > label.size()) label = one;
+    }
     return label;
 }
 
 std::string Server::connection_name() const {
     auto const computer = host();
-    bool const is_real = computer == host_and_port(name).host && !computer.empty();
+    bool const is_real =
+        !computer.empty() &&
+        ascii::equal_without_case(first_label(computer), first_label(host_and_port(name).host));
     bool const names_instance = name.find_first_of("\\,") != std::string::npos;
     auto const& reported = background.facts.server_name;
     if (reported && (!is_real || (!names_instance && reported->value.find('\\') != std::string::npos)))

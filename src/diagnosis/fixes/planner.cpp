@@ -174,7 +174,7 @@ private:
         if (trial.effects.contains(effect) || accepted_.contains(effect)) return false;
         PlannedFix planned{trial.estate.index().servers.at(cause.fix_server), cause.message, *cause.fix};
         for (auto const& one : cause.assumptions)
-            add_note(planned.fix, fmt::format("Assumption: {}.", one.sentence));
+            add_note(planned.fix, fmt::format("This assumes that {}.", one.sentence));
         // A different change to the same object waits for the next round.
         if (!round.effects.contains(effect) && round.objects.insert(object_key(planned, now())).second) {
             round.effects.insert(std::move(effect));

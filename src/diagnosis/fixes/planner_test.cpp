@@ -76,11 +76,11 @@ TEST_F(Fixes, TwoChangesToOneRouteAreOneStatement) {
 }
 
 TEST_F(Fixes, GuessesAndPlaceholdersAreNotExecutable) {
-    order.message.to_service_name = ServiceName("PartsUS");
+    order.message.to_service_name = ServiceName("OrderPartsUS");
     EXPECT_THAT(fixes(Grade::needs_value), HasSubstr("TCP://<host>:<port>"));
-    sales.routes = {route_via("PartsEU", "europe")};
+    sales.routes = {route_via("OrderPartsEU", "europe")};
     EXPECT_THAT(fixes(Grade::your_decision), HasSubstr("TCP://europe:4022"));
-    sales.routes = {route_via("PartsUS", "").at("TCP://america:1433")};
+    sales.routes = {route_via("OrderPartsUS", "").at("TCP://america:1433")};
     EXPECT_THAT(fixes(Grade::needs_value), HasSubstr("TCP://america:<port>"));
 }
 
