@@ -239,7 +239,7 @@ PYTHON
     contains "message: waiting, because of middle"
     refused "--from there: no such server" ssbroute trace-route timeline.json --from there --to Orders
     refused "--from, --to: give both options or neither" ssbroute trace-route timeline.json --to Orders
-    refused "--at 2025-12-31T00:00:00Z: expected a time from the timeline's start on" ssbroute trace-route timeline.json --at 2025-12-31T00:00:00Z
+    refused "--at 2025-12-31T00:00:00Z: the time is before the start" ssbroute trace-route timeline.json --at 2025-12-31T00:00:00Z
     run ssbroute trace-route timeline.json --identifier x
     [ "$status" -eq 2 ]
 }

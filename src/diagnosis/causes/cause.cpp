@@ -20,13 +20,13 @@ Diagnostic endpoint_down(TripHop const& at, ServerId id) {
     auto const& endpoint = server.endpoint();
     Diagnostic found{Kind::endpoint_missing, Severity::error, server.name};
     if (is_known_to_be(endpoint.exists, false)) {
-        auto const port =
-            id == at.hop.server ? std::nullopt : host_and_port(at.hop.link->address.text()).port;
+        int const port =
+            id == at.hop.server ? usual_broker_port : *host_and_port(at.hop.link->address.text()).port;
         found.message =
             "The server has no Service Broker endpoint, so it cannot exchange messages with other servers.";
         found.place = endpoint.exists->place;
         found.fix = sql::Fix{
-            sql::CreateEndpoint{port.value_or(usual_broker_port)}, sql::Grade::your_decision,
+            sql::CreateEndpoint{port}, sql::Grade::your_decision,
             "This opens a network port. Choose the authentication, and grant CONNECT to the other servers."};
         return found;
     }
