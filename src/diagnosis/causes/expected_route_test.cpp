@@ -62,8 +62,9 @@ TEST(ExpectedRoute, IsTakenSometimes) {
 TEST(ExpectedRoute, IsNotTakenForItsName) {
     auto const found = diagnosis::expected_route(from_sales({to("orderparts")}), "R");
     EXPECT_THAT(found.taken_for, IsEmpty());
-    EXPECT_THAT(lines_of(found.reasons), ElementsAre("Sales.R MATCH-2: this route is for 'orderparts', the "
-                                                     "message is for 'OrderParts': letter case counts"));
+    EXPECT_THAT(lines_of(found.reasons),
+                ElementsAre("Sales.R MATCH-2: this route is for 'orderparts', the "
+                            "message is for 'OrderParts': service names are case-sensitive"));
 }
 
 TEST(ExpectedRoute, IsNotTakenBecauseAnotherMatchesBefore) {

@@ -59,7 +59,7 @@ TEST(AddressChecks, ALastResortRouteIsTriedWithALocalService) {
     // CHOOSE-2 keeps the services of the instance from it.
     EXPECT_THAT(said(Kind::own_address_without_delivery,
                      with_msdb({auto_created_local(), route("R").at(loopback)}, {auto_created_local()})),
-                HasSubstr("a service that is not here is dropped"));
+                HasSubstr("an unknown service is then dropped"));
 }
 
 TEST(AddressChecks, ARouteThatIsNotChosenDoesNotComeBack) {
@@ -120,6 +120,19 @@ TEST(AddressChecks, MsdbReadsNoNameWhileForwardingIsDisabled) {
     EXPECT_THAT(found(Kind::transport_without_address, one), IsEmpty());
     EXPECT_THAT(found(Kind::transport_without_address, InstanceBuilder(one).forwarding()),
                 ElementsAre("msdb.T"));
+}
+
+TEST(AddressChecks, AnIdentifierThatWasNotGivenDoesNotPreventDelivery) {
+    auto const with_target = [](DatabaseBuilder target) {
+        return instance()
+            .own_address("TCP://here:1")
+            .in({database("Sales").routing_by({route("R").to("Svc").with(guid_1).at("TCP://here:1")}),
+                 target.offering({"Svc"})});
+    };
+    EXPECT_THAT(found(Kind::own_address_without_delivery, with_target(database("Parts"))), IsEmpty());
+    EXPECT_THAT(
+        found(Kind::own_address_without_delivery, with_target(database("Parts").identified_by(guid_2))),
+        ElementsAre("Sales.R"));
 }
 
 }  // namespace

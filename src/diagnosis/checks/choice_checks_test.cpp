@@ -120,9 +120,9 @@ TEST(ChoiceChecks, WhatAnIdentifierMayStillReachIsSaid) {
                     instance().in({database("Sales").routing_by({network, local}),
                                    database("Parts").identified_by(guid_1).offering({"Svc"})}));
     };
-    EXPECT_THAT(say(to_svc("R").at("TCP://c:1"), to_svc("L")), HasSubstr("unless"));
+    EXPECT_THAT(say(to_svc("R").at("TCP://c:1"), to_svc("L")), HasSubstr("fall back"));
     EXPECT_THAT(say(to_svc("R").with(guid_1).at("TCP://c:1"), to_svc("L").with(guid_1)),
-                Not(HasSubstr("unless")));
+                Not(HasSubstr("fall back")));
 }
 
 // CHOOSE-3 before CHOOSE-4.

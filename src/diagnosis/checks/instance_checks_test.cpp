@@ -59,7 +59,7 @@ TEST(InstanceChecks, AServiceInSeveralDatabases) {
     EXPECT_THAT(
         said(Kind::service_in_several_databases, instance().in({database("A").offering({"Orders", "Stock"}),
                                                                 database("B").offering({"Orders"})})),
-        HasSubstr("databases 'A' and 'B' have the service 'Orders'"));
+        HasSubstr("Databases 'A' and 'B' each have service 'Orders'"));
     EXPECT_THAT(said(Kind::service_in_several_databases,
                      instance().in({database("A").offering({"Orders"}), database("B").offering({"orders"})})),
                 IsEmpty());

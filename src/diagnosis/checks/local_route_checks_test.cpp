@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <optional>
 
 #include "diagnosis/checks/lint_testing.hpp"
 
@@ -38,7 +39,7 @@ TEST(LocalRouteChecks, AServiceOfADisabledBrokerIsAbsent) {
                                     database("Parts").disabled().offering({"Svc"})});
     EXPECT_THAT(found(Kind::local_route_for_absent_service, one), ElementsAre("Sales.R"));
     EXPECT_THAT(said(Kind::local_route_for_absent_service, one),
-                HasSubstr("'Parts' has it, but its broker is disabled"));
+                HasSubstr("'Parts', where Service Broker is disabled"));
 }
 
 // LOCATE-1; after NEW_BROKER a route is left with the identifier of before.
@@ -53,11 +54,11 @@ TEST(LocalRouteChecks, ALocalRouteNeedsAnIdentifierOfTheInstance) {
         IsEmpty());
 }
 
-Severity severity_of_unknown_identifier(std::vector<Database> databases) {
+std::optional<Severity> severity_of_unknown_identifier(std::vector<Database> databases) {
     std::vector<diagnosis::Server> const instances = {instance().in(std::move(databases))};
     for (auto const& finding : findings_of(instances))
         if (finding.kind == Kind::local_route_with_unknown_identifier) return finding.severity;
-    return Severity::note;
+    return std::nullopt;
 }
 
 // An identifier that is not known may be the one.
@@ -65,7 +66,8 @@ TEST(LocalRouteChecks, AnUnknownIdentifierIsCertainOnlyIfAllAreKnown) {
     Database const sales = database("Sales").identified_by(guid_2).routing_by({to_svc().with(guid_1)});
     Database const msdb = database("msdb").identified_by(guid_3).routing_by({auto_created_local()});
     EXPECT_EQ(severity_of_unknown_identifier({sales, msdb}), Severity::error);
-    EXPECT_EQ(severity_of_unknown_identifier({sales, msdb, database("Renewed")}), Severity::warning);
+    EXPECT_EQ(severity_of_unknown_identifier({sales, msdb, database("Renewed").offering({"Svc"})}),
+              Severity::note);
     EXPECT_EQ(severity_of_unknown_identifier({sales, msdb, database("Renewed").disabled()}), Severity::error);
     EXPECT_EQ(severity_of_unknown_identifier(
                   {sales, msdb, database("Renewed"), database("Off").disabled().identified_by(guid_1)}),
@@ -77,7 +79,7 @@ TEST(LocalRouteChecks, ALocalRouteNeedsTheIdentifierOfADatabaseWithTheService) {
     auto const one = beside_svc({to_svc().with(guid_3)});
     EXPECT_THAT(found(Kind::local_route_to_database_without_service, one), ElementsAre("Sales.R"));
     EXPECT_THAT(said(Kind::local_route_to_database_without_service, one),
-                HasSubstr("database 'Parts' has it"));
+                HasSubstr("is in database 'Parts'"));
     EXPECT_THAT(found(Kind::local_route_to_database_without_service, beside_svc({to_svc().with(guid_1)})),
                 IsEmpty());
 }
@@ -182,6 +184,28 @@ TEST(LocalRouteChecks, AnAlteredOneIsNotAlsoMissing) {
                 HasSubstr("a service name"));
     EXPECT_THAT(said(Kind::auto_created_local_altered, beside_svc({route("AutoCreatedLocal").to("Svc")})),
                 Not(HasSubstr("address")));
+}
+
+TEST(LocalRouteChecks, AStandbyReplicaIsNotALocalService) {
+    diagnosis::Server server = beside_svc({to_svc().at("TCP://primary:4022")});
+    EXPECT_THAT(found(Kind::network_route_hides_local_service, {server}), ElementsAre("Sales.R"));
+    server.background.facts.databases["Parts"].role = Known<ReplicaRole>{ReplicaRole::secondary};
+    EXPECT_THAT(found(Kind::network_route_hides_local_service, {server}), IsEmpty());
+}
+
+TEST(LocalRouteChecks, AnUnreadableDatabaseMayHaveTheService) {
+    diagnosis::Server server = beside_svc({route("R").to("Other").with(guid_1)});
+    EXPECT_THAT(found(Kind::local_route_to_database_without_service, {server}), ElementsAre("Sales.R"));
+    server.background.facts.databases["Parts"].is_unreadable = true;
+    EXPECT_THAT(found(Kind::local_route_to_database_without_service, {server}), IsEmpty());
+}
+
+TEST(LocalRouteChecks, AStandInIdentifierIsNeverShown) {
+    constexpr auto stand_in = "00000000-0000-0000-0000-000000000001";
+    auto const findings =
+        findings_of({beside_svc({to_svc().with(stand_in), route("Unnamed").with(stand_in)})});
+    EXPECT_THAT(findings, Not(IsEmpty()));
+    for (auto const& finding : findings) EXPECT_THAT(finding.message, Not(HasSubstr(stand_in)));
 }
 
 }  // namespace

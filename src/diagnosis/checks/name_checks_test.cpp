@@ -33,9 +33,9 @@ TEST(NameChecks, ANameThatOnlyLooksLikeThatOfAServiceIsTold) {
 }
 
 TEST(NameChecks, WhereTheServiceIsAndHowItDiffersIsSaid) {
-    EXPECT_THAT(
-        said(Kind::similar_service_names, beside_order_parts({named("orderparts ")})),
-        AllOf(HasSubstr("'Parts'"), HasSubstr("'OrderParts'"), HasSubstr("case and space at an end")));
+    EXPECT_THAT(said(Kind::similar_service_names, beside_order_parts({named("orderparts ")})),
+                AllOf(HasSubstr("'Parts'"), HasSubstr("'OrderParts'"),
+                      HasSubstr("case and leading or trailing space")));
 }
 
 TEST(NameChecks, TheRightNameBesideTheWrongOneIsNotTold) {
@@ -66,7 +66,7 @@ TEST(NameChecks, RoutesWhoseNamesLookAlikeAreToldTogether) {
 TEST(NameChecks, TheNameOfTheDynamicRoutingServiceIsKnown) {
     EXPECT_THAT(said(Kind::similar_service_names,
                      beside_order_parts({named("SQL/ServiceBroker/brokerconfiguration")})),
-                HasSubstr("the dynamic routing service is 'SQL/ServiceBroker/BrokerConfiguration'"));
+                HasSubstr("the dynamic routing service is named 'SQL/ServiceBroker/BrokerConfiguration'"));
     EXPECT_THAT(found(Kind::similar_service_names, beside_order_parts({named(dynamic_routing_service)})),
                 IsEmpty());
 }
