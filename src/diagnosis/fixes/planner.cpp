@@ -131,7 +131,7 @@ private:
         for (auto const index : batch) {
             if (examine(index, trial, round))
                 trial.treated.push_back(index);
-            else if (trial.uncured.contains(index))
+            else if (trial.uncured.contains(index) && !conversations_[index].is_implied)
                 rejected_.push_back(index);  // another conversation's fix can uncover its next problem
         }
         while (!round.fixes.empty()) {
