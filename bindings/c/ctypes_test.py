@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
-"""The C interface from Python: ctypes_test.py LIBRARY VERSION CORPUS.jsonl. Prints TAP.
+"""The C interface from Python: ctypes_test.py LIBRARY VERSION CORPUS.jsonl PROGRAM. Prints TAP.
 
-Each case of the corpus is answered with its permitted and contested outcomes.
+Each case of the corpus is answered with its permitted and contested outcomes, and the guide's servers as on the command line.
 """
 import ctypes
 import json
+import pathlib
 import subprocess
 import sys
 
-library, version, corpus = sys.argv[1:]
+library, version, corpus, program = sys.argv[1:]
 ssbroute = ctypes.CDLL(library)
 Result = ctypes.c_void_p
 Oracle = ctypes.c_void_p
@@ -17,6 +18,7 @@ for name, result, arguments in [
     ("oracle_new", Result, [ctypes.c_char_p, ctypes.c_size_t, ctypes.POINTER(Oracle)]),
     ("oracle_free", None, [Oracle]),
     ("decide", Result, [Oracle, ctypes.c_char_p, ctypes.c_size_t]),
+    ("where_files", Result, [ctypes.c_void_p, ctypes.c_size_t, ctypes.c_char_p, ctypes.c_size_t]),
     ("result_status", ctypes.c_int, [Result]),
     ("result_text", ctypes.c_void_p, [Result]),
     ("result_size", ctypes.c_size_t, [Result]),
@@ -43,7 +45,27 @@ def same(answer, case):
     return [answer["permitted"], answer["contested"]] == [case["permitted"], case.get("contested", [])]
 
 
+class File(ctypes.Structure):
+    _fields_ = [*((field, ctypes.c_char_p) for field in ["name", "server", "folder", "content"]), ("size", ctypes.c_size_t)]
+
+
+def where_checks():
+    guide = pathlib.Path(__file__).resolve().parents[2] / "docs/guide"
+    servers = {"sales.example": guide / "sales-by-edge.sql", "edge.example": guide / "edge.sql", "parts.example": guide / "parts.sql"}
+    command = [program, "where", "--json", *(f"--instance={server}={path}" for server, path in servers.items())]
+    printed = json.loads(subprocess.run(command, check=True, capture_output=True).stdout)
+    for encoding in ["utf-8", "utf-16"]:
+        files = (File * len(servers))()
+        for index, (server, path) in enumerate(servers.items()):
+            content = path.read_text(encoding="utf-8").encode(encoding)
+            files[index] = File(bytes(path), server.encode(), None, content, len(content))
+        status, text, _ = take(ssbroute.ssbroute_where_files(files, len(files), None, 0))
+        yield status == 0 and json.loads(text)["answers"] == [printed], f"three servers in {encoding}, as on the command line"
+    yield take(ssbroute.ssbroute_where_files(None, 0, None, 0))[0] == 1, "an empty list of files"
+
+
 def checks():
+    yield from where_checks()
     yield ssbroute.ssbroute_version().decode() == version, "the version"
     oracle = Oracle()
     status, text, where = take(ssbroute.ssbroute_oracle_new(b"", 0, ctypes.byref(oracle)))

@@ -33,7 +33,7 @@ if get_option('b_sanitize') == 'none'
     test(
         'C interface from Python',
         python,
-        args: [files('ctypes_test.py'), c_interface_library.full_path(), meson.project_version(), flat_corpus],
+        args: [files('ctypes_test.py'), c_interface_library.full_path(), meson.project_version(), flat_corpus, program],
         depends: c_interface_library,
         protocol: 'tap',
     )

@@ -1,6 +1,7 @@
 // The C interface over src/api.
 #include "ssbroute.h"
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "api/catalogue.hpp"
 #include "api/oracle.hpp"
 #include "api/routing_tables.hpp"
+#include "api/where.hpp"
 #include "json/json_text.hpp"
 #include "model/utf_8.hpp"
 #include "version.hpp"
@@ -28,7 +30,7 @@ using ssbroute::Error;
 using ssbroute::Expected;
 
 // What the result is that there is no memory for.
-constexpr std::string_view failed = "no answer: memory did not suffice, or ssbroute has a defect";
+constexpr std::string_view failed = "no answer: out of memory, or an internal error in ssbroute";
 
 // A place in the text of JSON begins the message; here it is a place like others.
 Error with_line_as_place(Error error) {
@@ -69,6 +71,24 @@ ssbroute_result* result_of_asking(Ask const& ask) noexcept {
 }
 
 std::string_view view(char const* text, size_t size) { return size == 0 ? "" : std::string_view(text, size); }
+
+using InputFunction = Expected<std::string> (*)(ssbroute::api::Input const&, std::string_view options);
+
+ssbroute_result* ask_about_text(InputFunction ask, std::string_view text, std::string_view options) {
+    return result_of_asking([&] { return ask({{.content = text}}, options); });
+}
+
+ssbroute_result* ask_about_files(InputFunction ask, std::span<ssbroute_file const> files,
+                                 std::string_view options) {
+    auto const or_empty = [](char const* text) { return text == nullptr ? "" : text; };
+    return result_of_asking([&] {
+        ssbroute::api::Input input;
+        for (auto const& file : files)
+            input.push_back({view(static_cast<char const*>(file.content), file.size), or_empty(file.name),
+                             or_empty(file.server), or_empty(file.folder)});
+        return ask(input, options);
+    });
+}
 
 }  // namespace
 
@@ -134,25 +154,41 @@ ssbroute_result* ssbroute_picture(ssbroute_oracle const* oracle, char const* sce
 
 ssbroute_result* ssbroute_import_sql(char const* text, size_t text_size, char const* options,
                                      size_t options_size) {
-    return result_of_asking(
-        [&] { return ssbroute::api::import_sql(view(text, text_size), view(options, options_size)); });
+    return ask_about_text(ssbroute::api::import_sql, view(text, text_size), view(options, options_size));
+}
+
+ssbroute_result* ssbroute_import_sql_files(ssbroute_file const* files, size_t count, char const* options,
+                                           size_t options_size) {
+    return ask_about_files(ssbroute::api::import_sql, {files, count}, view(options, options_size));
 }
 
 ssbroute_result* ssbroute_emit_sql(char const* text, size_t text_size, char const* options,
                                    size_t options_size) {
-    return result_of_asking(
-        [&] { return ssbroute::api::emit_sql(view(text, text_size), view(options, options_size)); });
+    return ask_about_text(ssbroute::api::emit_sql, view(text, text_size), view(options, options_size));
+}
+
+ssbroute_result* ssbroute_emit_sql_files(ssbroute_file const* files, size_t count, char const* options,
+                                         size_t options_size) {
+    return ask_about_files(ssbroute::api::emit_sql, {files, count}, view(options, options_size));
 }
 
 ssbroute_result* ssbroute_lint(char const* text, size_t text_size, char const* options, size_t options_size) {
-    return result_of_asking(
-        [&] { return ssbroute::api::lint(view(text, text_size), view(options, options_size)); });
+    return ask_about_text(ssbroute::api::lint, view(text, text_size), view(options, options_size));
+}
+
+ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, size_t count, char const* options,
+                                     size_t options_size) {
+    return ask_about_files(ssbroute::api::lint, {files, count}, view(options, options_size));
 }
 
 ssbroute_result* ssbroute_where(char const* text, size_t text_size, char const* options,
                                 size_t options_size) {
-    return result_of_asking(
-        [&] { return ssbroute::api::where(view(text, text_size), view(options, options_size)); });
+    return ask_about_text(ssbroute::api::where, view(text, text_size), view(options, options_size));
+}
+
+ssbroute_result* ssbroute_where_files(ssbroute_file const* files, size_t count, char const* options,
+                                      size_t options_size) {
+    return ask_about_files(ssbroute::api::where, {files, count}, view(options, options_size));
 }
 
 ssbroute_result* ssbroute_rules() {

@@ -1,12 +1,10 @@
 /*
  * The C interface of ssbroute: JSON in, JSON out.
  *
- * - Texts are UTF-8, given with their size in bytes; they need not end in a zero byte.
- * - Every question gives a result, which the caller frees. No function throws, ends the program or writes to
- *   standard output or error. No function reads a file.
- * - What is given to one call may be freed after it. An oracle may be asked by several threads at once.
- * - This header's interface version counts up when something that was there changes its meaning or goes;
- *   what is only added leaves it as it is.
+ * - Text is UTF-8. Arguments that come with a size in bytes need no terminating null.
+ * - Options are a JSON object; pass a size of 0 for the defaults. Unknown members are errors.
+ * - Every call returns a result that the caller frees. Arguments can be freed as soon as the call returns.
+ * - No function throws, exits, prints, or opens a file. All functions are thread-safe.
  */
 #ifndef SSBROUTE_H
 #define SSBROUTE_H
@@ -25,9 +23,10 @@
 extern "C" {
 #endif
 
-/* The version of this interface; ssbroute_interface_version() is that of the library that is loaded. */
+/* Incremented when something is removed or changes its meaning. Additions do not change it. */
 #define SSBROUTE_INTERFACE_VERSION 1
 
+/* The interface version of the loaded library. */
 SSBROUTE_API int ssbroute_interface_version(void);
 /* The version of ssbroute, such as "0.1.0". */
 SSBROUTE_API char const* ssbroute_version(void);
@@ -39,83 +38,121 @@ typedef struct ssbroute_result ssbroute_result;
 typedef enum ssbroute_status {
     SSBROUTE_DONE = 0,        /* the text is the answer */
     SSBROUTE_WRONG_INPUT = 1, /* the text says what is wrong with the input, and where */
-    SSBROUTE_FAILED = 2       /* there is no answer: memory did not suffice, or the library has a defect */
+    SSBROUTE_FAILED = 2       /* out of memory, or an internal error */
 } ssbroute_status;
 
-/* A null pointer is a result too: that of a question that failed. */
+/* These functions accept a null pointer, which is the result of a call that failed. */
 SSBROUTE_API ssbroute_status ssbroute_result_status(ssbroute_result const* result);
-/* The text, with a zero byte behind it, and its size without that. */
+/* The null-terminated text, and its size without the terminator. */
 SSBROUTE_API char const* ssbroute_result_text(ssbroute_result const* result);
 SSBROUTE_API size_t ssbroute_result_size(ssbroute_result const* result);
-/* Where the input is wrong: a JSON pointer, or line and column; empty for the whole. */
+/* The location of an input error: a file name, a JSON pointer, or a line and column. May be empty. */
 SSBROUTE_API char const* ssbroute_result_where(ssbroute_result const* result);
-/* Frees a result with its texts; a null pointer is passed over. */
 SSBROUTE_API void ssbroute_result_free(ssbroute_result* result);
 
 /* --- scenarios --- */
 
-/* How scenarios are answered. */
+/* Immutable settings for deciding scenarios. */
 typedef struct ssbroute_oracle ssbroute_oracle;
 
 /*
- * Makes an oracle. Options are JSON, or of size 0:
- * {"readings": {"absent-service-outgoing": "drop"}, "contested": false}
- * makes answers to readings the preferred ones, and leaves out what only other answers permit.
- * {"ways": 1000000, "explanations": 250000}
- * are the limits beyond which a question is refused: the ways that a message can take, and, for
- * ssbroute_explain, outcomes times routes.
- * *oracle is null if the result is not SSBROUTE_DONE.
+ * Creates an oracle. *oracle is null unless the status is SSBROUTE_DONE. Options:
+ *   "readings": {"absent-service-outgoing": "drop"}  preferred answers to open questions (spec/readings.md)
+ *   "contested": false      omit outcomes that only other answers permit
+ *   "ways": 1000000         reject a message that can take more paths
+ *   "explanations": 250000  reject an explanation with more outcomes times routes
  */
 SSBROUTE_API ssbroute_result* ssbroute_oracle_new(char const* options, size_t options_size,
                                                   ssbroute_oracle** oracle);
 SSBROUTE_API void ssbroute_oracle_free(ssbroute_oracle* oracle);
 
-/* {"permitted": [...], "contested": [...]} for a scenario (spec/schema/scenario.schema.json). */
+/* Returns {"permitted": [...], "contested": [...]} for a scenario (spec/schema/scenario.schema.json). */
 SSBROUTE_API ssbroute_result* ssbroute_decide(ssbroute_oracle const* oracle, char const* scenario,
                                               size_t scenario_size);
-/* The same, each outcome with its trace, why_not and transmission_status. */
+/* Like ssbroute_decide, with "trace", "why_not" and "transmission_status" in each outcome. */
 SSBROUTE_API ssbroute_result* ssbroute_explain(ssbroute_oracle const* oracle, char const* scenario,
                                                size_t scenario_size);
 /*
- * One way of the process, on which the preferred answers to readings hold. Options are JSON, or of size 0:
- * {"picks": [1, 0]}
- * names the alternative that is taken at each choice that the documents grant, and the first where none is
- * named.
- * {"outcome": {...}, "choices": [{"rule", "alternatives", "pick"}], "trace", "why_not",
- * "transmission_status"}.
+ * Follows one path through the rules under the preferred readings. Returns {"outcome", "choices": [{"rule",
+ * "alternatives", "pick"}], "trace", "why_not", "transmission_status"}. Either option selects the path:
+ *   "picks": [1, 0]                  the alternative to take at each arbitrary choice; by default the first
+ *   "outcome": {"outcome": "delay"}  a permitted outcome to find a path to
  */
 SSBROUTE_API ssbroute_result* ssbroute_follow(ssbroute_oracle const* oracle, char const* scenario,
                                               size_t scenario_size, char const* options, size_t options_size);
-/* That way, drawn: the text of a picture. Options: {"picks": [1, 0], "format": "svg"}, or "mmd", or "dot". */
+/* Draws that path. Takes the same options, and "format": "svg" (the default), "mmd" or "dot". */
 SSBROUTE_API ssbroute_result* ssbroute_picture(ssbroute_oracle const* oracle, char const* scenario,
                                                size_t scenario_size, char const* options,
                                                size_t options_size);
 
-/* --- routing tables --- */
+/* --- servers --- */
 
 /*
- * T-SQL scripts, exports of catalog views, or JSON (an import, an instance, a scenario). Options are JSON, or
- * of size 0; "now" is what LIFETIME counts from, and the system's clock if it is not given.
+ * These functions read T-SQL scripts, exports of catalog views, database projects, or JSON (an import, an
+ * instance or a scenario). Each takes either one text or a list of files. Common options:
+ *   "now": "2026-01-01T00:00:00Z"   the current time, for route lifetimes; by default the system clock
+ *   "database": "Sales"             the database to use when the input names none
+ *   "variables": {"Host": "host1"}  SQLCMD variables
+ *   "lenient": true                 accept statements that SQL Server rejects, and skip unreadable rows
  */
 
-/* An import (spec/schema/import.schema.json). Options: {"name": "routes.sql", "instance": "Server1",
- * "database": "Sales", "now": "2026-01-01T00:00:00Z", "variables": {"Host": "host1"}, "lenient": true}. */
+/* A file in memory. The three strings are null-terminated, or null pointers if they do not apply. */
+typedef struct ssbroute_file {
+    char const* name;    /* its path, by which messages, projects and :r refer to it */
+    char const* server;  /* the server that it describes; exports name their own */
+    char const* folder;  /* the folder that the user chose, if any; unrelated files in it are skipped */
+    void const* content; /* UTF-8, UTF-16 or Windows-1252 */
+    size_t size;
+} ssbroute_file;
+
+/*
+ * Returns an import (spec/schema/import.schema.json). Additional options:
+ *   "name": "routes.sql", "instance": "SQL01"  the file name and server of input that has none
+ */
 SSBROUTE_API ssbroute_result* ssbroute_import_sql(char const* text, size_t text_size, char const* options,
                                                   size_t options_size);
-/* {"text": "CREATE ROUTE ...", "left_out": [...]}. Options: {"now": "2026-01-01T00:00:00Z"}. */
+SSBROUTE_API ssbroute_result* ssbroute_import_sql_files(ssbroute_file const* files, size_t count,
+                                                        char const* options, size_t options_size);
+
+/* Returns {"text", "left_out"}: a script that recreates the configuration, and what T-SQL cannot express. */
 SSBROUTE_API ssbroute_result* ssbroute_emit_sql(char const* text, size_t text_size, char const* options,
                                                 size_t options_size);
-/* Findings (spec/schema/findings.schema.json). Options: {"now": "2026-01-01T00:00:00Z", "soon": 7,
- * "ignore": ["open-relay"]}. */
+SSBROUTE_API ssbroute_result* ssbroute_emit_sql_files(ssbroute_file const* files, size_t count,
+                                                      char const* options, size_t options_size);
+
+/*
+ * Returns findings (spec/schema/findings.schema.json). Additional options:
+ *   "aliases": [{"host": "listener.example", "server": "SQL01"}]  other names for servers
+ *   "soon": 7                 report routes that expire within this many days
+ *   "ignore": ["open-relay"]  findings to omit
+ */
 SSBROUTE_API ssbroute_result* ssbroute_lint(char const* text, size_t text_size, char const* options,
                                             size_t options_size);
+SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, size_t count,
+                                                  char const* options, size_t options_size);
 
-/* Where messages go, why they do not arrive, and what to change: {"answers": [{"instance", "message",
- * "permitted", "contested", "causes", "assumptions"}], "script": "ALTER ROUTE ..."}. Options: {"now":
- * "2026-01-01T00:00:00Z", "to": "OrderParts", "from": "Sales", "identifier": "...", "sent_by": "target"};
- * without "to" it is about the messages of the text. */
+/*
+ * Diagnoses messages. Returns:
+ *   "answers"        what `ssbroute where --json` prints for each message
+ *   "groups"         [{"messages", "answers"}]: the count and the answer indexes for each cause
+ *   "script"         what `ssbroute where --fix` writes, without the checksum comment
+ *   "unknown_hosts"  the host name for each address that leads to no given server
+ *   "files"          [{"name", "read_as", "servers", "is_skipped", "is_server_assumed"}]
+ *   "reported", "servers", "services"  remarks about the files, and what the files describe
+ * Additional options:
+ *   "aliases"            as for ssbroute_lint
+ *   "to": "OrderParts"   ask about this service instead of the messages in the input; "from" (a database),
+ *                        "from_service", "identifier" and "sent_by" describe the message further
+ *   "after_fixes": true  answer as if the verified fixes had been applied
+ *   "distinct": true     answer identical messages only once
+ *   "map": "svg"         add "map", in "svg", "mmd" or "dot"; "map_group": 0 draws only that group
+ *   "decision": {"answer": 0, "hop": 1}  add "decision": {"server", "scenario", "picks"}, the input to
+ *                        ssbroute_follow for one hop in the path of a distinct answer
+ */
 SSBROUTE_API ssbroute_result* ssbroute_where(char const* text, size_t text_size, char const* options,
                                              size_t options_size);
+SSBROUTE_API ssbroute_result* ssbroute_where_files(ssbroute_file const* files, size_t count,
+                                                   char const* options, size_t options_size);
 
 /* --- the specification --- */
 

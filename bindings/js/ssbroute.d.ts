@@ -5,16 +5,16 @@
 /** A row of `sys.routes`. */
 export interface Route {
     name: string;
-    /** The service that the route leads to, compared byte by byte; absent: any. */
+    /** The service that the route leads to, compared byte by byte. If absent, any. */
     remote_service_name?: string | null;
-    /** The identifier of the database that the route leads to; absent: any. */
+    /** The identifier of the database that the route leads to. If absent, any. */
     broker_instance?: string | null;
-    /** The moment at which the route expires (RFC 3339, UTC unless it says otherwise); absent: never. */
+    /** The expiration time (RFC 3339, UTC by default). If absent, the route never expires. */
     lifetime?: string | null;
     /** `LOCAL`, `TRANSPORT`, or `TCP://host:port`. */
     address: string;
     mirror_address?: string | null;
-    /** Columns that have no say in routing. */
+    /** Columns that do not affect routing. */
     route_id?: number | null;
     principal_id?: number | null;
 }
@@ -22,7 +22,7 @@ export interface Route {
 export interface Database {
     name: string;
     service_broker_guid?: string | null;
-    /** True unless said otherwise. */
+    /** Defaults to true. */
     is_broker_enabled?: boolean | null;
     services?: string[] | null;
     routes?: Route[] | null;
@@ -34,14 +34,14 @@ export interface Instance {
     addresses?: string[] | null;
     /** The services for which a request to the dynamic routing service is pending. */
     pending_route_requests?: string[] | null;
-    /** `msdb` is among them. */
+    /** Must include `msdb`. */
     databases: Database[];
 }
 
 export interface Message {
-    /** The sending database; absent: the message arrived from outside the instance. */
+    /** The sending database. If absent, the message arrived from outside the instance. */
     origin_database?: string | null;
-    /** `initiator` unless said otherwise. */
+    /** Defaults to `initiator`. */
     sent_by?: 'initiator' | 'target' | null;
     to_service_name: string;
     to_broker_instance?: string | null;
@@ -50,7 +50,7 @@ export interface Message {
 
 /** One routing decision: the state of an instance and a message. */
 export interface Scenario {
-    /** The time of the decision; needed as soon as a route has a lifetime. */
+    /** The time of the decision. Required if a route has a lifetime. */
     now?: string | null;
     instance: Instance;
     message: Message;
@@ -58,7 +58,7 @@ export interface Scenario {
 
 // --- answers ---
 
-/** Answers to readings by their ids: `{"absent-service-outgoing": "drop"}`. `rules()` lists them. */
+/** Answers to readings (questions that the documentation leaves open), by id: `{"absent-service-outgoing": "drop"}`. `rules()` lists them. */
 export type Readings = Record<string, string>;
 
 export type Outcome =
@@ -67,7 +67,7 @@ export type Outcome =
     | { outcome: 'delay'; route_requested?: true }
     | { outcome: 'drop' };
 
-/** What only other answers to readings permit; `readings` is a smallest set of them. */
+/** An outcome that needs other answers to readings. `readings` is a minimal set of them. */
 export type ContestedOutcome = Outcome & { readings: Readings };
 
 export interface Answer {
@@ -75,12 +75,12 @@ export interface Answer {
     contested: ContestedOutcome[];
 }
 
-/** A rule that was passed, with what it looked at and what it left. */
+/** A rule that was applied, and its result. */
 export interface TraceStep {
     rule: string;
     /** The database whose table comes into scope. */
     table?: string;
-    /** Routes that are out of the running because they have expired. */
+    /** Routes that were ignored because they have expired. */
     expired?: string[];
     routes?: string[];
     chosen?: string;
@@ -95,7 +95,7 @@ export interface WhyNot {
     /** The database of the table. */
     table: string;
     route: string;
-    /** The first rule that put it out of the running. */
+    /** The first rule that eliminated it. */
     rule: string;
     /** The values that were compared, in words. */
     because: string;
@@ -114,52 +114,57 @@ export interface ExplainedAnswer {
 }
 
 export interface OracleOptions {
-    /** Answers that are the preferred ones instead of the documents'. */
+    /** Overrides the preferred answers to readings. */
     readings?: Readings | null;
-    /** False: what only other answers permit is left out. */
+    /** Set to false to omit contested outcomes. */
     contested?: boolean | null;
-    /** A message that can take more ways is refused; 1,000,000 unless said otherwise. */
+    /** Reject a message that can take more paths. Defaults to 1,000,000. */
     ways?: number | null;
-    /** `explain` refuses an answer with more outcomes times routes; 250,000 unless said otherwise. */
+    /** `explain` rejects an answer with more outcomes times routes. Defaults to 250,000. */
     explanations?: number | null;
 }
 
 /** The outcomes that are permitted, and those that only another reading of the documents permits. */
 export function decide(scenario: Scenario | string, options?: OracleOptions): Answer;
 
-/** The same, each outcome with the rules on the way to it, and why each other route was not taken. */
+/** Like `decide`, with the rules behind each outcome and the reason that each other route was eliminated. */
 export function explain(scenario: Scenario | string, options?: OracleOptions): ExplainedAnswer;
 
-/** A choice that the documents grant. */
+/** A choice that the documentation leaves to the server. */
 export interface Choice {
     rule: string;
-    /** Routes, databases or identifiers by name, or ways to go on in words. */
+    /** Routes, databases or identifiers by name, or descriptions of how to continue. */
     alternatives: string[];
-    /** The one that is taken, from 0. */
+    /** The index of the alternative taken. */
     pick: number;
 }
 
 export interface WayOptions {
     readings?: Readings | null;
-    /** The alternative that is taken at each granted choice, from 0; the first where none is named. */
+    /** The index of the alternative to take at each choice. Defaults to the first. */
     picks?: number[] | null;
+    /** Instead of `picks`: a permitted outcome to find a path to. */
+    outcome?: Outcome | null;
 }
 
-/** One way of the process. */
+/** One path through the rules. */
 export interface Way extends Explanation {
     outcome: Outcome;
     choices: Choice[];
 }
 
-/** Follows one way on which the preferred answers to readings hold. A pick that is no alternative is an error. */
+/** Follows one path under the preferred readings. A pick that is out of range is an error. */
 export function follow(scenario: Scenario | string, options?: WayOptions): Way;
 
-/** The way that `follow` takes, drawn: SVG, Mermaid (`mmd`) or Graphviz (`dot`). */
-export function picture(scenario: Scenario | string, options?: WayOptions & { format?: 'svg' | 'mmd' | 'dot' | null }): string;
+/** SVG, Mermaid or Graphviz. */
+export type PictureFormat = 'svg' | 'mmd' | 'dot';
+
+/** Draws the path that `follow` takes. */
+export function picture(scenario: Scenario | string, options?: WayOptions & { format?: PictureFormat | null }): string;
 
 // --- routing tables ---
 
-/** A remark on a text; lines and columns count from 1. */
+/** A remark about the input. Lines and columns count from 1. */
 export interface Remark {
     file: string;
     line: number;
@@ -168,7 +173,7 @@ export interface Remark {
     message: string;
 }
 
-/** What scripts and exports say of instances. */
+/** The instances that scripts and exports describe. */
 export interface Import {
     instances: { name: string; instance: Instance }[];
     /** Messages that scripts would send, and those that wait in `sys.transmission_queue`. */
@@ -176,27 +181,62 @@ export interface Import {
     reported?: Remark[] | null;
 }
 
-export interface ImportOptions {
-    /** The name under which the text is reported; one that ends in `.md` is of Markdown with T-SQL in it. */
-    name?: string | null;
-    /** The instance that the text is of; `(local)` unless said otherwise. */
-    instance?: string | null;
-    /** The database that a script starts in, and that exports are of which do not say. */
+/** A file in memory. */
+export interface InputFile {
+    /** Its path, by which messages, projects and `:r` refer to it. A `.md` file is Markdown that contains T-SQL. */
+    name: string;
+    /** Text, or bytes in UTF-8, UTF-16 or Windows-1252. */
+    content: string | Uint8Array | ArrayBuffer;
+    /** The server that it describes. Exports name their own. */
+    server?: string | null;
+    /** The folder that the user chose, if any. Unrelated files in a folder are skipped. */
+    folder?: string | null;
+}
+
+export interface ReadOptions {
+    /** The database to use when the input names none. */
     database?: string | null;
-    /** What `LIFETIME` counts from; the clock's time unless said otherwise. */
+    /** The current time, for route lifetimes. Defaults to the system clock. */
     now?: string | null;
-    /** sqlcmd's variables, `-v NAME=VALUE`. */
+    /** SQLCMD variables. */
     variables?: Record<string, string> | null;
-    /** True: what the server would refuse is taken. */
+    /** Accept statements that SQL Server rejects, and skip unreadable rows. */
     lenient?: boolean | null;
 }
 
-/**
- * Reads a T-SQL script, an export of catalog views, or JSON (an import, an instance, a scenario). Other files
- * cannot be read: `:r` is reported.
- */
-export function importSql(text: string, options?: ImportOptions): Required<Import>;
+export interface ImportOptions extends ReadOptions {
+    /** The file name of a text. */
+    name?: string | null;
+    /** The server of input that has none. */
+    instance?: string | null;
+}
 
+/**
+ * Reads T-SQL scripts, exports of catalog views, database projects, or JSON (an import, an instance or a scenario).
+ * `:r` can include only files in the list.
+ */
+export function importSql(input: string | InputFile[], options?: ImportOptions): Required<Import>;
+
+/** Anything that `importSql` reads or returns, or a single instance. */
+export type Tables = Import | Instance | string | InputFile[];
+
+/** A script that recreates the databases, services and routes, and a list of what T-SQL cannot express. */
+export function emitSql(tables: Tables, options?: ReadOptions): { text: string; left_out: string[] };
+
+export interface Fix {
+    statement: string;
+    /** `verified` means checked against the routing model and the input, not on a server. */
+    grade: 'verified' | 'needs-a-value' | 'your-decision';
+    /** The server and database in which to run the statement. */
+    instance: string;
+    database?: string;
+    /** A side effect, the missing value, or the consequence. */
+    note?: string;
+}
+
+export type Leg = 'message' | 'acknowledgement' | 'reply';
+
+/** A problem that `lint` or `where` reports. */
 export interface Finding {
     id: string;
     severity: 'note' | 'warning' | 'error';
@@ -205,65 +245,125 @@ export interface Finding {
     instance: string;
     database?: string;
     routes: { instance: string; database: string; route: string }[];
+    /** The column of the first route that is at fault. */
+    route_column?: keyof Route;
     message: string;
     advice: string;
+    location?: { file: string; line: number; column: number };
+    leg?: Leg;
+    /** An address that leads to no given server. */
+    address?: string;
+    notes?: string[];
+    assumptions?: { id: string; instance: string; database?: string; message: string }[];
+    fix?: Fix;
 }
 
-/** Instances as `importSql` gives them, one alone, or a text that `importSql` reads. */
-export type Tables = Import | Instance | string;
+export interface EstateOptions extends ReadOptions {
+    /** Other names for servers, such as listeners and IP addresses. */
+    aliases?: { host: string; server: string }[] | null;
+}
 
-/** A T-SQL script that makes the instances' databases, services and routes, and what T-SQL cannot say. */
-export function emitSql(tables: Tables, options?: { now?: string | null }): { text: string; left_out: string[] };
-
-export interface LintOptions {
-    /** The time by which routes have expired; the clock's unless said otherwise. */
-    now?: string | null;
-    /** A route that expires within so many days expires soon; 7 unless said otherwise. */
+export interface LintOptions extends EstateOptions {
+    /** Report routes that expire within this many days. Defaults to 7. */
     soon?: number | null;
-    /** Ids of findings that are left out. */
+    /** Ids of findings to omit. */
     ignore?: string[] | null;
 }
 
-/** Faults and traps in routing tables. */
+/** Checks the configuration for errors and risks. */
 export function lint(tables: Tables, options?: LintOptions): { findings: Finding[]; reported: Remark[] };
 
-export interface WhereOptions {
-    /** The time of the decision; the clock's unless said otherwise. */
-    now?: string | null;
-    /** The service that a message is for; the messages of the tables unless said otherwise. */
+export interface WhereOptions extends EstateOptions {
+    /** Ask about this target service instead of the messages in the input. */
     to?: string | null;
-    /** The sending database; without it from outside, and from each database that knows the service. */
+    /** The sending database. By default: outside the instance, and each database that mentions the service. */
     from?: string | null;
+    /** The sending service, which the return path leads to. */
+    from_service?: string | null;
     identifier?: string | null;
     sent_by?: 'initiator' | 'target' | null;
+    /** Answer as if the verified fixes had been applied. */
+    after_fixes?: boolean | null;
+    /** Answer identical messages only once. */
+    distinct?: boolean | null;
+    /** Add a map to the result. */
+    map?: PictureFormat | null;
+    /** Draw only the group with this index. */
+    map_group?: number | null;
+    /** Add the decision behind one hop. The indexes refer to the distinct answers, as `data-answer` and `data-hop` in the SVG map do. */
+    decision?: { answer: number; hop: number } | null;
 }
 
-/** What keeps a message from arriving. */
+/** The short form of a diagnostic that blocks a message. */
 export interface Cause {
     id: string;
-    /** For people who do not know Service Broker. */
     sentence: string;
-    /** What mends it: a statement of T-SQL, the database to run it in, and what to know before. */
-    repair?: { statement: string; database?: string; note?: string };
-    /** What to do where no statement helps. */
+    repair?: Fix;
     advice?: string;
+}
+
+/** One outcome of one routing decision on a round trip. */
+export interface Hop {
+    leg: Leg;
+    instance: string;
+    message: Message;
+    /** The database whose routes decide, and the chosen route. */
+    table?: string;
+    route?: string;
+    result: 'passed-on' | 'delivered' | 'blocked' | 'unknown';
+    address?: string;
+    next_instance?: string;
+    /** The receiving database. */
+    database?: string;
+    /** An index into the answer's diagnostics. */
+    diagnostic?: number;
 }
 
 export interface MessageAnswer {
     instance: string;
     message: Message;
+    from_service_name?: string;
+    /** The result of the whole round trip. */
+    verdict: 'arrives' | 'blocked' | 'cannot-tell';
+    /** What `arrives` does not cover. */
+    not_checked?: string;
+    /** The outcomes on the sending server. */
     permitted: Outcome[];
     contested: ContestedOutcome[];
-    /** The first to be mended first; none where the message arrives or goes on to another server. */
+    /** All problems, in the order in which to fix them. */
+    diagnostics: Finding[];
+    /** What blocks the message on the sending server. */
     causes: Cause[];
-    /** What the answer rests on and nobody gave. */
-    assumptions: { id: string; database: string; sentence: string }[];
-    /** What the queue says of the message, and whether that agrees with the answer. */
+    /** The first problem after that. */
+    obstacle?: { what: Leg; instance: string; unknown_address?: string; causes: Cause[] };
+    path: Hop[];
+    /** What the answer depends on and the input does not give. */
+    assumptions: { id: string; instance: string; database: string; sentence: string }[];
+    /** The status in `sys.transmission_queue`, and whether it agrees with the answer. */
     transmission_status?: { number?: number; agrees?: boolean; sentence: string };
 }
 
-/** Where messages go, and a script with all that mends those that do not arrive. */
-export function where(tables: Tables, options?: WhereOptions): { answers: MessageAnswer[]; script: string };
+export interface Diagnosis {
+    answers: MessageAnswer[];
+    /** Messages with the same cause, largest group first: their count, and indexes into `answers`. */
+    groups: { messages: number; answers: number[] }[];
+    /** All fixes. Only the verified ones execute. */
+    script: string;
+    /** The host name for each address that leads to no given server. */
+    unknown_hosts: Record<string, string>;
+    /** `is_server_assumed` marks files that name no server and were taken to describe the same one. */
+    files: { name: string; read_as: string; servers: string[]; is_skipped: boolean; is_server_assumed: boolean }[];
+    reported: Remark[];
+    servers: { name: string }[];
+    /** Candidates for the options `to` and `from`. */
+    services: { name: string; database: string }[];
+    map?: string;
+    /** Input for `follow` and `picture`. */
+    decision?: { server: string; scenario: Scenario; picks: number[] };
+}
+
+/** Follows messages and their replies across servers, and reports what blocks them and how to fix it. */
+export function where(tables: Tables, options?: WhereOptions): Diagnosis;
 
 // --- the specification ---
 
@@ -271,7 +371,7 @@ export interface Rule {
     id: string;
     /** The rule itself, or the question of a reading. */
     text: string;
-    /** What explains it, and its sources, in plain text. */
+    /** Explanation and sources, in plain text. */
     details: string;
 }
 
@@ -287,6 +387,6 @@ export const version: string;
 
 /** Input that cannot be used, or a question that cannot be answered. */
 export class SsbrouteError extends Error {
-    /** Where the input is wrong: a JSON pointer, or line and column; empty for the whole. */
+    /** The location of the error: a file name, a JSON pointer, or a line and column. May be empty. */
     readonly where: string;
 }

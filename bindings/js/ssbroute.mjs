@@ -61,12 +61,41 @@ start(await WebAssembly.instantiate(module, imports));
 
 // --- texts ---
 
-// Each character takes three bytes at most.
-function put(text) {
-    const place = wasm.malloc(3 * text.length + 1);
-    if (place === 0) throw new RangeError('expected a text for which memory suffices');
-    const { written } = encoder.encodeInto(text, new Uint8Array(wasm.memory.buffer, place, 3 * text.length));
-    return { place, size: written };
+// Copies arguments into the module's memory for the length of one call.
+class Arguments {
+    #allocated = [];
+
+    /** The C arguments for a number, a text, or a list of files. */
+    of(value) {
+        if (typeof value === 'number') return [value];
+        return Array.isArray(value) ? this.#files(value) : this.#content(value);
+    }
+
+    free() {
+        for (const place of this.#allocated) wasm.free(place);
+    }
+
+    // Address and size of a text or of bytes, followed by a zero byte. A UTF-16 code unit takes three bytes at most.
+    #content(content) {
+        const isText = typeof content === 'string';
+        const capacity = (isText ? 3 : 1) * content.length + 1;
+        const place = wasm.malloc(capacity);
+        if (place === 0) throw new RangeError('the input does not fit in memory');
+        this.#allocated.push(place);
+        const memory = new Uint8Array(wasm.memory.buffer, place, capacity);
+        if (!isText) memory.set(content);
+        const size = isText ? encoder.encodeInto(content, memory).written : content.length;
+        memory[size] = 0;
+        return [place, size];
+    }
+
+    // Address and length of an array of ssbroute_file.
+    #files(files) {
+        const fields = files.flatMap(({ strings, content }) => [...strings.map((text) => this.#content(text)[0]), ...this.#content(content)]);
+        const structs = new DataView(new ArrayBuffer(4 * fields.length));
+        fields.forEach((field, index) => structs.setUint32(4 * index, field, true));
+        return [this.#content(new Uint8Array(structs.buffer))[0], files.length];
+    }
 }
 
 function read(place, size) {
@@ -99,9 +128,9 @@ function take(result) {
 
 // The answer of a function of the C interface, which takes each text as its place and its size.
 function call(name, ...args) {
-    const texts = args.map((one) => (typeof one === 'string' ? put(one) : { place: one }));
-    const result = wasm[name](...texts.flatMap(({ place, size }) => (size === undefined ? [place] : [place, size])));
-    for (const { place, size } of texts) if (size !== undefined) wasm.free(place);
+    const copies = new Arguments();
+    const result = wasm[name](...args.flatMap((one) => copies.of(one)));
+    copies.free();
     return take(result);
 }
 
@@ -122,7 +151,7 @@ function json(value) {
     try {
         return JSON.stringify(value) ?? 'null';
     } catch (fault) {
-        throw new SsbrouteError(`expected what JSON can say: ${fault.message}`);
+        throw new SsbrouteError(`the input cannot be converted to JSON: ${fault.message}`);
     }
 }
 
@@ -151,9 +180,27 @@ function askOracle(name, scenario, options, ...more) {
     return answer(() => call(name, oracleWith(ofOracle), ...texts));
 }
 
+function checkedFile(file, index) {
+    const { name, server, folder, content: given, ...unknown } = file ?? {};
+    const content = given instanceof ArrayBuffer ? new Uint8Array(given) : given;
+    const check = (isValid, member, problem) => {
+        if (!isValid) throw new SsbrouteError(`/${index}/${member}: ${problem}`, `/${index}/${member}`);
+    };
+    check(typeof name === 'string', 'name', 'expected a string');
+    check(typeof (server ?? '') === 'string', 'server', 'expected a string');
+    check(typeof (folder ?? '') === 'string', 'folder', 'expected a string');
+    check(typeof content === 'string' || content instanceof Uint8Array, 'content', 'expected a string, a Uint8Array or an ArrayBuffer');
+    for (const member of Object.keys(unknown)) check(false, member, 'unknown member; a file has name, server, folder and content');
+    return { strings: [name, server ?? '', folder ?? ''], content };
+}
+
+// Any other array is JSON, such as rows of sys.routes.
+const isFileList = (value) => Array.isArray(value) && value.some((one) => one?.content !== undefined);
+
 function askAbout(name, value, options) {
-    const texts = [textOf(value), json(options)];
-    return JSON.parse(answer(() => call(name, ...texts)));
+    const question = isFileList(value) ? [`${name}_files`, value.map(checkedFile)] : [name, textOf(value)];
+    const optionsText = json(options);
+    return JSON.parse(answer(() => call(...question, optionsText)));
 }
 
 // --- the interface ---
@@ -169,13 +216,13 @@ export function explain(scenario, options = {}) {
 }
 
 export function follow(scenario, options = {}) {
-    const { picks, ...ofOracle } = options ?? {};
-    return JSON.parse(askOracle('ssbroute_follow', scenario, ofOracle, { picks }));
+    const { picks, outcome, ...ofOracle } = options ?? {};
+    return JSON.parse(askOracle('ssbroute_follow', scenario, ofOracle, { picks, outcome }));
 }
 
 export function picture(scenario, options = {}) {
-    const { picks, format, ...ofOracle } = options ?? {};
-    return askOracle('ssbroute_picture', scenario, ofOracle, { picks, format });
+    const { picks, outcome, format, ...ofOracle } = options ?? {};
+    return askOracle('ssbroute_picture', scenario, ofOracle, { picks, outcome, format });
 }
 
 export function importSql(text, options = {}) {

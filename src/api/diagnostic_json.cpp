@@ -51,6 +51,7 @@ OrderedJson write_diagnostic(diagnosis::Diagnostic const& diagnostic, UtcTime no
     for (auto const& route : diagnostic.routes)
         value["routes"].push_back(
             {{"instance", diagnostic.server}, {"database", diagnostic.database}, {"route", route}});
+    if (!diagnostic.route_column.empty()) value["route_column"] = diagnostic.route_column;
     value["message"] = diagnostic.message;
     value["advice"] = diagnostic.advice.empty() ? entry(diagnostic.kind).remedy : diagnostic.advice;
     if (auto const& place = diagnostic.place; !place.file.empty())

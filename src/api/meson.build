@@ -24,9 +24,12 @@ api_sources = files(
     'differences.cpp',
     'findings_json.cpp',
     'imported_estate.cpp',
+    'input.cpp',
     'oracle.cpp',
+    'path_search.cpp',
     'routing_tables.cpp',
     'system_clock.cpp',
+    'where.cpp',
 )
 api_library = static_library(
     'ssbroute-api',
@@ -46,6 +49,7 @@ api_tests = executable(
         'findings_json_test.cpp',
         'oracle_test.cpp',
         'routing_tables_test.cpp',
+        'where_test.cpp',
     ),
     dependencies: [api_dep, gtest, gmock],
     override_options: 'optimization=0',

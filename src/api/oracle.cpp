@@ -2,11 +2,12 @@
 
 #include <cstdint>
 #include <initializer_list>
-#include <limits>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "api/options.hpp"
+#include "api/path_search.hpp"
 #include "json/answer_json.hpp"
 #include "json/explanation_json.hpp"
 #include "json/follow_json.hpp"
@@ -17,9 +18,7 @@
 #include "oracle/explanation.hpp"
 #include "oracle/follow.hpp"
 #include "picture/decision_picture.hpp"
-#include "picture/dot.hpp"
-#include "picture/mermaid.hpp"
-#include "picture/svg.hpp"
+#include "picture/format.hpp"
 
 namespace ssbroute::api {
 namespace {
@@ -33,41 +32,31 @@ Expected<Scenario> scenario_in(std::string_view text) {
 
 // --- one way of the process ---
 
-using Draw = std::string (*)(picture::Picture const&);
-
 struct WayOptions {
     Picks picks;
-    Draw draw = picture::svg;
+    std::optional<Outcome> outcome;
+    picture::Format format = picture::Format::svg;
 };
-
-Expected<std::uint32_t> read_pick(Json const& value) {
-    constexpr auto most = std::numeric_limits<std::uint32_t>::max();
-    if (!value.is_number_unsigned() || value.get<std::uint64_t>() > most)
-        return tl::unexpected(
-            Error{"", formats::expected_but_found("the place of an alternative, from 0", value)});
-    return value.get<std::uint32_t>();
-}
-
-Expected<Draw> read_format(Json const& value) {
-    if (value == "svg") return picture::svg;
-    if (value == "mmd") return picture::mermaid;
-    if (value == "dot") return picture::dot;
-    return tl::unexpected(Error{"", formats::expected_but_found("svg, mmd or dot", value)});
-}
 
 Expected<WayOptions> read_way_options(std::string_view text, std::initializer_list<std::string_view> known) {
     auto const value = parse_options(text);
     if (!value) return tl::unexpected(value.error());
     ObjectReader reader(*value, known);
-    WayOptions options{reader.list("picks", reader.find("picks"), read_pick)};
-    options.draw = reader.made("format", reader.find("format"), read_format).value_or(picture::svg);
+    WayOptions options{
+        reader.list("picks", reader.find("picks"), read_index),
+        reader.made("outcome", reader.find("outcome"), formats::read_outcome),
+        reader.made("format", reader.find("format"), read_picture_format).value_or(picture::Format::svg)};
+    if (options.outcome && !options.picks.empty())
+        reader.fail({"/outcome", "give either picks or an outcome"});
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return options;
 }
 
-Expected<FollowedWay> follow_in(Scenario const& scenario, Picks const& picks, Oracle const& oracle) {
+Expected<FollowedWay> follow_in(Scenario const& scenario, WayOptions const& options, Oracle const& oracle) {
+    auto const picks = options.outcome ? picks_for(oracle, scenario, *options.outcome) : options.picks;
+    if (!picks) return tl::unexpected(formats::below("/outcome", picks.error()));
     RoutingProcess process(scenario);
-    return ssbroute::follow(process, picks, oracle.profile).map_error([](Error error) {
+    return ssbroute::follow(process, *picks, oracle.profile).map_error([](Error error) {
         return formats::below("/picks", std::move(error));
     });
 }
@@ -120,19 +109,19 @@ Expected<std::string> explain(Oracle const& oracle, std::string_view scenario) {
 }
 
 Expected<std::string> follow(Oracle const& oracle, std::string_view scenario, std::string_view options) {
-    auto const read = read_way_options(options, {"picks"});
+    auto const read = read_way_options(options, {"picks", "outcome"});
     if (!read) return tl::unexpected(read.error());
     return scenario_in(scenario)
-        .and_then([&](Scenario const& one) { return follow_in(one, read->picks, oracle); })
+        .and_then([&](Scenario const& one) { return follow_in(one, *read, oracle); })
         .map([](FollowedWay const& way) { return formats::to_line(formats::write_followed_way(way)); });
 }
 
 Expected<std::string> picture(Oracle const& oracle, std::string_view scenario, std::string_view options) {
-    auto const read = read_way_options(options, {"picks", "format"});
+    auto const read = read_way_options(options, {"picks", "outcome", "format"});
     if (!read) return tl::unexpected(read.error());
     return scenario_in(scenario).and_then([&](Scenario const& one) {
-        return follow_in(one, read->picks, oracle).map([&](FollowedWay const& way) {
-            return read->draw(picture::draw(one, way));
+        return follow_in(one, *read, oracle).map([&](FollowedWay const& way) {
+            return picture::render(picture::draw(one, way), read->format);
         });
     });
 }

@@ -28,6 +28,7 @@ Expected<std::string> decide(Oracle const& oracle, std::string_view scenario);
 Expected<std::string> explain(Oracle const& oracle, std::string_view scenario);
 
 /// `{"picks": [1, 0]}`: the alternative that is taken at each granted choice, the first where none is named.
+/// Instead of picks, `{"outcome": {...}}` searches for a path to that outcome.
 /// One way of the process on which the preferred answers hold: `{"outcome": {...}, "choices": [{"rule": ...,
 /// "alternatives": [...], "pick": 1}], "trace": [...], "why_not": [...]}`.
 Expected<std::string> follow(Oracle const& oracle, std::string_view scenario, std::string_view options);

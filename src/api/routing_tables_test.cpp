@@ -16,7 +16,7 @@ using testing::HasSubstr;
 constexpr auto at_new_year = R"({"now": "2026-01-01T00:00:00Z"})";
 
 Json imported(std::string const& text, std::string const& options) {
-    return Json::parse(import_sql(text, options).value());
+    return Json::parse(import_sql({{.content = text}}, options).value());
 }
 
 // The database of an import's only instance that is not msdb.
@@ -46,7 +46,7 @@ TEST(ImportSql, RefusesWhatTheServerRefusesUnlessItIsLenient) {
 
 TEST(ImportSql, TellsWhereOptionsAreWrong) {
     auto const place_of_fault = [](std::string const& options) {
-        return import_sql("", options).error().where;
+        return import_sql({{.content = ""}}, options).error().where;
     };
     EXPECT_EQ(place_of_fault(R"({"soon": 7})"), "/soon");
     EXPECT_EQ(place_of_fault(R"({"now": "today"})"), "/now");
@@ -56,21 +56,24 @@ TEST(ImportSql, TellsWhereOptionsAreWrong) {
 }
 
 TEST(ImportSql, TellsWhereJsonIsWrong) {
-    EXPECT_EQ(import_sql(R"({"databases": 7})", "").error().where, "/databases");
-    EXPECT_EQ(import_sql(R"({"databases": 7})", R"({"name": "a.json"})").error().where, "a.json: /databases");
+    EXPECT_EQ(import_sql({{.content = R"({"databases": 7})"}}, "").error().where, "/databases");
+    EXPECT_EQ(import_sql({{.content = R"({"databases": 7})"}}, R"({"name": "a.json"})").error().where,
+              "a.json: /databases");
 }
 
 TEST(EmitSql, WritesAScriptThatGivesTheSameInstance) {
     auto const import =
         imported("USE Sales; CREATE ROUTE R WITH ADDRESS = 'LOCAL', LIFETIME = 60", at_new_year);
-    auto const script = Json::parse(emit_sql(import.dump(), at_new_year).value());
+    auto const script = Json::parse(emit_sql({{.content = import.dump()}}, at_new_year).value());
     EXPECT_THAT(script["text"].get<std::string>(), HasSubstr("CREATE ROUTE R"));
     EXPECT_EQ(database_of(imported(script["text"], at_new_year)), database_of(import));
 }
 
 TEST(EmitSql, TellsWhatIsLeftOut) {
     auto const script = Json::parse(
-        emit_sql(R"({"databases": [{"name": "msdb"}], "pending_route_requests": ["OrderParts"]})", "")
+        emit_sql(
+            {{.content = R"({"databases": [{"name": "msdb"}], "pending_route_requests": ["OrderParts"]})"}},
+            "")
             .value());
     EXPECT_THAT(script["left_out"].dump(), HasSubstr("OrderParts"));
 }
@@ -80,7 +83,7 @@ constexpr auto expiring = R"({"databases": [{"name": "msdb", "routes": [
     {"name": "R", "remote_service_name": "S", "address": "TCP://a:1", "lifetime": "2026-01-03T00:00:00Z"}]}]})";
 
 bool is_found(std::string const& kind, std::string const& options) {
-    auto const review = Json::parse(lint(expiring, options).value());
+    auto const review = Json::parse(lint({{.content = expiring}}, options).value());
     auto const& findings = review["findings"];
     return std::any_of(findings.begin(), findings.end(), [&](Json const& one) { return one["id"] == kind; });
 }
@@ -98,12 +101,23 @@ TEST(LintOfTables, LeavesOutWhatIsIgnored) {
 
 TEST(LintOfTables, TellsWhereOptionsAreWrong) {
     auto const place_of_fault = [](std::string const& options) {
-        return lint(expiring, options).error().where;
+        return lint({{.content = expiring}}, options).error().where;
     };
     EXPECT_EQ(place_of_fault(R"({"soon": -1})"), "/soon");
     EXPECT_EQ(place_of_fault(R"({"soon": 4294967296})"), "/soon");
     EXPECT_EQ(place_of_fault(R"({"ignore": ["open-relay", "no-such"]})"), "/ignore/1");
-    EXPECT_EQ(place_of_fault(R"({"lenient": true})"), "/lenient");
+    EXPECT_EQ(place_of_fault(R"({"strict": true})"), "/strict");
+}
+
+TEST(LintInput, NamesTheColumnAtFault) {
+    auto const column = [](std::string const& options) -> Json {
+        auto const script = "USE S; CREATE ROUTE R WITH " + options;
+        auto const report = Json::parse(lint({{.content = script}}, R"({"lenient": true})").value());
+        return report.at("findings").at(0).at("route_column");
+    };
+    EXPECT_EQ(column("ADDRESS = 'MIRROR_ADDRESS'"), "address");
+    EXPECT_EQ(column("SERVICE_NAME = '', ADDRESS = 'TCP://a:1'"), "remote_service_name");
+    EXPECT_EQ(column("ADDRESS = 'TCP://a:1', MIRROR_ADDRESS = ''"), "mirror_address");
 }
 
 }  // namespace

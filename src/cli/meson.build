@@ -17,6 +17,7 @@ if for_browsers
     package_commands = files(
         'text/decision_text.cpp',
         'text/diff_text.cpp',
+        'options/diagram_file.cpp',
         'commands/diff.cpp',
         'commands/import.cpp',
         'options/import_options.cpp',

@@ -58,6 +58,8 @@ struct Diagnostic {
     Leg leg = Leg::message;
     /// Where the message goes next, if that address belongs to no given server.
     std::string unknown_address = {};
+    /// The column of sys.routes in which the main route is at fault, if it is a single one.
+    std::string_view route_column = {};
 };
 
 }  // namespace ssbroute::diagnosis

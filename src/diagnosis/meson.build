@@ -16,6 +16,7 @@ diagnosis_library = static_library(
         'checks/lint.cpp',
         'checks/local_route_checks.cpp',
         'checks/name_checks.cpp',
+        'checks/route_column.cpp',
         'checks/path_checks.cpp',
         'checks/probes.cpp',
         'checks/similar_names.cpp',

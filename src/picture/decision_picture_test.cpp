@@ -270,7 +270,8 @@ TEST(Mermaid, KeepsToItsSubset) {
 TEST(Mermaid, ShowsStepsChoiceAndOutcome) {
     auto const text = mermaid(drawn(two_ways_out(), {1}));
     EXPECT_THAT(text, HasSubstr(R"(message --> s0["SCOPE-1  )"));
-    EXPECT_THAT(text, HasSubstr("( ) First<br/>(x) Second<br/>chosen: Second, TCP://b:1<br/>out: First: "));
+    EXPECT_THAT(text,
+                HasSubstr("( ) First<br/>(x) Second<br/>chosen: Second, TCP://b:1<br/>eliminated: First: "));
     EXPECT_THAT(text, HasSubstr(R"(--> outcome[["send to TCP://b:1, by route Second"]])"));
 }
 
@@ -289,7 +290,7 @@ TEST(Dot, QuotesEveryLabel) {
 TEST(Dot, ShowsStepsChoiceAndOutcome) {
     auto const text = dot(drawn(two_ways_out(), {1}));
     EXPECT_THAT(text, HasSubstr(R"(s0 [label="SCOPE-1  )"));
-    EXPECT_THAT(text, HasSubstr(R"((x) Second\lchosen: Second, TCP://b:1\lout: First: )"));
+    EXPECT_THAT(text, HasSubstr(R"((x) Second\lchosen: Second, TCP://b:1\leliminated: First: )"));
     EXPECT_THAT(text, HasSubstr(R"(outcome [penwidth=2, label="send to TCP://b:1, by route Second\l"])"));
 }
 

@@ -59,7 +59,9 @@ std::string for_mermaid(std::string_view text) {
     for (std::size_t i = 0; i < rest.size(); ++i) {
         auto const from_here = std::string_view(rest).substr(i);
         bool const begins_word = from_here.substr(0, 5) == "style" || from_here.substr(0, 8) == "classDef";
-        bool const is_special = begins_word || special.find(rest[i]) != std::string_view::npos;
+        // A line break, as in HOST\north, and an icon.
+        bool const is_markup = from_here.starts_with("\\n") || from_here.starts_with(":fa-");
+        bool const is_special = begins_word || is_markup || special.find(rest[i]) != std::string_view::npos;
         if (is_special)
             result += fmt::format("#{};", static_cast<int>(rest[i]));
         else

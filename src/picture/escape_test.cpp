@@ -45,5 +45,9 @@ TEST(ForDot, EscapesQuotesBackslashesAndEntities) {
     EXPECT_EQ(for_dot("a\nb"), R"(a\\u000ab)");
 }
 
+TEST(ForMermaid, KeepsLineBreakAndIconSyntaxAsText) {
+    EXPECT_EQ(for_mermaid(R"(SQL01\north fa:fa-car)"), "SQL01#92;north fa#58;fa-car");
+}
+
 }  // namespace
 }  // namespace ssbroute::picture

@@ -36,7 +36,7 @@ std::vector<std::string> lines_of(DrawnStep const& step) {
     lines.add(fmt::format("{}  {}", id(step.rule), step.sentence));
     if (!step.finding.empty()) lines.add(step.finding);
     if (auto const& choice = step.choice) {
-        lines.add("granted choice:");
+        lines.add("arbitrary choice:");
         for (auto const& one : choice->shown)
             lines.add(fmt::format("{} {}", one.pick == choice->pick ? "(x)" : "( )", one.name));
         lines.add_rest(choice->more);
@@ -46,7 +46,7 @@ std::vector<std::string> lines_of(DrawnStep const& step) {
                               route.name, route.beside.empty() ? "" : ", ", route.beside));
     lines.add_rest(step.kept.more);
     for (auto const& route : step.fallen.shown)
-        lines.add(fmt::format("out: {}: {}", route.name, route.beside));
+        lines.add(fmt::format("eliminated: {}: {}", route.name, route.beside));
     lines.add_rest(step.fallen.more);
     return std::move(lines).lines();
 }

@@ -1,19 +1,25 @@
-# Pictures of decisions and histories: above the library, without JSON and files.
+# Pictures of decisions, estates and histories: above the library, without JSON and files.
 picture_sources = files(
     'decision_picture.cpp',
     'decision_words.cpp',
     'dot.cpp',
     'escape.cpp',
     'flowchart.cpp',
+    'map/estate_map.cpp',
+    'map/grouping.cpp',
+    'map/map_graph.cpp',
+    'map/map_svg.cpp',
+    'map/map_words.cpp',
     'mermaid.cpp',
     'svg.cpp',
+    'svg_blocks.cpp',
     'typesetting.cpp',
 )
 if not for_browsers
     picture_sources += files('sequence_diagram.cpp')
 endif
-picture_library = static_library('ssbroute-picture', picture_sources, dependencies: ssbroute_dep)
-picture_dep = declare_dependency(link_with: picture_library, dependencies: ssbroute_dep)
+picture_library = static_library('ssbroute-picture', picture_sources, dependencies: diagnosis_dep)
+picture_dep = declare_dependency(link_with: picture_library, dependencies: diagnosis_dep)
 
 picture_tests = executable(
     'picture-tests',

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "picture/escape.hpp"
+#include "picture/svg_blocks.hpp"
 #include "picture/typesetting.hpp"
 
 namespace ssbroute::picture {
@@ -74,67 +75,6 @@ constexpr std::string_view style = R"(<style>
 constexpr std::string_view check_mark = R"(<path class="mark" d="M2 8l4 4 7-8"/>)";
 constexpr std::string_view cross_mark = R"(<path class="mark" d="M2 2l8 8M10 2l-8 8"/>)";
 
-// Something drawn from its own upper left corner.
-struct Block {
-    std::string svg;
-    double width = 0;
-    double height = 0;
-};
-
-std::string at(double x, double y, std::string_view svg) {
-    return fmt::format("<g transform=\"translate({:.0f} {:.0f})\">{}</g>", x, y, svg);
-}
-
-std::string rectangle(std::string_view css, double width, double height, double radius) {
-    auto const with_class = css.empty() ? "" : fmt::format(R"( class="{}")", css);
-    return fmt::format(R"(<rect{} width="{:.0f}" height="{:.0f}" rx="{:.0f}"/>)", with_class, width, height,
-                       radius);
-}
-
-double line_height(Font font) { return font.size * 1.42; }
-
-Block paragraph(std::string_view text, std::string_view css, Font font, double most) {
-    Block block;
-    for (auto const& line : wrap(printable(text), font, most)) {
-        block.svg += fmt::format(R"(<text class="{}" y="{:.1f}">{}</text>)", css,
-                                 block.height + font.size * 1.06, for_xml(line));
-        block.width = std::max(block.width, width(line, font));
-        block.height += line_height(font);
-    }
-    return block;
-}
-
-// One below the other.
-Block stacked(std::vector<Block> const& blocks, double between) {
-    Block result;
-    for (auto const& block : blocks) {
-        if (block.height == 0) continue;
-        if (result.height > 0) result.height += between;
-        result.svg += at(0, result.height, block.svg);
-        result.width = std::max(result.width, block.width);
-        result.height += block.height;
-    }
-    return result;
-}
-
-// One beside the other, in rows.
-Block in_rows(std::vector<Block> const& blocks, double most) {
-    Block result;
-    double x = 0;
-    double y = 0;
-    for (auto const& block : blocks) {
-        if (x > 0 && x + block.width > most) {
-            x = 0;
-            y = result.height + gap;
-        }
-        result.svg += at(x, y, block.svg);
-        x += block.width + gap;
-        result.width = std::max(result.width, x - gap);
-        result.height = std::max(result.height, y + block.height);
-    }
-    return result;
-}
-
 Block rest(std::size_t more, double most) {
     return more == 0 ? Block{} : paragraph(fmt::format("and {} more", more), "small dim", small, most);
 }
@@ -160,7 +100,7 @@ Block kept_routes(DrawnStep const& step, double most) {
     std::vector<Block> chips;
     chips.reserve(step.kept.shown.size());
     for (auto const& route : step.kept.shown) chips.push_back(kept_route(route, step.kept_as, most));
-    return stacked({in_rows(chips, most), rest(step.kept.more, most)}, 4);
+    return stacked({in_rows(chips, most, gap), rest(step.kept.more, most)}, 4);
 }
 
 Block fallen_route(Named const& route, double most) {
@@ -172,9 +112,9 @@ Block fallen_route(Named const& route, double most) {
     auto const text = fits ? Block{name.svg + at(name.width + 12, 1, reason.svg), most, name.height}
                            : stacked({name, reason}, 0);
     return {
-        fmt::format(R"(<g class="route fallen" data-route="{0}"><title>{0} falls out: {1}</title>{2}{3}</g>)",
-                    for_xml(route.name), for_xml(route.beside), at(0, 4, cross_mark),
-                    at(mark_width, 0, text.svg)),
+        fmt::format(
+            R"(<g class="route fallen" data-route="{0}"><title>{0} was eliminated: {1}</title>{2}{3}</g>)",
+            for_xml(route.name), for_xml(route.beside), at(0, 4, cross_mark), at(mark_width, 0, text.svg)),
         most, text.height};
 }
 
@@ -206,9 +146,9 @@ Block granted_choice(DrawnChoice const& choice, double most) {
     pills.reserve(choice.shown.size());
     for (auto const& one : choice.shown) pills.push_back(alternative(one, choice.pick, room));
     auto const text =
-        fmt::format("Granted choice: any one of these {} is permitted", choice.shown.size() + choice.more);
-    auto const inside =
-        stacked({paragraph(text, "small", small, room), in_rows(pills, room), rest(choice.more, room)}, 6);
+        fmt::format("Arbitrary choice: any of these {} is permitted", choice.shown.size() + choice.more);
+    auto const inside = stacked(
+        {paragraph(text, "small", small, room), in_rows(pills, room, gap), rest(choice.more, room)}, 6);
     auto const height = inside.height + 2 * gap;
     return {rectangle("choice", most, height, 8) + at(gap, gap, inside.svg), most, height};
 }
@@ -264,11 +204,12 @@ struct OutcomeLook {
 };
 
 constexpr OutcomeLook looks[] = {
-    {"deliver", "M14 3v13M8 11l6 6 6-6M3 18v7h22v-7", "outcome", "The message is at its destination."},
+    {"deliver", "M14 3v13M8 11l6 6 6-6M3 18v7h22v-7", "outcome", "The message reaches the target service."},
     {"send", "M3 14h21M16 6l8 8-8 8", "outcome", "The message leaves this instance."},
-    {"forward", "M3 8h12M3 20h12M13 3l11 11-11 11", "outcome", "The message goes on to another instance."},
+    {"forward", "M3 8h12M3 20h12M13 3l11 11-11 11", "outcome",
+     "The message is forwarded to another instance."},
     {"delay", "M14 3a11 11 0 1 0 .1 0M14 8v7l5 3", "outcome stays",
-     "The message waits, and is routed again later."},
+     "The message waits, and routing is retried later."},
     {"drop", "M5 5l18 18M23 5L5 23", "outcome stays", "The message is discarded."},
 };
 
@@ -314,7 +255,7 @@ std::string description(Picture const& picture) {
             fallen.push_back(fmt::format("{} at {}: {}", route.name, id(step.rule), route.beside));
     }
     auto text = fmt::format("By {}: {}.", fmt::join(rules, ", "), picture.outcome_in_words);
-    if (!fallen.empty()) text += fmt::format(" Routes that fell out: {}.", fmt::join(fallen, "; "));
+    if (!fallen.empty()) text += fmt::format(" Eliminated routes: {}.", fmt::join(fallen, "; "));
     return text;
 }
 

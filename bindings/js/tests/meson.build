@@ -8,7 +8,7 @@ javascript_environment = {
 }
 # Once is enough: what is tested is the package, which no sanitizer sees.
 if node.found() and get_option('b_sanitize') == 'none'
-    foreach name : ['browser', 'package', 'routing_tables', 'same_answers']
+    foreach name : ['browser', 'files', 'package', 'routing_tables', 'same_answers']
         test(
             'JavaScript ' + name,
             node,

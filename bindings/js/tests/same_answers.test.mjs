@@ -47,7 +47,7 @@ test('explain explains the whole corpus as decide --explain does', () => {
 
 // Control characters as the program writes them for a terminal.
 function visible(text) {
-    return text.replace(/[\x00-\x1f\x7f]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+    return text.replace(/\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 for (const { format, args, ask } of [

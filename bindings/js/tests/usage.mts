@@ -1,5 +1,5 @@
 // What a program in TypeScript writes; the compiler checks it against the package's types.
-import { decide, emitSql, explain, importSql, lint, rules, SsbrouteError, version } from 'ssbroute';
+import { decide, emitSql, explain, importSql, lint, rules, SsbrouteError, version, where as diagnose } from 'ssbroute';
 import type { Answer, Import, Outcome, Scenario } from 'ssbroute';
 
 const scenario: Scenario = {
@@ -30,6 +30,7 @@ const script: string = emitSql(imported).text + emitSql(scenario.instance).left_
 const severity: 'note' | 'warning' | 'error' = lint(imported, { soon: 30, ignore: ['open-relay'] }).findings[0].severity;
 const preferred: boolean = rules().readings[0].answers[0].preferred;
 const where: string = new SsbrouteError('').where;
+const map: string | undefined = diagnose([{ name: 'a.sql', server: 'a', content: new Uint8Array() }], { map: 'svg' }).map;
 
 // @ts-expect-error: a scenario has a message
 decide({ instance: scenario.instance });
@@ -38,4 +39,4 @@ decide(scenario, { reading: {} });
 // @ts-expect-error: what is imported is a text
 importSql(scenario.instance);
 
-export { because, preferred, reading, script, severity, version, where, words };
+export { because, map, preferred, reading, script, severity, version, where, words };

@@ -20,9 +20,7 @@
 #include "oracle/follow.hpp"
 #include "oracle/sample.hpp"
 #include "picture/decision_picture.hpp"
-#include "picture/dot.hpp"
-#include "picture/mermaid.hpp"
-#include "picture/svg.hpp"
+#include "picture/format.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -248,8 +246,7 @@ ExitStatus Decide::draw(Scenario const& scenario, Profile const& profile) const 
     auto const way = follow(process, picks, profile);
     if (!way) return complain(way.error());
     auto const drawing = picture::draw(scenario, *way);
-    if (diagram_.ends_in(".svg")) return diagram_.write(picture::svg(drawing));
-    return diagram_.write(diagram_.ends_in(".mmd") ? picture::mermaid(drawing) : picture::dot(drawing));
+    return diagram_.write(picture::render(drawing, diagram_.format()));
 }
 
 }  // namespace ssbroute::cli

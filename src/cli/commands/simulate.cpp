@@ -253,8 +253,8 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
 
 ExitStatus Simulate::draw(delivery::Timeline const& timeline, delivery::History const& history) const {
     if (!diagram_.wanted()) return ExitStatus::done;
-    return diagram_.write(diagram_.ends_in(".svg") ? picture::svg(timeline, history)
-                                                   : picture::mermaid(timeline, history));
+    return diagram_.write(diagram_.format() == picture::Format::svg ? picture::svg(timeline, history)
+                                                                    : picture::mermaid(timeline, history));
 }
 
 }  // namespace ssbroute::cli

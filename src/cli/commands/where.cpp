@@ -8,6 +8,7 @@
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "cli/text/where_text.hpp"
+#include "picture/format.hpp"
 
 namespace ssbroute::cli {
 
@@ -42,6 +43,7 @@ Where::Where(CLI::App& program)
     command_
         ->add_option("--fix", fix_file_, "Write the fixes to FILE as a T-SQL script; - is standard output")
         ->type_name("FILE");
+    diagram_.add_to(*command_, "a map of the messages' paths", {".svg", ".mmd", ".dot"});
     command_->add_flag("--check", check_, "Exit with status 1 if a message is blocked");
     command_->add_flag("--json", json_, "Print one line of JSON for each answer");
     for (auto const* option : {"--expected", "--explain"}) summary->excludes(command_->get_option(option));
@@ -102,7 +104,9 @@ ExitStatus Where::run() const {
 
     auto status = ExitStatus::done;
     if (fix_file_) status = replace_script(*fix_file_, sql::fix_script(found->plan, found->estate.now()));
-    if (status == ExitStatus::done && fix_file_ != "-") status = print(*found);
+    if (status == ExitStatus::done && diagram_.wanted())
+        status = diagram_.write(picture::render(picture::map_of(*found), diagram_.format()));
+    if (status == ExitStatus::done && fix_file_ != "-" && diagram_.name() != "-") status = print(*found);
     for (auto const& answer : found->answers)
         if (answer.error) status = complain({message_in_words(found->estate, answer), answer.error->message});
     bool const is_blocked = std::any_of(found->answers.begin(), found->answers.end(), [](auto const& answer) {

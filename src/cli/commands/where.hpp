@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/exit_status.hpp"
+#include "cli/options/diagram_file.hpp"
 #include "cli/options/estate_options.hpp"
 #include "diagnosis/diagnose.hpp"
 
@@ -37,6 +38,7 @@ private:
     bool explains_ = false;
     bool summary_ = false;
     bool json_ = false;
+    DiagramFile diagram_;
     Limits limits_;
     EstateOptions options_;
 };

@@ -31,8 +31,9 @@ void DiagramFile::add_to(CLI::App& command, std::string const& what,
         });
 }
 
-bool DiagramFile::ends_in(std::string_view ending) const {
-    return ends_with(name_ == "-" ? default_ending_ : name_, ending);
+picture::Format DiagramFile::format() const {
+    std::string_view const file = name_ == "-" ? default_ending_ : name_;
+    return *picture::format_with_extension(file.substr(file.rfind('.') + 1));
 }
 
 ExitStatus DiagramFile::write(std::string_view text) const { return replace_file(name_, text); }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/exit_status.hpp"
+#include "picture/format.hpp"
 
 namespace ssbroute::cli {
 
@@ -16,7 +17,7 @@ public:
     void add_to(CLI::App& command, std::string const& what, std::vector<std::string> const& endings);
 
     [[nodiscard]] bool wanted() const { return !name_.empty(); }
-    [[nodiscard]] bool ends_in(std::string_view ending) const;
+    [[nodiscard]] picture::Format format() const;
     [[nodiscard]] std::string const& name() const { return name_; }
 
     /// Complains if the file cannot be written.

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 #include <variant>
 
+#include "diagnosis/checks/route_column.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/scenario.hpp"
 #include "model/utf_8.hpp"
@@ -112,7 +113,9 @@ Diagnostic& Findings::add(Kind kind, Table const& table, std::vector<Route const
     auto& finding = add(kind, table.owner, table.database.name, std::move(what), std::move(advice));
     if (severity) finding.severity = *severity;
     for (auto const* route : routes) finding.routes.push_back(route->name);
-    if (!routes.empty()) finding.place = table.owner.place_of(table.database.name, routes.front()->name);
+    if (routes.empty()) return finding;
+    finding.route_column = route_column(kind, *routes.front());
+    finding.place = table.owner.place_of(table.database.name, routes.front()->name);
     return finding;
 }
 

@@ -1,0 +1,32 @@
+// The formats in which decisions and maps are drawn.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "picture/dot.hpp"
+#include "picture/map/map_formats.hpp"
+#include "picture/mermaid.hpp"
+#include "picture/svg.hpp"
+
+namespace ssbroute::picture {
+
+enum class Format : std::uint8_t { svg, mermaid, dot };
+
+constexpr std::optional<Format> format_with_extension(std::string_view extension) {
+    if (extension == "svg") return Format::svg;
+    if (extension == "mmd") return Format::mermaid;
+    if (extension == "dot") return Format::dot;
+    return std::nullopt;
+}
+
+/// Draws a Picture or an EstateMap.
+template <typename Drawn>
+std::string render(Drawn const& drawing, Format format) {
+    if (format == Format::svg) return svg(drawing);
+    return format == Format::mermaid ? mermaid(drawing) : dot(drawing);
+}
+
+}  // namespace ssbroute::picture
