@@ -52,7 +52,7 @@ if get_option('b_sanitize') == 'none'
     )
     node = find_program('node', required: false)
     if node.found()
-        foreach name : ['site', 'playground']
+        foreach name : ['site', 'playground', 'estate']
             test(
                 name + ' in a browser',
                 node,
@@ -66,9 +66,9 @@ if get_option('b_sanitize') == 'none'
             )
         endforeach
         foreach name : [
-            'adoption',
             'answering',
             'corpus',
+            'estate/state',
             'history',
             'notes',
             'routes',

@@ -11,7 +11,8 @@ export async function openPlayground(browser, origin, { fragment = '', ...option
     const opened = await openPage(browser, origin, { viewport: { width: 1400, height: 1000 }, ...options });
     const { page } = opened;
     await page.goto(`${origin}/${fragment}`);
-    await page.getByRole('heading', { name: 'Where it goes' }).waitFor();
+    if (fragment === '') await page.getByRole('button', { name: 'Explore the rules' }).click();
+    await page.locator('#answer').waitFor();
     return { ...opened, ...actions(page) };
 }
 
@@ -56,4 +57,4 @@ function actions(page) {
     };
 }
 
-const gridColumns = ['ended at', 'name', 'remote_service_name', 'broker_instance', 'lifetime', 'address', 'mirror_address'];
+const gridColumns = ['result', 'name', 'remote_service_name', 'broker_instance', 'lifetime', 'address', 'mirror_address'];

@@ -173,8 +173,8 @@ test('what is pasted on the first page is answered in the playground', options, 
     const { page, errors, foreign, close } = await open('');
     await page.getByRole('button', { name: 'Try an example' }).click();
     await page.getByRole('button', { name: 'Where does it go?' }).click();
-    await page.locator('.headline', { hasText: 'letter case counts' }).waitFor();
-    assert.match(await page.getByLabel('Paste the result here').inputValue(), /^USE master;/u);
+    await page.locator('.group .cause', { hasText: 'orderparts' }).first().waitFor();
+    assert.match(await page.getByRole('group', { name: 'Pasted text' }).textContent(), /Read as T-SQL/u);
     assert.deepEqual(errors, []);
     assert.deepEqual(foreign, []);
     await close();

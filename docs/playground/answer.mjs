@@ -1,5 +1,5 @@
 // The answer: its headline, and the outcomes, whose ways can be looked at.
-import { ExpectedRoute, Headline, Question } from './headline.mjs';
+import { ExpectedRoute, Headline } from './headline.mjs';
 import { html } from './html.mjs';
 import { isSameOutcome } from './way.mjs';
 import { outcomeMeaning, outcomeText, placeText, readingsText } from './words.mjs';
@@ -34,23 +34,22 @@ function Problem({ scenario, problem, onGoToProblem }) {
     </div>`;
 }
 
-/** `given` is what answerTo gives; `last` the last one of these that was an answer. */
-export function AnswerView({ state, given, isBusy, last, onChoose, onShow, onFix, onGoToProblem }) {
+/** `given` is what answerTo gives. */
+export function AnswerView({ state, given, isBusy, onShow, onFix, onGoToProblem }) {
     const { problem } = given;
     return html`<section class="answer" id="answer" aria-labelledby="answer-heading" aria-busy=${isBusy ? 'true' : 'false'} tabindex="-1">
-        <h2 id="answer-heading">Where it goes</h2>
-        ${state.isAsking && html`<${Question} ...${{ state, onChoose }} />`}
+        <h2 id="answer-heading">Outcome</h2>
+        ${state.isAsking && html`<p>Enter the target service of the message.</p>`}
         ${!state.isAsking && problem && html`<${Problem} scenario=${state.scenario} ...${{ problem, onGoToProblem }} />`}
         ${!state.isAsking &&
-        last &&
-        html`<div class=${problem ? 'stale' : ''}>
-            ${problem && html`<p class="aside">The last answer, before this:</p>`}
-            <div role="status"><${Headline} ...${last} onFix=${onFix} /></div>
-            <${ExpectedRoute} way=${last.way} />
-            <${Outcomes} title="Permitted" outcomes=${last.answer.permitted} shown=${last.way.outcome} onShow=${onShow}
-                note=${last.answer.permitted.length > 1 ? 'The documents leave it to the server which of these happens.' : undefined} />
-            <${Outcomes} title="Contested" outcomes=${last.answer.contested} shown=${last.way.outcome} onShow=${onShow}
-                note="The documents disagree, or leave it open: these may happen too." />
+        !problem &&
+        html`<div>
+            <div role="status"><${Headline} ...${given} onFix=${onFix} /></div>
+            <${ExpectedRoute} way=${given.way} />
+            <${Outcomes} title="Permitted" outcomes=${given.answer.permitted} shown=${given.way.outcome} onShow=${onShow}
+                note=${given.answer.permitted.length > 1 ? 'The documentation allows any of these outcomes.' : undefined} />
+            <${Outcomes} title="Contested" outcomes=${given.answer.contested} shown=${given.way.outcome} onShow=${onShow}
+                note="The documentation is ambiguous or silent, so these outcomes are also possible." />
         </div>`}
     </section>`;
 }

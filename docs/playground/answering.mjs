@@ -23,6 +23,12 @@ export function answerTo(ssbroute, state, today) {
     }
 }
 
+/** The {assumed, picks} that lead to one of the outcomes of a state. */
+export function wayTo(ssbroute, state, { readings: assumed = {}, ...outcome }, today) {
+    const { choices } = ssbroute.follow(atAMoment(state.scenario, today), { readings: readingsOfWay({ ...state, assumed }), outcome });
+    return { assumed, picks: choices.map(({ pick }) => pick) };
+}
+
 /** What the review finds in the tables of a scenario that has an answer. */
 export const findingsIn = (ssbroute, { instance, now }, today) => ssbroute.lint(instance, { now: now ?? today }).findings;
 

@@ -11,7 +11,7 @@ import { startingPoints } from './corpus.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 /** The other pages of the site decide and link with these. */
-const shared = ['pointer.mjs', 'scenario.mjs', 'share.mjs', 'state.mjs', 'words.mjs'];
+const shared = ['estate/state.mjs', 'pointer.mjs', 'scenario.mjs', 'share.mjs', 'state.mjs', 'words.mjs'];
 
 const [buildFolder, output, source = join(here, '../../build-wasm/bindings/js')] = process.argv.slice(2);
 if (output === undefined) {

@@ -1,5 +1,6 @@
 // Dialogs: cases to start from, and the state in other forms.
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { CopyButton } from './controls.mjs';
 import { found } from './corpus.mjs';
 import { Dialog } from './fields.mjs';
 import { html } from './html.mjs';
@@ -37,20 +38,11 @@ export function CasesDialog({ corpus, onLoad, onClose }) {
 
 /** Text to take away. `note` says what is to be known of it. */
 export function TextDialog({ title, text, note, onClose }) {
-    const [copied, setCopied] = useState('');
     const area = useRef(null);
     useEffect(() => area.current.focus(), []);
-    const copy = async () => {
-        area.current.select();
-        const done = await navigator.clipboard.writeText(text).then(() => true, () => document.execCommand('copy'));
-        setCopied(done ? 'Copied.' : 'The text is selected; copy it with Ctrl+C.');
-    };
     return html`<${Dialog} title=${title} onClose=${onClose} wide>
         ${note && html`<p class="aside">${note}</p>`}
         <textarea ref=${area} aria-label=${title} readonly rows="18" spellcheck=${false} value=${text}></textarea>
-        <footer>
-            <span role="status">${copied}</span>
-            <button type="button" class="main" onClick=${copy}>Copy</button>
-        </footer>
+        <footer><${CopyButton} text=${text}>Copy<//></footer>
     <//>`;
 }

@@ -69,7 +69,7 @@ export function LinesField({ label, value, onChange, place, problem, hint }) {
         onChange(lines.parse(event.currentTarget.value));
     };
     return html`<div class="field">
-        <label for=${id}>${label} <span class="aside">one a line</span></label>
+        <label for=${id}>${label} <span class="aside">one per line</span></label>
         <textarea
             id=${id}
             value=${text}

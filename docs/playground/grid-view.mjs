@@ -24,7 +24,7 @@ const template = (columnWidths) => columnWidths.map((width) => `${width}ch`).joi
 const noteAt = (notes, row, column) => notes.get(`${row}/${columnAt(column)?.key}`);
 
 export function Head({ columnWidths }) {
-    const titles = ['ended at', ...columns.map(({ key }) => key)];
+    const titles = ['result', ...columns.map(({ key }) => key)];
     return html`<div role="rowgroup" class="head">
         <div role="row" class="row" aria-rowindex="1" style=${{ gridTemplateColumns: template(columnWidths) }}>
             ${titles.map(
@@ -90,7 +90,7 @@ function Editor({ parts, row, column, told }) {
 function shownFate(fate) {
     if (fate === undefined) return null;
     const { rule, because } = fate;
-    const [mark, words] = fate.fate === 'chosen' ? ['✓', `chosen at ${rule}`] : ['✕', `fell out at ${rule}: ${because}`];
+    const [mark, words] = fate.fate === 'chosen' ? ['✓', `chosen at ${rule}`] : ['✕', `eliminated at ${rule}: ${because}`];
     return html`<span aria-hidden="true">${mark} ${rule}</span><span class="visually-hidden">${words}</span>`;
 }
 

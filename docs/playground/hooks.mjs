@@ -1,6 +1,5 @@
 // What the page keeps in step with its state: the answer, what is found out after it, the address, and what is open on top.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { fragmentOf } from './share.mjs';
 
 /** In milliseconds. An answer that takes longer waits until nobody types for as long. */
 const longAnswer = 300;
@@ -54,24 +53,33 @@ export function useAfterwards({ given, of }, asked, find) {
 }
 
 /** The address follows the state, so that a bookmark, a reload and a link bring it back. */
-export function useAddress(state, arrive, onArrive, onDamaged) {
+export function useAddress(state, fragmentOf, onNavigate) {
     const written = useRef(null);
     useEffect(() => {
         let isCurrent = true;
         fragmentOf(state).then((fragment) => {
             if (!isCurrent) return;
             written.current = fragment;
-            history.replaceState(null, '', fragment);
+            history.replaceState(null, '', fragment || '#');
         });
         return () => (isCurrent = false);
     }, [state]);
     useEffect(() => {
         const arrived = () => {
-            if (location.hash !== written.current) arrive().then((other) => other && onArrive(other), onDamaged);
+            if (location.hash !== written.current) onNavigate();
         };
         addEventListener('hashchange', arrived);
         return () => removeEventListener('hashchange', arrived);
     }, []);
+}
+
+/** Makes the browser ask before the page is closed or reloaded. */
+export function useUnloadWarning(isNeeded) {
+    useEffect(() => {
+        const warn = (event) => isNeeded && event.preventDefault();
+        addEventListener('beforeunload', warn);
+        return () => removeEventListener('beforeunload', warn);
+    }, [isNeeded]);
 }
 
 export function useTheme() {

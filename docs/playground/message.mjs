@@ -19,7 +19,7 @@ export function MessageView({ scenario, problem, onChange, today }) {
         { value: null, text: 'outside this instance' },
     ];
     return html`<section class="message" aria-labelledby="message-heading">
-        <h2 id="message-heading">The message</h2>
+        <h2 id="message-heading">Message</h2>
         <div class="fields">
             <${TextField}
                 label="To service"
@@ -42,22 +42,22 @@ export function MessageView({ scenario, problem, onChange, today }) {
                 value=${message.to_broker_instance}
                 place=${place('to_broker_instance')}
                 problem=${problem}
-                hint="none: any broker"
+                hint="any broker"
                 onChange=${(value) => set('to_broker_instance', value)}
             />
         </div>
         <details open=${isGiven(now) || isGiven(message.conversation_begun_at) || message.sent_by === 'target' || undefined}>
-            <summary>Time, and which end sends it</summary>
+            <summary>Time and sender</summary>
             <div class="fields">
                 <${TextField}
                     label="Now"
                     value=${now}
                     place="/now"
                     problem=${problem}
-                    hint="not needed without lifetimes"
+                    hint="only needed for lifetimes"
                     onChange=${setNow}
                 >
-                    <button type="button" onClick=${() => setNow(today())}>Present time</button>
+                    <button type="button" onClick=${() => setNow(today())}>Use current time</button>
                 <//>
                 <${SelectField}
                     label="Sent by"
@@ -68,11 +68,11 @@ export function MessageView({ scenario, problem, onChange, today }) {
                     onChange=${(value) => set('sent_by', value)}
                 />
                 <${TextField}
-                    label="Conversation begun at"
+                    label="Conversation start time"
                     value=${message.conversation_begun_at}
                     place=${place('conversation_begun_at')}
                     problem=${problem}
-                    hint="not known"
+                    hint="unknown"
                     onChange=${(value) => set('conversation_begun_at', value)}
                 />
             </div>

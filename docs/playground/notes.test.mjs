@@ -7,28 +7,20 @@ const scenario = {
         databases: [{ name: 'msdb' }, { name: 'Sales', routes: [{ name: 'A', address: 'x' }, { name: 'B', address: 'y' }] }],
     },
 };
-const finding = (id, severity, route, message = '') => ({ id, severity, message, routes: [{ database: 'Sales', route }] });
+const finding = (column, severity, route) => ({ route_column: column, severity, routes: [{ database: 'Sales', route }] });
 const texts = (notes) => [...notes].map(([cell, { severity }]) => `${cell} ${severity}`);
 
 test('a finding is told at the column that it is about, or else at the name', () => {
-    const findings = [finding('identifier-is-no-guid', 'warning', 'B'), finding('hidden-by-local-route', 'warning', 'A')];
+    const findings = [finding('broker_instance', 'warning', 'B'), finding(undefined, 'warning', 'A')];
     assert.deepEqual(texts(notesOf(scenario, 1, findings)), ['1/broker_instance warning', '0/name warning']);
     assert.deepEqual(texts(notesOf(scenario, 0, findings)), []);
 });
 
-test('a finding about an option is told at the option that it names', () => {
-    const findings = [
-        finding('malformed-address', 'error', 'A', "route 'A': MIRROR_ADDRESS 'x' is not"),
-        finding('empty-option', 'error', 'B', "route 'B': SERVICE_NAME is empty"),
-    ];
-    assert.deepEqual(texts(notesOf(scenario, 1, findings)), ['0/mirror_address error', '1/remote_service_name error']);
-});
-
 test('of several findings at a cell the gravest is told', () => {
     const findings = [
-        finding('own-address', 'note', 'A'),
-        finding('port-missing', 'error', 'A'),
-        finding('port-of-database-engine', 'warning', 'A'),
+        finding('address', 'note', 'A'),
+        finding('address', 'error', 'A'),
+        finding('address', 'warning', 'A'),
     ];
     assert.deepEqual(texts(notesOf(scenario, 1, findings)), ['0/address error']);
 });

@@ -65,20 +65,21 @@ function reveal(part) {
     const { top, bottom } = part.getBoundingClientRect();
     const upper = part.closest('.way').querySelector('.controls').getBoundingClientRect().bottom + 8;
     const lower = innerHeight - 56;
-    document.scrollingElement.scrollBy({ top: bottom > lower ? Math.min(bottom - lower, top - upper) : Math.min(top - upper, 0) });
+    (part.closest('dialog') ?? document.scrollingElement).scrollBy({ top: bottom > lower ? Math.min(bottom - lower, top - upper) : Math.min(top - upper, 0) });
 }
 
 function Choice({ choice, index, onPick }) {
     const id = `choice-${index}`;
     return html`<div class="field choice">
-        <label for=${id}>At ${choice.rule} the documents leave the choice</label>
+        <label for=${id}>Arbitrary choice at ${choice.rule}</label>
         <select id=${id} onChange=${(event) => onPick(index, event.currentTarget.selectedIndex)}>
             ${choice.alternatives.map((name, pick) => html`<option selected=${pick === choice.pick}>${name}</option>`)}
         </select>
     </div>`;
 }
 
-export function WayView({ way, picture, ruleTexts, linked, onLink, onPick }) {
+export function WayView({ way, picture, linked, onLink, onPick }) {
+    const { texts: ruleTexts } = useContext(Rules);
     const [step, setStep] = useState(null);
     const count = way.trace.length;
     const shownStep = step === null ? null : Math.min(step, count);
@@ -92,6 +93,7 @@ export function WayView({ way, picture, ruleTexts, linked, onLink, onPick }) {
     };
     const pressed = (event) => {
         if (event.target.tagName === 'SELECT' || !keys[event.key] || event.ctrlKey || event.metaKey || event.altKey) return;
+        if (event.key === 'Escape' && step === null) return;
         event.preventDefault();
         setStep(keys[event.key]());
     };
@@ -100,13 +102,13 @@ export function WayView({ way, picture, ruleTexts, linked, onLink, onPick }) {
             ${label}
         </button>`;
     return html`<section class="way" aria-labelledby="way-heading" onKeyDown=${pressed}>
-        <h2 id="way-heading">The way there</h2>
+        <h2 id="way-heading">Step by step</h2>
         ${way.choices.map((choice, index) => html`<${Choice} key=${index} ...${{ choice, index, onPick }} />`)}
         <div class="controls">
-            <div class="steps" role="group" aria-label="Steps of the way">
+            <div class="steps" role="group" aria-label="Steps">
                 ${button('Back', back(shownStep, count), shownStep === 0)}
                 ${button('Forward', forward(shownStep, count), shownStep === count)}
-                ${button('Whole way', null, shownStep === null)}
+                ${button('All steps', null, shownStep === null)}
             </div>
             <p class="told" aria-live="polite">
                 ${shownStep === null
@@ -114,11 +116,11 @@ export function WayView({ way, picture, ruleTexts, linked, onLink, onPick }) {
                     : html`<${Told} step=${shownStep} ...${{ way, fallen, ruleTexts }} />`}
             </p>
         </div>
-        <div class="frame" tabindex="0" role="group" aria-label="Picture of the way; the arrow keys step through it">
+        <div class="frame" tabindex="0" role="group" aria-label="Routing steps; use the arrow keys to step through them">
             <${Drawing} step=${shownStep} ...${{ picture, way, linked, onLink, onPick }} />
         </div>
         <details class="in-words">
-            <summary>The way in words</summary>
+            <summary>Steps as text</summary>
             <ol>
                 ${way.trace.map(
                     (one, index) => html`<li key=${index}><${RuleName} id=${one.rule} /> ${stepText(one, fallen[index])}</li>`,

@@ -27,8 +27,8 @@ export function Readings({ catalogue, mattering, readings, onAnswer }) {
     return html`<section class="readings" aria-labelledby="readings-heading">
         <h2 id="readings-heading">Open questions</h2>
         <p class="aside">
-            Microsoft’s documents answer these in two ways, or not at all.
-            ${mattering.length === 0 ? ' None of them makes a difference here.' : ' These make a difference here:'}
+            Microsoft’s documentation is ambiguous or silent on these questions, called readings.
+            ${mattering.length === 0 ? ' None affects this message.' : ' These affect this message:'}
         </p>
         ${list(catalogue.filter(isMattering))}
         <details>
@@ -44,15 +44,15 @@ export function Findings({ findings, onGoTo }) {
     const errors = findings.filter(({ severity }) => severity === 'error').length;
     const summary =
         findings.length === 0
-            ? 'The review of the tables finds nothing'
-            : `The review of the tables: ${countText(findings.length, 'finding')}${errors > 0 ? `, ${countText(errors, 'error')}` : ''}`;
+            ? 'Lint: no findings'
+            : `Lint: ${countText(findings.length, 'finding')}${errors > 0 ? `, ${countText(errors, 'error')}` : ''}`;
     const goTo = (text, place) => html`<button type="button" class="plain" onClick=${() => onGoTo(place)}>${text}</button>`;
     return html`<details class="findings">
         <summary>${summary}</summary>
         <ul>
             ${findings.slice(0, most).map(
                 (finding) => html`<li class=${finding.severity}>
-                    <p><b>${finding.severity}</b> ${finding.message}. <span class="aside">${finding.advice}</span></p>
+                    <p><b>${finding.severity}</b> ${finding.message} <span class="aside">${finding.advice}</span></p>
                     ${finding.routes.slice(0, 6).map((route) => goTo(`${route.database}: ${route.route}`, route))}
                     ${finding.routes.length === 0 && finding.database && goTo(finding.database, { database: finding.database })}
                 </li>`,

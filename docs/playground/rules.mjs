@@ -4,8 +4,8 @@ import { useContext } from 'preact/hooks';
 import { Dialog } from './fields.mjs';
 import { html, marked } from './html.mjs';
 
-/** {titles, open}: titles by ids, and what shows the text of a rule. */
-export const Rules = createContext({ titles: {}, open: () => {} });
+/** {titles, texts, open}: titles and texts by ids, and what shows the text of a rule. */
+export const Rules = createContext({ titles: {}, texts: new Map(), open: () => {} });
 
 export function RuleName({ id }) {
     const { titles, open } = useContext(Rules);
@@ -18,6 +18,6 @@ export function RuleDialog({ rule: { id, text, details }, onClose }) {
     return html`<${Dialog} title=${`${id}: ${titles[id]}`} onClose=${onClose}>
         <p><b>${marked(text)}</b></p>
         ${details.split(/\n\n|\n(?=- )/u).map((paragraph) => html`<p>${marked(paragraph.replace(/^- /u, ''))}</p>`)}
-        ${isServed && html`<p><a href=${`../specification/#${id}`}>Its code, its cases and its tests</a></p>`}
+        ${isServed && html`<p><a href=${`../specification/#${id}`}>Code, cases and tests for this rule</a></p>`}
     <//>`;
 }

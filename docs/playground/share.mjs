@@ -1,8 +1,10 @@
 // What the fragment of the page's address holds: everything that the page shows (a share link); or a text that was pasted elsewhere on the site.
+import { emptyEstate, fromShared, pastedFile, toShared, withFiles } from './estate/state.mjs';
 import { isScenario } from './scenario.mjs';
 import { begin } from './state.mjs';
 
 const mark = '#s=';
+const estateMark = '#e=';
 const pastedMark = '#pasted=';
 /** More than any table that a person shares, and little enough for a page that was sent a bomb. */
 const greatestLength = 16_000_000;
@@ -16,8 +18,20 @@ export async function fragmentOf({ scenario, readings, assumed, picks, beside = 
 /** The fragment for a text that the page is to read as if it had been pasted there. */
 export const fragmentOfPasted = async (text) => pastedMark + (await packed(text));
 
-/** The text of such a fragment; empty for another one. */
-export const pastedOf = async (fragment) => (fragment.startsWith(pastedMark) ? unpacked(fragment.slice(pastedMark.length)) : '');
+/** Browsers follow addresses of up to 2 MB. */
+const mostSharedBytes = 1_000_000;
+
+/** The fragment for an estate; empty if its files are too large. */
+export async function fragmentOfEstate(estate) {
+    if (estate.files.reduce((sum, { content }) => sum + content.length, 0) > mostSharedBytes) return '';
+    return estateMark + (await packed(JSON.stringify(toShared(estate))));
+}
+
+/** The estate of a fragment that holds files or pasted text; null for any other fragment. */
+export async function estateOf(fragment) {
+    if (fragment.startsWith(pastedMark)) return withFiles(emptyEstate, [pastedFile(await unpacked(fragment.slice(pastedMark.length)))]);
+    return fragment.startsWith(estateMark) ? fromShared(JSON.parse(await unpacked(fragment.slice(estateMark.length)))) : null;
+}
 
 /** The state of a fragment; null for a fragment that is no share link. One that is damaged is an error. */
 export async function stateOf(fragment) {

@@ -1,6 +1,6 @@
 // What the page shows, as one value: a scenario; the readings that are not at their preferred answers; what is assumed beyond them
-// to see a contested outcome; what is picked at the choices that the documents grant. What was pasted brings more: `beside`, what is known of
-// the server beside its tables; `waiting`, the messages in its queue; `status`, what the queue says of the one that is shown.
+// to see a contested outcome; what is picked at the choices that the documents grant. A share link may add `beside`, what is known of
+// the server apart from its tables, and `isAsking`, if it has no message yet.
 
 export const begin = (scenario, title = null) => ({
     scenario,
@@ -9,8 +9,6 @@ export const begin = (scenario, title = null) => ({
     picks: [],
     title,
     beside: {},
-    waiting: [],
-    isTyped: false,
     isAsking: false,
 });
 
@@ -20,23 +18,9 @@ export const beginWith = ({ id, title, scenario }) => begin(scenario, `${id.slic
 /** Choices of one scenario may not be choices of another. */
 export const withScenario = (state, scenario) => ({ ...state, scenario, assumed: {}, picks: [] });
 
-/** A message that a person has typed, which nothing that is pasted changes. */
-export function withMessage(state, scenario) {
-    const isTyped = scenario.message.to_service_name !== state.scenario.message.to_service_name;
-    return {
-        ...withScenario(state, scenario),
-        status: undefined,
-        isTyped: state.isTyped || isTyped,
-        isAsking: state.isAsking && !isTyped,
-    };
-}
-
-/** One of the messages that wait, or one that was chosen from a list. */
-export const withChosen = (state, { message, status }) => ({
-    ...withScenario(state, { ...state.scenario, message }),
-    status,
-    isTyped: false,
-    isAsking: false,
+export const withMessage = (state, scenario) => ({
+    ...withScenario(state, scenario),
+    isAsking: state.isAsking && scenario.message.to_service_name === '',
 });
 
 export function withReading(state, { id, answers }, answer) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { begin, readingsOfWay, withChosen, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
+import { begin, readingsOfWay, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
 
 const reading = { id: 'r', answers: [{ answer: 'delay', preferred: true }, { answer: 'drop', preferred: false }] };
 
@@ -24,13 +24,7 @@ test('a pick keeps what was picked before it and forgets what came behind', () =
 test('a service that is typed answers the question which message is meant, another database does not', () => {
     const asking = { ...begin({ message: { to_service_name: '', origin_database: 'A' } }), isAsking: true };
     const moved = withMessage(asking, { message: { to_service_name: '', origin_database: 'B' } });
-    assert.deepEqual([moved.isAsking, moved.isTyped], [true, false]);
+    assert.equal(moved.isAsking, true);
     const typed = withMessage(moved, { message: { to_service_name: 'Stock', origin_database: 'B' } });
-    assert.deepEqual([typed.isAsking, typed.isTyped], [false, true]);
-});
-
-test('a message that is chosen comes with what the queue says of it', () => {
-    const chosen = withChosen({ ...begin({ message: {} }), isAsking: true }, { message: { to_service_name: 'Stock' }, status: 'x' });
-    assert.deepEqual([chosen.scenario.message.to_service_name, chosen.status, chosen.isAsking], ['Stock', 'x', false]);
-    assert.equal(withMessage(chosen, { message: { to_service_name: 'Other' } }).status, undefined);
+    assert.equal(typed.isAsking, false);
 });

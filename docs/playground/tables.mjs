@@ -15,13 +15,13 @@ export const gridId = (index) => `routes-${index}`;
 function Fate({ name, fate, ruleTexts, inScope, isKnown }) {
     if (name === undefined || !isKnown) return html`<p class="fate-told"></p>`;
     if (fate === undefined) {
-        const why = inScope ? 'was not reached' : 'plays no part: this table is not in scope';
+        const why = inScope ? 'was not reached' : 'is not considered, because this table is not in scope';
         return html`<p class="fate-told"><b>${name}</b> ${why}</p>`;
     }
     const { rule, because } = fate;
     const rules = mentionedRules(`${rule} ${because ?? ''}`);
     return html`<p class="fate-told">
-        <b>${name}</b> ${fate.fate === 'chosen' ? `was chosen at ${rule}` : `fell out at ${rule}: ${because}`}.${' '}
+        <b>${name}</b> ${fate.fate === 'chosen' ? `was chosen at ${rule}` : `was eliminated at ${rule}: ${because}`}.${' '}
         <span class="aside">${rules.map((id) => html`<${RuleName} id=${id} /> ${marked(ruleTexts.get(id))}${' '}`)}</span>
     </p>`;
 }
@@ -100,9 +100,9 @@ export function InstanceView({ scenario, findings, problem, way, ruleTexts, link
     const { is_message_forwarding_enabled: forwarding, addresses, pending_route_requests: pending } = scenario.instance;
     const missing = problemAt(problem, '/instance/databases');
     return html`<section class="instance" aria-labelledby="instance-heading">
-        <h2 id="instance-heading">The instance</h2>
+        <h2 id="instance-heading">Instance</h2>
         <p class="aside" id="grid-help">
-            A table a database, as <code>sys.routes</code> has it. Type, paste rows, or press Enter to edit a cell; Ctrl+Delete removes rows.
+            Each grid is one database’s <code>sys.routes</code>. Type, paste rows, or press Enter to edit a cell; Ctrl+Delete removes rows.
         </p>
         ${databasesOf(scenario).map(
             (_, index) =>

@@ -46,11 +46,11 @@ export function asCommandLine(state) {
 }
 
 /** The form in which the package ssbroute takes instances: one, with its message. */
-export function asImport({ scenario: { instance, message }, beside, status }) {
+export function asImport({ scenario: { instance, message }, beside }) {
     const given = Object.fromEntries(Object.entries(message).filter(([, value]) => isGiven(value)));
     return {
         instances: [{ name: '(local)', instance, ...beside }],
-        messages: [{ instance: '(local)', ...given, ...(isGiven(status) && { transmission_status: status }) }],
+        messages: [{ instance: '(local)', ...given }],
     };
 }
 

@@ -33,9 +33,9 @@ test('the command line gives the readings of the way, and the scenario word for 
 });
 
 test('an import has the instance, the message, and what else is known of them', () => {
-    const known = { ...begin(scenario), beside: { assumptions: [] }, status: 'DNS lookup failed' };
+    const known = { ...begin(scenario), beside: { assumptions: [] } };
     assert.deepEqual(asImport(known), {
         instances: [{ name: '(local)', instance: scenario.instance, assumptions: [] }],
-        messages: [{ instance: '(local)', origin_database: 'Sales', to_service_name: 'OrderParts', transmission_status: 'DNS lookup failed' }],
+        messages: [{ instance: '(local)', origin_database: 'Sales', to_service_name: 'OrderParts' }],
     });
 });

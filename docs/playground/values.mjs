@@ -25,3 +25,5 @@ export function linesOf(list) {
 export function listOf(lines) {
     return lines.split(/\r?\n/u).filter((line) => line.trim() !== '');
 }
+
+export const today = () => new Date().toISOString().replace(/\.\d+Z$/u, 'Z');

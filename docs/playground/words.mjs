@@ -20,10 +20,10 @@ function addressesText({ address, mirror_address: mirror }) {
 const shown = (text) => (text === '' ? "''" : text);
 
 const meanings = {
-    deliver: 'The message goes into the queue of the service there.',
+    deliver: 'The message is placed in the target service’s queue.',
     send: 'The message leaves this instance.',
-    forward: 'The message had arrived from outside, and is passed on.',
-    delay: 'The message waits in sys.transmission_queue, and the routes are tried again later.',
+    forward: 'The message arrived from outside and is forwarded.',
+    delay: 'The message waits in sys.transmission_queue, and routing is retried later.',
     drop: 'The message is discarded.',
 };
 
@@ -35,7 +35,7 @@ export const readingsText = (readings) =>
         .map(([id, answer]) => `${id} is ${answer}`)
         .join(' and ');
 
-const listText = (names) => (names.length > 5 ? `${names.slice(0, 4).join(', ')} and ${names.length - 4} more` : names.join(', '));
+export const listText = (names) => (names.length > 5 ? `${names.slice(0, 4).join(', ')} and ${names.length - 4} more` : names.join(', '));
 
 /** What a step of the way did, in sentences. */
 export function stepText(step, fallen) {
@@ -46,9 +46,9 @@ export function stepText(step, fallen) {
         step.address === undefined ? '' : `Address: ${step.address}.`,
         step.database === undefined ? '' : `Database: ${step.database}.`,
         step.reason === undefined ? '' : sentence(step.reason),
-        step.routes?.length === 0 && step.reason === undefined ? 'Nothing was found here; the next step is tried.' : '',
-        ...fallen.slice(0, 4).map(({ route, because }) => `${route} fell out: ${because}.`),
-        fallen.length > 4 ? `So did ${fallen.length - 4} more.` : '',
+        step.routes?.length === 0 && step.reason === undefined ? 'No match. The next step is tried.' : '',
+        ...fallen.slice(0, 4).map(({ route, because }) => `${route} was eliminated: ${because}.`),
+        fallen.length > 4 ? `So were ${fallen.length - 4} more.` : '',
     ]
         .filter((part) => part !== '')
         .join(' ');
@@ -71,9 +71,3 @@ export function placeText(scenario, where) {
 }
 
 export const countText = (count, one, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
-
-/** What is wrong with a pasted text; the page has no options, of which the program speaks. */
-export function plainProblem({ where, message }) {
-    const text = message.replaceAll(/ \(--[^)]*\)/gu, '').replaceAll(/[;,] (?:use )?`?--[^;.]*/gu, '');
-    return where === '' || text.startsWith(where) ? text : `${where}: ${text}`;
-}

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { countText, mentionedRules, outcomeText, placeText, plainProblem, readingsText, stepText } from './words.mjs';
+import { countText, mentionedRules, outcomeText, placeText, readingsText, stepText } from './words.mjs';
 
 test('outcomes are sentences', () => {
     assert.equal(outcomeText({ outcome: 'deliver', database: 'Sales' }), 'Delivered to Sales');
@@ -14,12 +14,12 @@ test('outcomes are sentences', () => {
     assert.equal(outcomeText({ outcome: 'drop' }), 'Dropped');
 });
 
-test('a step says what it kept, what it chose, and what fell out', () => {
+test('a step says what it kept, what it chose, and what was eliminated', () => {
     assert.equal(
         stepText({ rule: 'CHOOSE-3', routes: ['A', 'B'], chosen: 'A' }, [{ route: 'B', because: "'A' was picked among 2" }]),
-        "Kept: A, B. Chosen: A. B fell out: 'A' was picked among 2.",
+        "Kept: A, B. Chosen: A. B was eliminated: 'A' was picked among 2.",
     );
-    assert.equal(stepText({ rule: 'MATCH-3', routes: [] }, []), 'Nothing was found here; the next step is tried.');
+    assert.equal(stepText({ rule: 'MATCH-3', routes: [] }, []), 'No match. The next step is tried.');
     assert.equal(stepText({ rule: 'MATCH-1', routes: [], reason: 'the conversation gives no identifier' }, []), 'The conversation gives no identifier.');
     assert.equal(stepText({ rule: 'SCOPE-2', table: 'msdb' }, []), 'The table in scope is sys.routes of msdb.');
 });
@@ -27,7 +27,7 @@ test('a step says what it kept, what it chose, and what fell out', () => {
 test('of many routes some are named', () => {
     const routes = Array.from({ length: 1000 }, (_, i) => `R${i}`);
     assert.equal(stepText({ routes }, []), 'Kept: R0, R1, R2, R3 and 996 more.');
-    assert.match(stepText({ routes }, routes.map((route) => ({ route, because: 'x' }))), /R3 fell out: x\. So did 996 more\.$/u);
+    assert.match(stepText({ routes }, routes.map((route) => ({ route, because: 'x' }))), /R3 was eliminated: x\. So were 996 more\.$/u);
 });
 
 test('rules that are mentioned are found once each', () => {
@@ -50,10 +50,4 @@ test('a place is told by the names that stand there', () => {
     assert.equal(placeText(scenario, '/message/to_service_name'), 'the message, to_service_name');
     assert.equal(placeText(scenario, '/now'), 'now');
     assert.equal(placeText(scenario, ''), '');
-});
-
-test('what is wrong with a text is told without options of the program', () => {
-    const message = 'expected a column database_name, or the database of these rows (--database), found neither';
-    assert.equal(plainProblem({ where: '', message }), 'expected a column database_name, or the database of these rows, found neither');
-    assert.equal(plainProblem({ where: 'line 3', message: 'no route; --lenient goes on without it' }), 'line 3: no route');
 });

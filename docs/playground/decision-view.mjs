@@ -1,0 +1,79 @@
+// The decision view: one editable server, one message, and every rule that routes it.
+import { useContext, useState } from 'preact/hooks';
+import { repaired } from './advice.mjs';
+import { AnswerView } from './answer.mjs';
+import { answerTo, findingsIn, matters, wayTo } from './answering.mjs';
+import { goToAnswer, goToPlace, goToRoute } from './going.mjs';
+import { useAfterwards, useAnswer } from './hooks.mjs';
+import { html } from './html.mjs';
+import { MessageView } from './message.mjs';
+import { WayView } from './picture.mjs';
+import { Findings, Readings } from './review.mjs';
+import { Rules } from './rules.mjs';
+import { withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
+import { InstanceView } from './tables.mjs';
+import { asCommandLine, asGoldenCase, asImport, asScenario } from './takeaway.mjs';
+import { today } from './values.mjs';
+import { outcomeText } from './words.mjs';
+
+function Exports({ ssbroute, state, isInvalid, onText }) {
+    const button = (title, disabled, content) =>
+        html`<button type="button" disabled=${disabled} onClick=${() => onText({ title, ...content() })}>${title}</button>`;
+    const sql = () => {
+        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today() });
+        return { text, note: omitted.length === 0 ? undefined : `Omitted: ${omitted.join('; ')}` };
+    };
+    return html`<section class="take" aria-labelledby="take-heading">
+        <h2 id="take-heading">Export</h2>
+        <div class="tools">
+            ${button('As scenario', false, () => ({ text: asScenario(state), note: 'Input for ssbroute decide and for the libraries.' }))}
+            ${button('As golden case', isInvalid, () => ({
+                text: asGoldenCase(state, ssbroute.explain(state.scenario)),
+                note: 'These expected outcomes come from ssbroute. Derive them from the documentation before you add the case.',
+            }))}
+            ${button('As command line', false, () => ({ text: asCommandLine(state) }))}
+            ${button('As T-SQL', isInvalid, sql)}
+        </div>
+    </section>`;
+}
+
+export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
+    const state = past.present;
+    const { scenario } = state;
+    const [linked, onLink] = useState(null);
+    const { texts: ruleTexts } = useContext(Rules);
+    const answered = useAnswer(past, (asked) => answerTo(ssbroute, asked, today()));
+    const { given, of: settled } = answered;
+    const findings = useAfterwards(answered, ['lint'], (_, { scenario: linted }) => findingsIn(ssbroute, linted, today()));
+    const mattering = useAfterwards(answered, catalogue.readings, (reading, of, { answer }) =>
+        matters(ssbroute, of, answer, reading) ? [reading.id] : [],
+    );
+    const edit = (next, subject) => onChange(withScenario(state, next), subject);
+    const { problem } = given;
+    const way = state.isAsking ? undefined : given.way;
+
+    return html`<div class="columns">
+            <div class="asked">
+                <${MessageView} ...${{ scenario, problem, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />
+            </div>
+            <${AnswerView}
+                ...${{ state, given }}
+                isBusy=${settled !== state}
+                onShow=${(outcome) => onChange(withWay(state, wayTo(ssbroute, state, outcome, today())))}
+                onFix=${() => edit(repaired(ssbroute, state, today()), null)}
+                onGoToProblem=${() => goToPlace(problem.where)}
+            />
+        </div>
+        ${way &&
+        html`<${WayView} ...${{ way, linked, onLink }} picture=${given.picture} onPick=${(choice, pick) => onChange(withPick(state, way, choice, pick))} />`}
+        <${InstanceView} ...${{ scenario, problem, way, ruleTexts, linked, onLink, findings }} onChange=${edit} />
+        <${Findings} findings=${findings} onGoTo=${(route) => goToRoute(scenario, route)} />
+        <${Readings}
+            ...${{ mattering, catalogue: catalogue.readings, readings: state.readings }}
+            onAnswer=${(reading, answer) => onChange(withReading(state, reading, answer))}
+        />
+        <${Exports} ...${{ ssbroute, state, onText }} isInvalid=${Boolean(problem)} />
+        <a class="summary" href="#answer" onClick=${goToAnswer}>
+            ${way ? (given.advice?.causes[0]?.sentence ?? given.answer.permitted.map(outcomeText).join(', or ')) : 'No answer yet'}
+        </a>`;
+}

@@ -1,0 +1,37 @@
+// A diagnostic of the library, with its graded fix.
+import { html } from './html.mjs';
+
+const grades = {
+    verified: ['✓ Verified fix', 'Checked against the routing model and your files, not on a server.'],
+    'needs-a-value': ['✎ Needs a value', 'Commented out in the script until you fill in the value.'],
+    'your-decision': ['! Your decision', 'Commented out in the script. Review the consequence first.'],
+};
+
+export const hasVerifiedFix = ({ fix }) => fix?.grade === 'verified';
+
+function Fix({ statement, grade, instance, database, note }) {
+    const [title, meaning] = grades[grade];
+    return html`<div class="fix">
+        <p><span class=${`badge ${grade}`}>${title}</span> Run on <b>${instance}</b>${database && html` in database <b>${database}</b>`}</p>
+        <pre class="sql"><code>${statement}</code></pre>
+        ${note && html`<p>${note}</p>`}
+        <p class="aside">${meaning}</p>
+    </div>`;
+}
+
+export function Diagnostic({ diagnostic: { id, severity, instance, location, message, notes = [], advice, fix }, children }) {
+    const place = [severity, id, instance, location && `${location.file}:${location.line}`];
+    return html`<div class="diagnostic">
+        <p class="cause">${message}</p>
+        <p class="aside">${place.filter(Boolean).join(' · ')}</p>
+        ${notes.map((note) => html`<p>${note}</p>`)}
+        ${fix ? html`<${Fix} ...${fix} />` : children || html`<p>${advice}</p>`}
+    </div>`;
+}
+
+/** What an answer depends on, and what the server itself reported. */
+export function Caveats({ answer: { assumptions, transmission_status: status, not_checked: notChecked } }) {
+    return html`${assumptions.map(({ sentence }) => html`<p class="assumed">Assumption: ${sentence}</p>`)}
+        ${status && html`<p class="aside"><code>transmission_status</code>: ${status.sentence}</p>`}
+        ${notChecked && html`<p class="aside">${notChecked}</p>`}`;
+}

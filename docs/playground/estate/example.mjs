@@ -1,0 +1,15 @@
+// The guide's three servers, which the page shows until it has the user's files.
+import edge from '../../guide/edge.sql';
+import parts from '../../guide/parts.sql';
+import sales from '../../guide/sales-by-edge.sql';
+import { emptyEstate } from './state.mjs';
+
+export const exampleEstate = {
+    ...emptyEstate,
+    files: [
+        { name: 'sales-by-edge.sql', server: 'sales.example', content: sales },
+        { name: 'edge.sql', server: 'edge.example', content: edge },
+        { name: 'parts.sql', server: 'parts.example', content: parts },
+    ],
+    isExample: true,
+};
