@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "delivery/simulation/event_words.hpp"
+#include "model/facts.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -32,7 +33,9 @@ std::string observation_in_words(Observation const& one) {
         case ObservationKind::claims: return object + " reports that it is the principal";
         case ObservationKind::denies: return object + " reports that it is not the principal";
         case ObservationKind::no_answer: return object + " does not answer";
-        case ObservationKind::pin: return "the conversation is pinned to broker " + object;
+        case ObservationKind::pin:
+            return "the conversation is pinned to " +
+                   (is_stand_in(BrokerIdentifier(object)) ? "its target" : "broker " + object);
         case ObservationKind::acknowledge: return "acknowledged";
         case ObservationKind::refuse: return "refused: the conversation is not with " + object;
         case ObservationKind::ignore: return "ignored: the conversation is not with " + object;

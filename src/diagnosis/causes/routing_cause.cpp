@@ -156,7 +156,7 @@ Suspicion look_alike_route(TripHop const& at) {
 
 Suspicion misspelled_route(TripHop const& at) {
     bool const is_located = !at.destinations().sites.empty();
-    for (auto const name : at.estate.service_names().misspellings(at.service().text())) {
+    for (auto const name : at.estate.misspellings(at.service())) {
         auto const* route = route_for_phantom(at, name);
         if (route == nullptr || (is_located && !stays_in_estate(at, *route))) continue;
         auto fix = add_route(at, route);
@@ -272,7 +272,7 @@ Suspicion look_alike_service(TripHop const& at) {
     auto const& wanted = at.service().text();
     if (!at.estate.sites_with(at.service()).empty()) return std::nullopt;
     auto names = at.estate.service_names().look_alikes(wanted);
-    for (auto const name : at.estate.service_names().misspellings(wanted))
+    for (auto const name : at.estate.misspellings(at.service()))
         if (!at.estate.routing(at.hop.server).databases_with_service(ServiceName(std::string(name))).empty())
             names.push_back(name);
     for (auto const name : names)
@@ -381,6 +381,28 @@ Suspicion route_in_another_database(TripHop const& at) {
     return found;
 }
 
+// A route with several faults at once matches no single explanation, but is still worth a mention.
+std::string near_miss(TripHop const& at) {
+    auto names = at.estate.service_names().look_alikes(at.service().text());
+    auto const& typos = at.estate.misspellings(at.service());
+    names.insert(names.end(), typos.begin(), typos.end());
+    std::erase_if(
+        names, [&](std::string_view name) { return at.estate.index().services.contains(std::string(name)); });
+    names.emplace_back(at.service().text());
+    for (auto const name : names)
+        for (auto const& table : values_of(at.estate.index().tables, std::string(name))) {
+            if (table.server != at.hop.server || (table == at.table() && name == at.service().text()))
+                continue;
+            for (auto const& route : at.estate.database(table).routes.named(name).all())
+                if (!at.identifier() || !route.broker_instance || route.broker_instance == at.identifier() ||
+                    is_unclaimed(at, route.broker_instance))
+                    return fmt::format(
+                        "Check whether route {} in {}, which is for '{}', was meant for these messages.",
+                        route.name, table.database, name);
+        }
+    return "";
+}
+
 // MATCH-7, CHOOSE-5.
 Diagnostic missing_route(TripHop const& at) {
     auto const destinations = at.destinations();
@@ -397,6 +419,7 @@ Diagnostic missing_route(TripHop const& at) {
                        fmt::format("Database {} has no {}route for '{}'; {}.", at.table().database,
                                    at.walk.answers ? "return " : "", at.service().text(), whereabouts),
                        add_route(at));
+    found.advice = near_miss(at);
     if (at.lookup.route && at.lookup.route->address.is_transport())
         found.notes.push_back(fmt::format(
             "The TRANSPORT route {} works only for service names that begin with TCP://host:port.",

@@ -34,24 +34,6 @@ std::string route_name_key(std::string_view database, std::string_view route) {
     return std::string(database) + '\0' + folded(route);
 }
 
-// Conversations with the same key get the same answer.
-std::string conversation_key(Conversation const& one) {
-    auto const& message = one.message;
-    auto key = fmt::format("{} {} {} {}", one.server, message.sent_by == SentBy::target,
-                           static_cast<int>(one.dialog.source),
-                           one.dialog.is_encrypted ? static_cast<int>(*one.dialog.is_encrypted) : -1);
-    auto const append = [&](std::string_view text) { key.append(1, '\0').append(text); };
-    append(message.origin_database.value_or(""));
-    append(message.to_service_name.text());
-    append(message.to_broker_instance ? message.to_broker_instance->text() : "");
-    append(message.conversation_begun_at ? message.conversation_begun_at->text() : "");
-    append(one.from_service ? one.from_service->text() : "");
-    append(one.dialog.contract.value_or(""));
-    append(one.dialog.notification);
-    if (one.transmission_status) append(*one.transmission_status);
-    return key;
-}
-
 void index_conversations(std::vector<Conversation> conversations, EstateIndex& index) {
     std::unordered_map<std::string, std::size_t> distinct;
     for (auto& one : conversations) {
@@ -145,6 +127,23 @@ std::vector<std::string> all_service_names(EstateIndex const& index) {
 
 }  // namespace
 
+std::string conversation_key(Conversation const& one) {
+    auto const& message = one.message;
+    auto key = fmt::format("{} {} {} {}", one.server, message.sent_by == SentBy::target,
+                           static_cast<int>(one.dialog.source),
+                           one.dialog.is_encrypted ? static_cast<int>(*one.dialog.is_encrypted) : -1);
+    auto const append = [&](std::string_view text) { key.append(1, '\0').append(text); };
+    append(message.origin_database.value_or(""));
+    append(message.to_service_name.text());
+    append(message.to_broker_instance ? message.to_broker_instance->text() : "");
+    append(message.conversation_begun_at ? message.conversation_begun_at->text() : "");
+    append(one.from_service ? one.from_service->text() : "");
+    append(one.dialog.contract.value_or(""));
+    append(one.dialog.notification);
+    if (one.transmission_status) append(*one.transmission_status);
+    return key;
+}
+
 struct Estate::Node {
     Node(ServerId id, Server given) : server(std::move(given)), routing(routing_instance(id, server)) {
         for (auto const& one : server.instance.databases())
@@ -184,6 +183,12 @@ Estate Estate::with(std::map<ServerId, Server> changed) const {
     for (auto& one : changed)
         copy.nodes_[one.first] = std::make_shared<Node const>(one.first, std::move(one.second));
     return copy;
+}
+
+std::vector<std::string_view> const& Estate::misspellings(ServiceName const& service) const {
+    auto const [cached, is_new] = misspellings_->try_emplace(service.text());
+    if (is_new) cached->second = service_names_->misspellings(service.text());
+    return cached->second;
 }
 
 Server const& Estate::server(ServerId id) const { return nodes_[id]->server; }

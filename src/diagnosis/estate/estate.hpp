@@ -31,6 +31,9 @@ struct Conversation {
     bool is_implied = false;
 };
 
+/// Conversations with the same key get the same answer.
+std::string conversation_key(Conversation const& one);
+
 /// Lookups over an estate as it was given. Fixes do not change them.
 struct EstateIndex {
     /// Distinct conversations, and the index of each message of the input among them.
@@ -53,7 +56,7 @@ struct EstateIndex {
     HostNames hosts = {};
 };
 
-/// Immutable. Copies share their data.
+/// Immutable. Copies share their data and a cache, so use them from one thread.
 class Estate {
 public:
     /// The origin of each conversation must be a database of its server. Fails on a bad alias.
@@ -68,6 +71,9 @@ public:
     [[nodiscard]] EstateIndex const& index() const { return *index_; }
     /// The names of all services, and those that routes mention.
     [[nodiscard]] NameIndex const& service_names() const { return *service_names_; }
+
+    /// Those within a typo or two of a name. The search is slow, so its results are cached.
+    [[nodiscard]] std::vector<std::string_view> const& misspellings(ServiceName const& service) const;
 
     [[nodiscard]] Server const& server(ServerId id) const;
     /// The instance that the oracle is asked about. Standby databases are disabled in it, and databases whose
@@ -89,6 +95,8 @@ private:
     std::vector<std::shared_ptr<Node const>> nodes_;
     std::shared_ptr<EstateIndex const> index_;
     std::shared_ptr<NameIndex const> service_names_;
+    using Misspellings = std::unordered_map<std::string, std::vector<std::string_view>>;
+    std::shared_ptr<Misspellings> misspellings_ = std::make_shared<Misspellings>();
 };
 
 /// The network addresses of a route: none, one, or two with a mirror.

@@ -26,6 +26,12 @@ struct Arrivals {
     std::set<Address> exits;
 };
 
+bool arrives(Walk const& walk) {
+    return !walk.is_blocked() && any_of(walk.hops, [](Hop const& hop) {
+        return hop.ending == Ending::delivered || hop.ending == Ending::leaves;
+    });
+}
+
 class HarmSearch {
 public:
     HarmSearch(Estate const& before, Estate const& after) : before_(before), after_(after) {}
@@ -42,19 +48,15 @@ public:
                     affected_[*service].insert({planned.server, database.name});
     }
 
-    [[nodiscard]] std::optional<std::string> run() const {
+    [[nodiscard]] std::optional<Harm> run() const {
         for (auto const& one : before_.index().conversations) {
             if (!affected_.contains(one.message.to_service_name) && one.from_service &&
                 !affected_.contains(*one.from_service))
                 continue;
-            if (harms(one)) return describe(one.server, one.message);
+            if (auto harm = harm_to(one, before_)) return harm;
         }
         for (auto const& [service, tables] : affected_)
-            for (auto const& table : tables)
-                for (auto const& message : probes(table, service))
-                    if (diverts(walk_from(before_, table.server, {message}),
-                                walk_from(after_, table.server, {message}), after_))
-                        return describe(table.server, message);
+            if (auto harm = harm_to(service, tables)) return harm;
         return std::nullopt;
     }
 
@@ -92,11 +94,40 @@ private:
         return messages;
     }
 
-    [[nodiscard]] bool harms(Conversation const& conversation) const {
+    [[nodiscard]] std::optional<Harm> harm_to(ServiceName const& service,
+                                              std::set<Site> const& tables) const {
+        bool gains_destination = false;
+        for (auto const& table : tables)
+            for (auto const& message : probes(table, service)) {
+                auto const was = walk_from(before_, table.server, {message});
+                auto const is = walk_from(after_, table.server, {message});
+                Conversation const probe{table.server, message};
+                if (diverts(was, is, after_)) return Harm{describe(probe)};
+                if (!arrives(was)) continue;
+                if (is.is_blocked()) return Harm{describe(probe), probe};
+                if (Arrivals(is).sites != Arrivals(was).sites) gains_destination = true;
+            }
+        return gains_destination ? harm_to_senders(service) : std::nullopt;
+    }
+
+    // A new destination needs a return route to every service that the old ones can answer.
+    [[nodiscard]] std::optional<Harm> harm_to_senders(ServiceName const& service) const {
+        for (ServerId id = 0; id < before_.size(); ++id)
+            for (auto const& database : before_.routing(id).databases())
+                for (auto const* sender : user_services(database))
+                    if (auto harm =
+                            harm_to({id, {database.name, SentBy::initiator, service}, *sender}, after_))
+                        return harm;
+        return std::nullopt;
+    }
+
+    [[nodiscard]] std::optional<Harm> harm_to(Conversation const& conversation, Estate const& routed) const {
         auto const was = round_trip(before_, conversation);
-        if (was.is_blocked()) return false;
+        if (was.is_blocked() || !arrives(was.outward())) return std::nullopt;
         auto const is = round_trip(after_, conversation);
-        return is.is_blocked() || diverts(was.outward(), is.outward(), before_);
+        if (diverts(was.outward(), is.outward(), routed)) return Harm{describe(conversation)};
+        if (is.is_blocked()) return Harm{describe(conversation), conversation};
+        return std::nullopt;
     }
 
     // A message without an identifier may gain a destination only if a route of `routed` names that database
@@ -109,8 +140,7 @@ private:
             !std::includes(new_ends.exits.begin(), new_ends.exits.end(), old_ends.exits.begin(),
                            old_ends.exits.end()))
             return true;
-        if (was.is_blocked() || (old_ends.sites.empty() && old_ends.exits.empty())) return false;
-        return is.is_blocked() || any_of(new_ends.sites, [&](Site const& site) {
+        return arrives(was) && any_of(new_ends.sites, [&](Site const& site) {
                    return !old_ends.sites.contains(site) &&
                           !is_named_by_route(routed, was.message.to_service_name, site);
                });
@@ -120,16 +150,22 @@ private:
                                          Site const& site) const {
         auto const& identifier = *estate.database(site).service_broker_guid;
         auto const names_it = [&](Site const& table) {
-            return !estate.database(table).routes.named(service.text()).with_identifier(identifier).empty();
+            auto const routes = estate.database(table).routes.named(service.text());
+            if (!routes.with_identifier(identifier).empty()) return true;
+            // After a restore, the database's route in a load-balanced set still has its old identifier.
+            return routes.by_identifier().size() > 1 && any_of(routes.all(), [&](Route const& route) {
+                       return route.broker_instance && estate.sites_with(*route.broker_instance).empty();
+                   });
         };
         return any_of(values_of(estate.index().tables, service.text()), names_it) ||
                any_of(values_of(changed_tables_, service), names_it);
     }
 
-    [[nodiscard]] std::string describe(ServerId server, Message const& message) const {
+    [[nodiscard]] std::string describe(Conversation const& conversation) const {
+        auto const& message = conversation.message;
         return fmt::format("This would divert or block messages for '{}' from {} on {}, which arrive now.",
                            message.to_service_name.text(), message.origin_database.value_or("other servers"),
-                           before_.server(server).name);
+                           before_.server(conversation.server).name);
     }
 
     Estate const& before_;
@@ -141,8 +177,8 @@ private:
 
 }  // namespace
 
-std::optional<std::string> find_harm(Estate const& before, Estate const& after,
-                                     std::vector<PlannedFix> const& fixes) {
+std::optional<Harm> find_harm(Estate const& before, Estate const& after,
+                              std::vector<PlannedFix> const& fixes) {
     HarmSearch search(before, after);
     for (auto const& one : fixes) search.add(one);
     return search.run();

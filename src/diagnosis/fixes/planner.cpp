@@ -11,6 +11,7 @@
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/harm.hpp"
+#include "diagnosis/lookup.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -101,11 +102,18 @@ private:
         if (treated.empty()) return;
         if (!trial.objection && !trial.uncured.empty()) {
             for (auto const index : trial.uncured)
-                reject(index, "This alone does not complete the round trip.");
+                reject(index, exposed_.contains(index)
+                                  ? "This would let messages that arrive now take a path that is blocked."
+                                  : "This alone does not complete the round trip.");
             std::erase_if(treated, [&](std::size_t index) { return trial.uncured.contains(index); });
             return settle(treated);
         }
-        if (!trial.objection) trial.objection = find_harm(plan_.fixed, trial.estate, trial.fixes);
+        if (auto harm = trial.objection ? std::nullopt : find_harm(plan_.fixed, trial.estate, trial.fixes)) {
+            if (treated.size() == 1 && harm->exposed &&
+                exposed_[treated.front()].emplace(conversation_key(*harm->exposed), *harm->exposed).second)
+                return settle(treated);
+            trial.objection = std::move(harm->sentence);
+        }
         if (!trial.objection) {
             plan_.fixed = std::move(trial.estate);
             plan_.verified.insert(plan_.verified.end(), trial.fixes.begin(), trial.fixes.end());
@@ -153,8 +161,17 @@ private:
     // Returns whether the conversation has a fix to try.
     bool examine(std::size_t index, Trial& trial, Round& round) {
         if (options_.progress) options_.progress(index, conversations_.size());
-        auto const& conversation = conversations_[index];
-        auto const trip = round_trip(trial.estate, conversation, options_.limits);
+        bool has_candidate = examine(index, conversations_[index], trial, round);
+        for (auto const& other : values_of(exposed_, index))
+            if (examine(index, other.second, trial, round)) has_candidate = true;
+        return has_candidate;
+    }
+
+    bool examine(std::size_t index, Conversation const& conversation, Trial& trial, Round& round) {
+        bool const is_exposed = &conversation != &conversations_[index];
+        auto trip = round_trip(trial.estate, conversation, options_.limits);
+        if (is_exposed && !conversation.from_service)
+            trip.walks.erase(trip.walks.begin() + 1, trip.walks.end());
         bool has_candidate = false;
         for (auto const& walk : trip.walks)
             for (auto const& hop : walk.hops) {
@@ -163,6 +180,12 @@ private:
                 auto cause = cause_of({trial.estate, conversation, trip, walk, hop});
                 if (options_.is_ignored && options_.is_ignored(index, cause)) cause.fix.reset();
                 if (propose(cause, trial, round)) has_candidate = true;
+                if (is_exposed && positions_[index].contains(problem_key(cause))) continue;
+                if (is_exposed) {
+                    cause.severity = Severity::warning;
+                    cause.notes.emplace_back(
+                        "After the other fixes, this would block messages that arrive now.");
+                }
                 record(index, std::move(cause));
             }
         return has_candidate;
@@ -211,6 +234,9 @@ private:
     std::vector<std::map<std::string, std::size_t>> positions_;  // of each conversation's causes, by problem
     std::vector<std::string> objections_;
     std::set<std::string> accepted_;  // effects
+    // Working conversations that must be repaired along with one, because its fixes open a blocked path to
+    // them.
+    std::map<std::size_t, std::map<std::string, Conversation>> exposed_;
     Batch rejected_;
 };
 

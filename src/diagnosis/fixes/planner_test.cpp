@@ -60,6 +60,16 @@ TEST_F(Fixes, AHarmfulFixIsWithheldAndTheOthersAreKept) {
     EXPECT_THAT(answered().diagnostics.at(0).fix.value().note, HasSubstr("divert"));
 }
 
+// The new route lets Billing's dialogs reach west too (MATCH-3).
+TEST_F(Fixes, ANewDestinationGetsTheReturnRoutesOfOtherSenders) {
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.services.emplace_back("Billing");
+    sales.routes = {route_via("Stock", "depot").with(guid_2)};
+    parts.routes.push_back(route_via("Billing", "shop"));
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(fixes(), MatchesRegex("shop: CREATE ROUTE To_Stock.*\nwest: CREATE ROUTE To_Billing.*"));
+}
+
 TEST_F(Fixes, ARouteThatAnotherConversationUsesIsNotRenamed) {
     hosts.erase("depot");
     sales.routes = {route_via("stock", "depot")};
