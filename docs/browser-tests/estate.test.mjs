@@ -153,6 +153,7 @@ estateTest('unnamed scripts get a question instead of an answer', async ({ page,
     await press('Separate servers: sales, parts');
     await assertSameAsCommand('--instance=sales=sales.sql', '--instance=parts=parts.sql');
     await press('Undo');
+    await page.getByLabel('one host for all').fill('SQL01');
     await press('All on one server');
     await page.getByRole('button', { name: 'Reaches Parts' }).waitFor();
 });

@@ -47,7 +47,8 @@ test('explain explains the whole corpus as decide --explain does', () => {
 
 // Control characters as the program writes them for a terminal.
 function visible(text) {
-    return text.replace(/\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+    const withFlags = text.replace(/the (database|lenient) option/gu, '--$1');
+    return withFlags.replace(/\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 for (const { format, args, ask } of [

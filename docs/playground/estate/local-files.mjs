@@ -19,7 +19,7 @@ export function chosenFiles(files) {
     return readAll(found[0]?.file.webkitRelativePath ? found.sort(byPath) : found);
 }
 
-async function filesUnder(entry) {
+async function filesUnderEntry(entry) {
     const name = entry.fullPath.slice(1);
     if (isHidden(name)) return [];
     if (entry.isFile) return [{ name, file: await new Promise((resolve, reject) => entry.file(resolve, reject)) }];
@@ -27,13 +27,24 @@ async function filesUnder(entry) {
     const nextBatch = () => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
     const entries = [];
     for (let batch = await nextBatch(); batch.length > 0; batch = await nextBatch()) entries.push(...batch);
-    return (await Promise.all(entries.map(filesUnder))).flat().sort(byPath);
+    return (await Promise.all(entries.map(filesUnderEntry))).flat().sort(byPath);
 }
 
+async function filesUnderHandle(handle, name = handle.name) {
+    if (isHidden(name)) return [];
+    if (handle.kind === 'file') return [{ name, file: await handle.getFile() }];
+    const found = [];
+    for await (const child of handle.values()) found.push(await filesUnderHandle(child, `${name}/${child.name}`));
+    return found.flat().sort(byPath);
+}
+
+/** Chromium cannot read entries on a file:// page, and the other browsers have no handles. */
+const filesOfItem = (item) => item.getAsFileSystemHandle?.().then(filesUnderHandle) ?? filesUnderEntry(item.webkitGetAsEntry());
+
 export async function droppedFiles({ items, files }) {
-    const entries = [...items].map((item) => item.webkitGetAsEntry()).filter(Boolean);
-    if (!entries.some(({ isDirectory }) => isDirectory)) return chosenFiles(files);
-    return readAll((await Promise.all(entries.map(filesUnder))).flat());
+    const dropped = [...items].filter(({ kind }) => kind === 'file');
+    if (!dropped.some((item) => item.webkitGetAsEntry()?.isDirectory)) return chosenFiles(files);
+    return readAll((await Promise.all(dropped.map(filesOfItem))).flat());
 }
 
 /** A file's content for the editor. */

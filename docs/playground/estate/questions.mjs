@@ -37,16 +37,28 @@ export function OptionsForm({ estate, onChange }) {
     </section>`;
 }
 
-export function WhichServer({ estate, names, onChange }) {
+export function WhichServer({ estate, files, onChange }) {
+    const unnamed = files.filter((file) => file.is_server_assumed);
+    const names = unnamed.map(({ name }) => name);
     const suggested = suggestedServers(names);
     const separate = () => onChange(names.reduce((changed, name) => withServer(changed, [name], suggested.get(name)), estate));
+    const together = (event) => {
+        event.preventDefault();
+        // Exports that were read into the same server stay with the scripts.
+        const companions = files.filter(({ servers }) => servers.length === 1 && servers[0] === unnamed[0].servers[0]).map(({ name }) => name);
+        onChange(withServer(estate, [...names, ...companions], new FormData(event.currentTarget).get('host')));
+    };
     return html`<div class="headline">
         <h2>Which server does each file belong to?</h2>
-        <p>These files do not name a server: ${listText(names)}. Enter the host name for each in the file list, or choose:</p>
-        <div class="tools">
+        <p>These files do not name a server: ${listText(names)}. Enter each server’s real host name in the file list. Fixes use these names.</p>
+        <p class="tools">
+            If the files are named after their hosts:
             <button type="button" onClick=${separate}>Separate servers: ${listText([...new Set(suggested.values())])}</button>
-            <button type="button" onClick=${() => onChange({ ...estate, isOneServer: true })}>All on one server</button>
-        </div>
+        </p>
+        <form class="tools" onSubmit=${together}>
+            <label class="file-server">Or one host for all <input name="host" required list="server-names" spellcheck=${false} /></label>
+            <button>All on one server</button>
+        </form>
     </div>`;
 }
 

@@ -16,6 +16,12 @@ const verdicts = {
 
 const worstVerdict = (answers) => Object.keys(verdicts).find((verdict) => answers.some((answer) => answer.verdict === verdict));
 
+/** The groups with their answers and their original index, blocked ones first. */
+function groupsByUrgency({ groups, answers }) {
+    const resolved = groups.map((group, index) => ({ ...group, index, answers: group.answers.map((answer) => answers[answer]) }));
+    return Object.keys(verdicts).flatMap((verdict) => resolved.filter((group) => worstVerdict(group.answers) === verdict));
+}
+
 function Verdict({ answers, isPreview, children }) {
     const verdict = worstVerdict(answers);
     return html`<div class=${`headline bar ${verdict}`}>
@@ -93,10 +99,9 @@ export function Report({ ssbroute, estate, diagnosis: { result, where }, onChang
         </div>
         <section class="stack" aria-labelledby="causes-heading">
             <h2 id="causes-heading">Messages by cause${isPreview && ', before the fix'}</h2>
-            <${Paged} items=${groups} size=${8}>
-                ${(group, index) => html`<${Group}
-                    messages=${group.messages}
-                    answers=${group.answers.map((answer) => answers[answer])}
+            <${Paged} items=${groupsByUrgency(result)} size=${8}>
+                ${({ index, ...group }) => html`<${Group}
+                    ...${group}
                     offerFor=${offerFor}
                     onShow=${groups.length > 1 && (() => show({ map_group: index }))}
                 />`}

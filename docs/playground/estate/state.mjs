@@ -5,8 +5,6 @@ export const emptyEstate = {
     aliases: [],
     options: { to: '', from: '', from_service: '', identifier: '', database: '', variables: '', now: '' },
     isLenient: false,
-    /** The user confirmed that the unnamed scripts describe one server. */
-    isOneServer: false,
     isExample: false,
 };
 
@@ -20,7 +18,7 @@ export function withFiles(estate, added) {
         names.add(name);
         return { server: '', ...file, name };
     });
-    return { ...base, files: [...base.files, ...renamed], isOneServer: false };
+    return { ...base, files: [...base.files, ...renamed] };
 }
 
 /** Files in a folder refer to each other by name, so the folder gets the number. */
@@ -72,7 +70,7 @@ export function toShared(estate) {
 }
 
 /** Throws if the link does not hold an estate. */
-export function fromShared({ files, aliases, options, isLenient, isOneServer, isExample }) {
+export function fromShared({ files, aliases, options, isLenient, isExample }) {
     const texts = [
         ...files.flatMap(({ name, server, text, bytes }) => [name, server, text ?? bytes]),
         ...aliases.flatMap(({ host, server }) => [host, server]),
@@ -84,7 +82,6 @@ export function fromShared({ files, aliases, options, isLenient, isOneServer, is
         aliases,
         options: { ...emptyEstate.options, ...options },
         isLenient: isLenient === true,
-        isOneServer: isOneServer === true,
         isExample: isExample === true,
     };
 }

@@ -18,10 +18,6 @@ test('new files replace the example, unless it was edited', () => {
     assert.deepEqual(namesIn(withFiles(edited, named('mine.sql'))), ['example.sql', 'mine.sql']);
 });
 
-test('a new file reopens the question of which server', () => {
-    assert.equal(withFiles({ ...emptyEstate, isOneServer: true }, named('a.sql')).isOneServer, false);
-});
-
 test('a project moves to a server with its files', () => {
     const estate = withFiles(emptyEstate, named('db/A/A.sqlproj', 'db/A/Broker/r.sql', 'db/AB/r.sql'));
     assert.deepEqual(withServer(estate, ['db/A/A.sqlproj'], 'one').files.map(({ server }) => server), ['one', 'one', '']);

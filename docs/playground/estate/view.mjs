@@ -42,8 +42,7 @@ function Answer(props) {
             <button type="button" onClick=${() => onChange(exampleEstate)}>Show an example</button>
         </div>`;
     }
-    const names = result.files.filter((file) => file.is_server_assumed).map(({ name }) => name);
-    if (names.length > 0 && !estate.isOneServer) return html`<${WhichServer} ...${{ estate, names, onChange }} />`;
+    if (result.files.some((file) => file.is_server_assumed)) return html`<${WhichServer} files=${result.files} ...${{ estate, onChange }} />`;
     return html`<${Remarks} reported=${result.reported} />
         ${assumedDatabase && html`<p class="assumed">Some rows name no database, so they are shown as ${assumedDatabase}. Set the default database under Options.</p>`}
         ${result.answers.length === 0 ? html`<${WhichMessage} services=${result.services} ...${{ estate, onChange }} />` : html`<${Report} ...${props} />`}
