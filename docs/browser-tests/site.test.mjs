@@ -140,7 +140,7 @@ test('a granted choice leads another way', options, async () => {
     const lastStep = () => one.locator('tr[data-rule]').last().textContent();
     assert.equal(await outcomeOf(), 'deliver');
     const before = await lastStep();
-    await one.getByRole('group', { name: 'Granted choice of LOCATE-3' }).getByRole('radio').nth(1).check();
+    await one.getByRole('group', { name: 'Arbitrary choice at LOCATE-3' }).getByRole('radio').nth(1).check();
     await page.waitForFunction(([text, scenario]) => {
         const rows = document.querySelectorAll(`ssbroute-case[scenario="${scenario}"] tr[data-rule]`);
         return [...rows].at(-1)?.textContent !== text;

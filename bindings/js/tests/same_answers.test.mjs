@@ -45,7 +45,7 @@ test('explain explains the whole corpus as decide --explain does', () => {
     for (const { id, text } of cases) assert.equal(JSON.stringify(explain(text)), explained.get(id), id);
 });
 
-// Control characters as the program writes them for a terminal.
+// Option names and control characters as the program writes them for a terminal.
 function visible(text) {
     const withFlags = text.replace(/the (database|lenient) option/gu, '--$1');
     return withFlags.replace(/\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);

@@ -222,7 +222,7 @@ class SsbrouteCase extends HTMLElement {
     #pickSwitch(choices, index) {
         const { rule, alternatives, pick } = choices[index];
         const before = choices.slice(0, index).map((one) => one.pick);
-        return choice(`${this.getAttribute('scenario')}-pick-${index}`, ['Granted choice of ', link(rule)], alternatives, pick, (picked) => {
+        return choice(`${this.getAttribute('scenario')}-pick-${index}`, ['Arbitrary choice at ', link(rule)], alternatives, pick, (picked) => {
             this.#state.picks = [...before, picked];
             this.#decide();
         });
