@@ -133,7 +133,7 @@ static void test_routing_tables(void) {
           "other files are not read");
     check(contains(
               ssbroute_where(TEXT("CREATE DATABASE Sales"), TEXT("{\"to\": \"Parts\", \"from\": \"Sales\"}")),
-              "\"repair\":{\"statement\":\"CREATE ROUTE Parts "),
+              "\"repair\":{\"statement\":\"CREATE ROUTE To_Parts "),
           "a repair");
     check(is_wrong(ssbroute_lint(TEXT("{\"databases\": {}}"), NULL, 0), "/databases",
                    "/databases: expected an array, found an object"),
