@@ -66,6 +66,14 @@ TEST_F(Diagnose, AnUnreadableDatabaseMayHaveTheService) {
     EXPECT_EQ(result(), "cannot tell; not-given depot");
 }
 
+TEST_F(Diagnose, AViewThatWasNotExportedIsNotEmpty) {
+    hosts["depot"].background.assumptions = {{Unknown::routes, "Parts", ""}, {Unknown::services, "", ""}};
+    parts.routes.clear();
+    EXPECT_EQ(result(), "cannot tell; not-given depot");
+    parts.services.clear();
+    EXPECT_EQ(result(), "cannot tell; not-given depot");
+}
+
 // No false all-clears.
 
 TEST_F(Diagnose, TheReturnRouteMustBeForTheSendingService) {

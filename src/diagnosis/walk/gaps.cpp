@@ -9,6 +9,7 @@
 namespace ssbroute::diagnosis {
 namespace {
 
+constexpr auto export_again = "Export the server again while that database is accessible.";
 constexpr auto export_the_primary = "Add an export of the server that has the primary or principal role.";
 
 // The database that would decide the matter is a standby, or could not be read.
@@ -28,9 +29,25 @@ std::optional<Gap> inaccessible_database(Estate const& estate, Addressee const& 
         if (may_be_meant && facts.is_unreadable)
             return Gap{fmt::format("Service '{}' may be in database {}, which could not be read.",
                                    addressee.service.text(), name),
-                       "Export the server again while that database is accessible."};
+                       export_again};
     }
     return std::nullopt;
+}
+
+// A script that creates a service on its queue would normally create the routes too. A mere list of services
+// would not.
+bool is_undescribed(Server const& server, std::string const& database) {
+    return has_only_assumed_routes(server, *server.instance.database(database)) &&
+           !any_of(server.facts(database).services,
+                   [](auto const& service) { return service.second.queue.has_value(); });
+}
+
+// A forwarder is expected to have no services.
+bool lacks_service_list(Server const& server) {
+    return server.assumed(Unknown::services) != nullptr &&
+           server.instance.message_forwarding() == MessageForwarding::disabled &&
+           !any_of(server.instance.databases(),
+                   [](Database const& one) { return !user_services(one).empty(); });
 }
 
 bool depends_on(TableLookup const& lookup, Assumption const& assumption) {
@@ -67,6 +84,11 @@ Gap identifier_gap(std::string const& database, BrokerIdentifier const& identifi
         "Add an export of sys.databases."};
 }
 
+Gap routes_gap(std::string const& database) {
+    return {fmt::format("The routes of database {} were not given.", database),
+            "Add an export of sys.routes, or the script that creates the routes."};
+}
+
 std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop) {
     auto const& server = estate.server(hop.server);
     auto const rule = hop.decision.last_rule;
@@ -75,15 +97,13 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
         return Gap{fmt::format("Database {} is a standby on this server, so it sends nothing here.", *origin),
                    export_the_primary};
     if (rule == Rule::enabled_2 && server.facts(*origin).is_unreadable)
-        return Gap{fmt::format("Database {} could not be read.", *origin),
-                   "Export the server again while that database is accessible."};
+        return Gap{fmt::format("Database {} could not be read.", *origin), export_again};
     if (rule == Rule::enabled_2 || rule == Rule::enabled_3) return std::nullopt;
     if (is_known_to_be(server.background.facts.login_sees_everything, false))
         return Gap{"The login that made the export cannot see all routes and services.",
                    "Export the server again as a member of sysadmin."};
     if (auto const& table = hop.decision.lookup.table; server.facts(table).is_unreadable)
-        return Gap{fmt::format("The routes of database {} could not be read.", table),
-                   "Export the server again while that database is accessible."};
+        return Gap{fmt::format("The routes of database {} could not be read.", table), export_again};
 
     auto const addressee = walk.addressee(hop);
     auto const destinations = destinations_of(estate, addressee);
@@ -100,8 +120,11 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
                         hop.decision.lookup.table, addressee.service.text()),
             "If it keeps waiting, check that service or create a static route.",
             Kind::waiting_for_dynamic_routing};
-    if (destinations.sites.empty() && hop.decision.misses_service)
-        return inaccessible_database(estate, addressee, hop.server);
+    if (walk.answers && !hop.previous && is_undescribed(server, *origin)) return routes_gap(*origin);
+    if (!destinations.sites.empty() || !hop.decision.misses_service) return std::nullopt;
+    if (auto gap = inaccessible_database(estate, addressee, hop.server)) return gap;
+    if (hop.previous && lacks_service_list(server))
+        return Gap{"The services of this server were not given.", "Add an export of sys.services."};
     return std::nullopt;
 }
 

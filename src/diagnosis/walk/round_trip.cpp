@@ -1,6 +1,5 @@
 #include "diagnosis/walk/round_trip.hpp"
 
-#include <fmt/format.h>
 #include <set>
 #include <utility>
 
@@ -22,8 +21,7 @@ void excuse_missing_routes(Estate const& estate, Conversation const& conversatio
         any_of(estate.sites_with(outward.message.to_service_name), is_local))
         return;
     hop.ending = Ending::undecided;
-    hop.gap = Gap{fmt::format("The routes of database {} were not given.", origin.name),
-                  "Add an export of sys.routes, or the script that creates the routes."};
+    hop.gap = routes_gap(origin.name);
 }
 
 class ReturnLeg {
