@@ -39,8 +39,10 @@ private:
         delivery::InstanceSetup setup{server.name, *Instance::create(std::move(parts))};
         setup.links.emplace();
         for (auto const& database : server.instance.databases())
-            if (server.is_standby(database.name))
-                setup.mirrored_databases.push_back({database.name, delivery::MirrorRole::mirror});
+            if (server.facts(database.name).role)
+                setup.mirrored_databases.push_back({database.name, server.is_standby(database.name)
+                                                                       ? delivery::MirrorRole::mirror
+                                                                       : delivery::MirrorRole::principal});
         network_.parts.instances.push_back(std::move(setup));
     }
 
@@ -76,7 +78,11 @@ private:
         network_.parts.instances[table.server].links->emplace(address, match->server);
     }
 
+    // Only where the input does not give the roles.
     void make_principal(ServerId id, Addressee const& addressee) {
+        if (any_of(estate_.routing(id).databases_with_service(addressee.service),
+                   [&](Database const* one) { return estate_.server(id).facts(one->name).role.has_value(); }))
+            return;
         auto& setup = network_.parts.instances[id];
         auto const* database = addressee.identifier
                                    ? estate_.routing(id).database_with_identifier(*addressee.identifier)
