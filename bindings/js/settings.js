@@ -1,4 +1,4 @@
-/* global Module, ENV, FS, require */
+/* global Module, ENV, FS */
 // Emscripten treats every standard stream as a terminal and does not pass on the environment.
 Module.preRun = () => {
     if (process.env.NO_COLOR) ENV.NO_COLOR = '1';

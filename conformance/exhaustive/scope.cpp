@@ -212,7 +212,7 @@ std::vector<Table> small_tables() {
 std::vector<Value> names_of_target(Table const& table) {
     std::vector<Value> names = {target};
     if (has(table, &Row::address, transport)) names = {target, target_at_remote, target_at_own};
-    if (has(table, &Row::service, dynamic_routing_service)) names.push_back(dynamic_routing_service);
+    if (has(table, &Row::service, dynamic_routing_service)) names.emplace_back(dynamic_routing_service);
     return names;
 }
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "conformance/fuzz/laws.hpp"
@@ -12,12 +12,12 @@
 namespace ssbroute::conformance {
 
 struct LawResult {
-Law law;
-/// Scenarios in which the law held, and those that were skipped because of an `unsupported` answer.
-std::size_t held = 0;
-std::size_t skipped = 0;
-/// As few routes and databases as still break the law.
-std::optional<generation::ScenarioParts> counterexample = std::nullopt;
+    Law law;
+    /// Scenarios in which the law held, and those that were skipped because of an `unsupported` answer.
+    std::size_t held = 0;
+    std::size_t skipped = 0;
+    /// As few routes and databases as still break the law.
+    std::optional<generation::ScenarioParts> counterexample = std::nullopt;
 };
 
 /// Tries every law on so many scenarios. An Error if an answer is neither a whole set nor `unsupported`.
@@ -25,8 +25,8 @@ Expected<std::vector<LawResult>> check_laws(Implementation& implementation, std:
 
 /// A scenario that has the same single outcome under all readings.
 struct Control {
-generation::ScenarioParts scenario;
-Outcome outcome;
+    generation::ScenarioParts scenario;
+    Outcome outcome;
 };
 
 /// A constant answer obeys every law, so control cases come first. Returns those with a wrong answer.

@@ -119,6 +119,7 @@ std::string comparison_html(std::span<Report const> reports) {
             if (one != nullptr) asked = one;
         }
         rows += "</tr>\n";
+        if (asked == nullptr) continue;
         sections += fmt::format("<details><summary>{}<br>{}</summary><div id=\"{}\">\n", escaped(asked->id),
                                 escaped(asked->title), escaped(asked->id));
         for (std::size_t i = 0; i < reports.size(); ++i)

@@ -66,10 +66,7 @@ void run_jobs(Questions& questions, RunOptions const& options, Stop const& stop,
         });
     {
         std::unique_lock lock(mutex);
-        while (running > 0) {
-            changed.wait_for(lock, tick);
-            watch(questions.progress());
-        }
+        while (!changed.wait_for(lock, tick, [&] { return running == 0; })) watch(questions.progress());
     }
     for (auto& job : jobs) job.join();
     watch(questions.progress());

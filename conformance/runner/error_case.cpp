@@ -7,8 +7,8 @@ namespace {
 
 Expected<ErrorCase> read_error_case(formats::Json const& value) {
     formats::ObjectReader reader(value, {"id", "title", "scenario", "control"});
-    ErrorCase one{reader.required_text("id"), reader.required_text("title"),
-                  reader.required_text("scenario"), reader.flag("control", false)};
+    ErrorCase one{reader.required_text("id"), reader.required_text("title"), reader.required_text("scenario"),
+                  reader.flag("control", false)};
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return one;
 }

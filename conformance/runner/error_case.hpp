@@ -15,8 +15,8 @@ struct ErrorCase {
     std::string title;
     /// As it is asked, on one line: JSON that may repeat a member.
     std::string scenario;
-/// A valid input. It catches an implementation that rejects too much.
-bool is_control = false;
+    /// A valid input. It catches an implementation that rejects too much.
+    bool is_control = false;
 };
 
 /// From `{"cases": [{"id": "errors/no-msdb", "title": ..., "scenario": "{...}"}, ...]}`.

@@ -99,7 +99,8 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 
 // ---- timelines
 
-TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared) : golden_(under(declared, golden)), declared_(declared) {}
+TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared)
+    : golden_(under(declared, golden)), declared_(declared) {}
 
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
 
@@ -109,7 +110,9 @@ Judgement TimelineCase::judge(Response const& response) const {
 
 Judgement TimelineCase::judge(Fault const& fault) const { return conformance::judge(golden_, fault); }
 
-std::optional<Evidence> TimelineCase::evidence(Response const& response) const { return reading_fit(golden_.timeline, response).evidence(); }
+std::optional<Evidence> TimelineCase::evidence(Response const& response) const {
+    return reading_fit(golden_.timeline, response).evidence();
+}
 
 CaseReport TimelineCase::report() const {
     auto contested = OrderedJson::array();
@@ -125,16 +128,21 @@ CaseReport TimelineCase::report() const {
 
 // ---- errors
 
-std::string RefusalCase::expected() const { return fmt::format("expected {} ({})", input_.is_control ? "an outcome" : "an error", input_.title); }
-
-Judgement RefusalCase::judge(Response const& response) const {
-auto const explanation = fmt::format("{}, got {}", expected(), text(response));
-if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
-if (std::holds_alternative<Refused>(response)) return {input_.is_control ? Verdict::error : Verdict::conforms, explanation};
-return {input_.is_control ? Verdict::conforms : Verdict::violates, explanation};
+std::string RefusalCase::expected() const {
+    return fmt::format("expected {} ({})", input_.is_control ? "an outcome" : "an error", input_.title);
 }
 
-Judgement RefusalCase::judge(Fault const& fault) const { return {verdict_of(fault), fmt::format("{}, but it {}", expected(), fault.why)}; }
+Judgement RefusalCase::judge(Response const& response) const {
+    auto const explanation = fmt::format("{}, got {}", expected(), text(response));
+    if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
+    if (std::holds_alternative<Refused>(response))
+        return {input_.is_control ? Verdict::error : Verdict::conforms, explanation};
+    return {input_.is_control ? Verdict::conforms : Verdict::violates, explanation};
+}
+
+Judgement RefusalCase::judge(Fault const& fault) const {
+    return {verdict_of(fault), fmt::format("{}, but it {}", expected(), fault.why)};
+}
 
 CaseReport RefusalCase::report() const {
     CaseReport report;

@@ -73,11 +73,11 @@ public:
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
-[[nodiscard]] CaseReport report() const override;
+    [[nodiscard]] CaseReport report() const override;
 
 private:
-formats::GoldenTimeline golden_;  // under the declared readings
-PartialProfile declared_;
+    formats::GoldenTimeline golden_;  // under the declared readings
+    PartialProfile declared_;
 };
 
 /// An input that has to be refused, or a control that must not be. `input` must live as long as this.
@@ -91,7 +91,7 @@ public:
     [[nodiscard]] CaseReport report() const override;
 
 private:
-[[nodiscard]] std::string expected() const;
+    [[nodiscard]] std::string expected() const;
 
     ErrorCase const& input_;
 };

@@ -39,7 +39,8 @@ public:
         script_.add("DECLARE @dialog uniqueidentifier, @conversation uniqueidentifier;");
         script_.add("DECLARE @databases nvarchar(max), @events nvarchar(max), @error nvarchar(max);");
         script_.add("BEGIN TRY");
-        check_encoding(formats::to_line(golden.scenario_json));
+        auto const scenario_text = formats::to_line(golden.scenario_json);
+        check_encoding(scenario_text);
         set_up();
         begin_dialog();
         send_and_read();

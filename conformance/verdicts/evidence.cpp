@@ -13,8 +13,7 @@ Answers readings_met(RoutingProcess& process) {
     Observer nobody;
     explore(process, {}, OtherReadings::explored, nobody, [&](WayTaken const& taken) {
         for (auto const& reading : readings)
-            if (taken.deviations.contains(reading.reading))
-                met |= bit(reading.reading);
+            if (taken.deviations.contains(reading.reading)) met |= bit(reading.reading);
     });
     return met;
 }
@@ -44,8 +43,10 @@ std::optional<Claim> claim_of(Response const& response) {
 
 // `permitted` is sorted.
 Fit fit_of(std::optional<Claim> const& claim, std::vector<std::string> const& permitted) {
-if (!claim || !std::includes(permitted.begin(), permitted.end(), claim->outcomes.begin(), claim->outcomes.end())) return Fit::wrong;
-return claim->extent == Claim::Extent::all && claim->outcomes != permitted ? Fit::part : Fit::right;
+    if (!claim ||
+        !std::includes(permitted.begin(), permitted.end(), claim->outcomes.begin(), claim->outcomes.end()))
+        return Fit::wrong;
+    return claim->extent == Claim::Extent::all && claim->outcomes != permitted ? Fit::part : Fit::right;
 }
 
 }  // namespace
@@ -53,7 +54,7 @@ return claim->extent == Claim::Extent::all && claim->outcomes != permitted ? Fit
 Expectation::Expectation(Scenario const& scenario) {
     RoutingProcess process(scenario);
     met_ = readings_met(process);
-for (auto const answers : combinations_of(met_)) {
+    for (auto const answers : combinations_of(met_)) {
         auto permitted = answer(process, profile_of(answers), OtherReadings::left_out).permitted;
         auto set = canonical_set(permitted);
         combinations_.push_back({answers, std::move(permitted), std::move(set)});
@@ -69,12 +70,12 @@ Expectation::Under const& Expectation::under(Answers answers) const {
 std::vector<Outcome> const& Expectation::permitted(Answers answers) const { return under(answers).permitted; }
 
 bool Expectation::is_right(Response const& response, Answers answers) const {
-return fit_of(claim_of(response), under(answers).canonical) == Fit::right;
+    return fit_of(claim_of(response), under(answers).canonical) == Fit::right;
 }
 
 ReadingFit Expectation::fit(Response const& response) const {
-auto const claim = claim_of(response);
-return {met_, [&](Answers answers) { return fit_of(claim, under(answers).canonical); }};
+    auto const claim = claim_of(response);
+    return {met_, [&](Answers answers) { return fit_of(claim, under(answers).canonical); }};
 }
 
 }  // namespace ssbroute::conformance

@@ -28,7 +28,9 @@ public:
     [[nodiscard]] ReadingFit fit(Response const& response) const;
     /// Nothing where the answer tells nothing: it is right whatever is followed, or wrong whatever is
     /// followed.
-    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const { return fit(response).evidence(); }
+    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const {
+        return fit(response).evidence();
+    }
 
 private:
     struct Under {

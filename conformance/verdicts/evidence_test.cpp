@@ -83,12 +83,14 @@ TEST(Expectation, NamesTheNearestReadings) {
     ASSERT_TRUE(needed);
     EXPECT_EQ(text(*needed), "absent-service-incoming=delay");
     // What is preferred need not be named.
-    EXPECT_EQ(expectation.fit(says(Delay{})).nearest(Fit::right, {}, absent_incoming), (PartialProfile{0, 0}));
+    EXPECT_EQ(expectation.fit(says(Delay{})).nearest(Fit::right, {}, absent_incoming),
+              (PartialProfile{0, 0}));
     // Nor can what is declared otherwise help.
     EXPECT_EQ(expectation.fit(says(Delay{})).nearest(Fit::right, {absent_incoming, 0}, 0), std::nullopt);
     EXPECT_EQ(expectation.fit(says(Deliver{"X"})).nearest(Fit::right, {}, 0), std::nullopt);
     // A declared reading that the case does not meet does not matter.
-    EXPECT_EQ(expectation.fit(says(Drop{})).nearest(Fit::right, {absent_outgoing, absent_outgoing}, absent_outgoing),
+    EXPECT_EQ(expectation.fit(says(Drop{}))
+                  .nearest(Fit::right, {absent_outgoing, absent_outgoing}, absent_outgoing),
               (PartialProfile{0, 0}));
 }
 

@@ -1,10 +1,10 @@
 // Failures that are known, so that a run tells only of changes.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
-#include <optional>
-#include <map>
 #include <vector>
 
 #include "conformance/reports/report.hpp"
@@ -19,16 +19,17 @@ struct KnownFailure {
     Verdict verdict;
     /// An id; of `unsupported` a glob for ids.
     std::string cases;
-/// The suite of the last `complete` line above it. Only that suite can tell that the case no longer exists.
-std::optional<Suite> section = std::nullopt;
+    /// The suite of the last `complete` line above it. Only that suite can tell that the case no longer
+    /// exists.
+    std::optional<Suite> section = std::nullopt;
 };
 
 struct KnownFailures {
     std::string file;
     std::vector<KnownFailure> failures;
-/// The suites that have a line `complete SUITE`, with its number: all their unsupported cases are listed.
-std::map<Suite, std::size_t> complete = {};
-std::vector<std::string> lines = {};
+    /// The suites that have a line `complete SUITE`, with its number: all their unsupported cases are listed.
+    std::map<Suite, std::size_t> complete = {};
+    std::vector<std::string> lines = {};
 };
 
 /// Every id of the corpus and of the other suites, whether it is run or not.

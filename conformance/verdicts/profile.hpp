@@ -2,10 +2,10 @@
 #pragma once
 
 #include <array>
+#include <bit>
 #include <cstdint>
 #include <string>
 #include <variant>
-#include <bit>
 #include <vector>
 
 #include "conformance/verdicts/evidence.hpp"
@@ -43,9 +43,11 @@ using Finding = std::variant<NotSeen, Follows, Inconsistent>;
 struct ReadingProfile {
     std::array<Finding, all_readings.size()> findings;
 
-static std::size_t place_of(Answers mask) { return static_cast<std::size_t>(std::countr_zero(mask)); }
-[[nodiscard]] Finding const& of(AnyReading const& reading) const { return findings[place_of(reading.mask)]; }
-[[nodiscard]] Finding const& of(Reading reading) const { return findings[place_of(bit(reading))]; }
+    static std::size_t place_of(Answers mask) { return static_cast<std::size_t>(std::countr_zero(mask)); }
+    [[nodiscard]] Finding const& of(AnyReading const& reading) const {
+        return findings[place_of(reading.mask)];
+    }
+    [[nodiscard]] Finding const& of(Reading reading) const { return findings[place_of(bit(reading))]; }
     [[nodiscard]] bool is_consistent() const;
 };
 

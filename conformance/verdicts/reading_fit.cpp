@@ -47,7 +47,7 @@ Answers readings_that_matter(std::vector<Trial> const& trials) {
 }  // namespace
 
 std::vector<Answers> combinations_of(Answers met) {
-    std::vector<Answers> all = {0};
+    std::vector<Answers> all(1);
     while (all.back() != met) all.push_back(((all.back() | ~met) + 1) & met);
     return all;
 }
@@ -65,12 +65,14 @@ ReadingFit ReadingFit::explore(std::function<Fit(delivery::ProfileOverTime const
     return {readings_that_matter(trials), look_up};
 }
 
-std::optional<PartialProfile> ReadingFit::nearest(Fit least, PartialProfile const& declared, Answers preferred) const {
+std::optional<PartialProfile> ReadingFit::nearest(Fit least, PartialProfile const& declared,
+                                                  Answers preferred) const {
     std::optional<PartialProfile> best;
     for (auto const& [answers, fit] : fits_) {
         if (fit < least || declared.conflicts_with({met_, answers}) != 0) continue;
         auto const differing = (answers ^ preferred) & met_;
-        if (!best || std::popcount(differing) < std::popcount(best->fixed)) best = PartialProfile{differing, answers & differing};
+        if (!best || std::popcount(differing) < std::popcount(best->fixed))
+            best = PartialProfile{differing, answers & differing};
     }
     return best;
 }

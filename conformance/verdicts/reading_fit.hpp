@@ -37,7 +37,8 @@ public:
     static ReadingFit explore(std::function<Fit(delivery::ProfileOverTime const&)> const& fit_under);
 
     /// The fewest changes to `preferred` that agree with `declared` and give at least this fit.
-    [[nodiscard]] std::optional<PartialProfile> nearest(Fit least, PartialProfile const& declared, Answers preferred) const;
+    [[nodiscard]] std::optional<PartialProfile> nearest(Fit least, PartialProfile const& declared,
+                                                        Answers preferred) const;
     /// Nothing if the response is right under all readings, or under none.
     [[nodiscard]] std::optional<Evidence> evidence() const;
 

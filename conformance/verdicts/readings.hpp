@@ -22,7 +22,9 @@ struct AnyReading {
     std::string_view id;
     std::array<std::string_view, 2> answers;
 
-    [[nodiscard]] std::string_view answer_in(Answers given) const { return answers[(given & mask) != 0 ? 1 : 0]; }
+    [[nodiscard]] std::string_view answer_in(Answers given) const {
+        return answers[(given & mask) != 0 ? 1 : 0];
+    }
 };
 
 /// In the order of spec/readings.md, which is also the order of their bits.
@@ -30,7 +32,8 @@ inline constexpr auto all_readings = [] {
     std::array<AnyReading, readings.size() + delivery::readings_over_time.size()> all{};
     std::size_t next = 0;
     for (auto const& one : readings) all[next++] = {bit(one.reading), one.id, one.answers};
-    for (auto const& one : delivery::readings_over_time) all[next++] = {bit(one.reading), one.id, one.answers};
+    for (auto const& one : delivery::readings_over_time)
+        all[next++] = {bit(one.reading), one.id, one.answers};
     return all;
 }();
 inline constexpr std::span<AnyReading const> decision_readings{all_readings.data(), readings.size()};

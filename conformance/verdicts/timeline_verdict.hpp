@@ -16,7 +16,8 @@ ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& respo
 
 /// A history conforms if the case lists it, apart from order and timing that no document prescribes.
 /// `golden` is the case `under` the declared readings.
-Judgement judge(formats::GoldenTimeline const& golden, Response const& response, PartialProfile const& declared = {});
+Judgement judge(formats::GoldenTimeline const& golden, Response const& response,
+                PartialProfile const& declared = {});
 Judgement judge(formats::GoldenTimeline const& golden, Fault const& fault);
 
 }  // namespace ssbroute::conformance

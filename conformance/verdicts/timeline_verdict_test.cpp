@@ -61,8 +61,8 @@ TEST(TimelineVerdict, APartOfASetIsIncomplete) {
 }
 
 TEST(TimelineVerdict, AProfileExcludesTheListOfAnotherReading) {
-PartialProfile const declared{bit(delivery::ReadingOverTime::both_claim), 0};
-EXPECT_EQ(judge(under(declared, golden()), OneHistory{errs}, declared).verdict, Verdict::violates);
+    PartialProfile const declared{bit(delivery::ReadingOverTime::both_claim), 0};
+    EXPECT_EQ(judge(under(declared, golden()), OneHistory{errs}, declared).verdict, Verdict::violates);
 }
 
 TEST(TimelineVerdict, AViolationIsToldWithItsPlaceAndWhatIsPermittedThere) {

@@ -29,8 +29,7 @@ std::string expected(GoldenCase const& golden) {
 Answers answers_in(Deviations deviations) {
     Answers result = 0;
     for (auto const& reading : readings)
-        if (deviations.contains(reading.reading))
-            result |= bit(reading.reading);
+        if (deviations.contains(reading.reading)) result |= bit(reading.reading);
     return result;
 }
 
@@ -48,8 +47,9 @@ std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& r
 Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
                       PartialProfile const& declared, Response const& response,
                       std::string const& explanation) {
-if (auto const needed = listed(golden, response)) return contested_under(*needed, explanation);
-return judge_by_readings(expectation.fit(response), declared, explanation).value_or(Judgement{Verdict::violates, explanation + "; permitted under no reading"});
+    if (auto const needed = listed(golden, response)) return contested_under(*needed, explanation);
+    return judge_by_readings(expectation.fit(response), declared, explanation)
+        .value_or(Judgement{Verdict::violates, explanation + "; permitted under no reading"});
 }
 
 Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation,
@@ -104,19 +104,24 @@ std::optional<Verdict> verdict_with_id(std::string_view wanted) {
 }
 
 Judgement contested_under(PartialProfile const& needed, std::string const& explanation) {
-return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(needed))};
+    return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(needed))};
 }
 
-std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared, std::string const& explanation) {
-if (auto const needed = fit.nearest(Fit::right, declared, declared.answers)) {
-if (needed->fixed != 0) return contested_under(*needed, explanation);
-return Judgement{Verdict::violates, explanation + "; the oracle permits it, the case does not"};
-}
-if (auto const needed = fit.nearest(Fit::part, declared, declared.answers))
-return Judgement{Verdict::incomplete, fmt::format("{}; a part of what is permitted under {}", explanation, needed->fixed == 0 ? "the same readings" : text(*needed))};
-if (auto const excluded = fit.nearest(Fit::right, {}, declared.answers))
-return Judgement{Verdict::violates, fmt::format("{}; permitted only under {}, and the profile declares {}", explanation, text(*excluded), text(declared))};
-return std::nullopt;
+std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared,
+                                           std::string const& explanation) {
+    if (auto const needed = fit.nearest(Fit::right, declared, declared.answers)) {
+        if (needed->fixed != 0) return contested_under(*needed, explanation);
+        return Judgement{Verdict::violates, explanation + "; the oracle permits it, the case does not"};
+    }
+    if (auto const needed = fit.nearest(Fit::part, declared, declared.answers))
+        return Judgement{Verdict::incomplete,
+                         fmt::format("{}; a part of what is permitted under {}", explanation,
+                                     needed->fixed == 0 ? "the same readings" : text(*needed))};
+    if (auto const excluded = fit.nearest(Fit::right, {}, declared.answers))
+        return Judgement{Verdict::violates,
+                         fmt::format("{}; permitted only under {}, and the profile declares {}", explanation,
+                                     text(*excluded), text(declared))};
+    return std::nullopt;
 }
 
 GoldenCase under(PartialProfile const& declared, GoldenCase golden) {

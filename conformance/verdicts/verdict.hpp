@@ -52,7 +52,8 @@ struct Judgement {
 /// The verdict for a response that needs these readings.
 Judgement contested_under(PartialProfile const& needed, std::string const& explanation);
 /// Judges a response that the case does not list. Nothing if no reading permits it.
-std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared, std::string const& explanation);
+std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared,
+                                           std::string const& explanation);
 
 /// The case with what the oracle permits, and by which rules, if these readings are followed.
 formats::GoldenCase under(PartialProfile const& declared, formats::GoldenCase golden);

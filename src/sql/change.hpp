@@ -79,9 +79,9 @@ struct ChangeOwner {
     std::string database;
 };
 
-using Change = std::variant<CreateRoute, AlterRoute, DropRoute, EnableBroker, NewBroker, CreateEndpoint,
-                            StartEndpoint, EnableForwarding, EnableQueue, AddContract, CreateMasterKey,
-                            SetTrustworthy, ChangeOwner>;
+using Change =
+    std::variant<CreateRoute, AlterRoute, DropRoute, EnableBroker, NewBroker, CreateEndpoint, StartEndpoint,
+                 EnableForwarding, EnableQueue, AddContract, CreateMasterKey, SetTrustworthy, ChangeOwner>;
 
 /// The statement alone, without USE or a guard. LIFETIME counts from `now`.
 std::string statement(Change const& change, UtcTime now);

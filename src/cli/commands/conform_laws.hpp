@@ -10,6 +10,7 @@
 namespace ssbroute::cli {
 
 ExitStatus check_laws(std::vector<std::string> const& implementations,
-                      conformance::Implementation::Limits limits, bool is_strict, conformance::Stop const& stop);
+                      conformance::Implementation::Limits limits, bool is_strict,
+                      conformance::Stop const& stop);
 
 }  // namespace ssbroute::cli

@@ -20,7 +20,7 @@ void HistoryOptions::add_to(CLI::App& command) {
 
 Expected<delivery::ProfileOverTime> HistoryOptions::profile() const {
     delivery::ProfileOverTime profile;
-delivery::ReadingSet fixed = 0;
+    delivery::ReadingSet fixed = 0;
     QuestionOptions of_decisions;
     for (auto const& text : fixed_readings) {
         auto const equals = text.find('=');
@@ -34,8 +34,9 @@ delivery::ReadingSet fixed = 0;
             return tl::unexpected(
                 Error{"--reading " + text,
                       fmt::format("expected one of {}", fmt::join(delivery::entry(*reading).answers, ", "))});
-if ((fixed & bit(*reading)) != 0 && profile.answer(*reading) != *answer) return tl::unexpected(Error{"--reading " + text, "this reading already has another answer"});
-fixed |= bit(*reading);
+        if ((fixed & bit(*reading)) != 0 && profile.answer(*reading) != *answer)
+            return tl::unexpected(Error{"--reading " + text, "this reading already has another answer"});
+        fixed |= bit(*reading);
         profile.prefer(*reading, *answer);
     }
     auto decision = of_decisions.profile();

@@ -114,27 +114,29 @@ using ReadingSet = std::uint32_t;
 static_assert(readings.size() + readings_over_time.size() <= 32);
 
 constexpr ReadingSet bit(Reading reading) { return ReadingSet{1} << static_cast<std::size_t>(reading); }
-constexpr ReadingSet bit(ReadingOverTime reading) { return ReadingSet{1} << (readings.size() + static_cast<std::size_t>(reading)); }
+constexpr ReadingSet bit(ReadingOverTime reading) {
+    return ReadingSet{1} << (readings.size() + static_cast<std::size_t>(reading));
+}
 
 /// An answer for each reading, of a decision and over time. By default the documents' preferred ones. A
 /// question has one answer throughout a history.
 struct ProfileOverTime {
     Profile decision = {};
     std::array<AnswerNumber, readings_over_time.size()> over_time = {};
-/// If set, collects the readings that `answer` is asked for.
-ReadingSet* consulted = nullptr;
+    /// If set, collects the readings that `answer` is asked for.
+    ReadingSet* consulted = nullptr;
 
     void prefer(ReadingOverTime reading, AnswerNumber answer) {
         over_time[static_cast<std::size_t>(reading)] = answer;
     }
-[[nodiscard]] AnswerNumber answer(Reading reading) const {
-if (consulted != nullptr) *consulted |= bit(reading);
-return decision.preferred(reading);
-}
-[[nodiscard]] AnswerNumber answer(ReadingOverTime reading) const {
-if (consulted != nullptr) *consulted |= bit(reading);
-return over_time[static_cast<std::size_t>(reading)];
-}
+    [[nodiscard]] AnswerNumber answer(Reading reading) const {
+        if (consulted != nullptr) *consulted |= bit(reading);
+        return decision.preferred(reading);
+    }
+    [[nodiscard]] AnswerNumber answer(ReadingOverTime reading) const {
+        if (consulted != nullptr) *consulted |= bit(reading);
+        return over_time[static_cast<std::size_t>(reading)];
+    }
     /// By type: `profile.answer<BothClaim>() == BothClaim::either`.
     template <typename Answer>
     [[nodiscard]] Answer answer() const {

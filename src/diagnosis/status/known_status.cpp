@@ -217,7 +217,8 @@ std::string summarize_status(std::string_view transmission_status) {
     auto const* status = known_status(transmission_status);
     auto const* inner = inner_error(transmission_status);
     if (status == nullptr && inner == nullptr) return {};
-    auto const meaning = inner != nullptr ? inner->meaning : status->meaning;
+    auto meaning = status != nullptr ? status->meaning : std::string_view();
+    if (inner != nullptr) meaning = inner->meaning;
     std::vector<std::string> numbers;
     if (inner != nullptr && inner->number) numbers.push_back(fmt::format("error {}", *inner->number));
     if (status != nullptr && status->number) numbers.push_back(fmt::format("message {}", *status->number));

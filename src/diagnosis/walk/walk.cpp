@@ -61,9 +61,9 @@ private:
             on_path_.insert(server);
         }
         auto const first = walk_.hops.size();
+        auto const scenario = Scenario::create(estate_.routing(server), std::move(message), estate_.now());
         auto decisions =
-            Scenario::create(estate_.routing(server), std::move(message), estate_.now())
-                .and_then([&](Scenario const& one) { return permitted_decisions(one, limits_); });
+            scenario.and_then([&](Scenario const& one) { return permitted_decisions(one, limits_); });
         if (decisions) {
             for (auto& decision : *decisions) follow({server, previous, std::move(decision)});
         } else {

@@ -64,6 +64,7 @@ struct RoleFinder {
 
 Teardown closing_teardown(std::vector<Parsed> const& batches) {
     Teardown teardown;
+    // NOLINTNEXTLINE(modernize-loop-convert): Emscripten has no std::views::reverse.
     for (auto batch = batches.rbegin(); batch != batches.rend(); ++batch) {
         if (batch->rejected_at) continue;
         for (auto one = batch->statements.rbegin(); one != batch->statements.rend(); ++one) {
