@@ -110,14 +110,19 @@ private:
         return gains_destination ? harm_to_senders(service) : std::nullopt;
     }
 
-    // A new destination needs a return route to every service that the old ones can answer.
+    // A new destination needs a return route to every sender that the old ones can answer. A service in
+    // several databases is taken to be a load-balanced target, unless some message comes from it.
     [[nodiscard]] std::optional<Harm> harm_to_senders(ServiceName const& service) const {
-        for (ServerId id = 0; id < before_.size(); ++id)
-            for (auto const& database : before_.routing(id).databases())
-                for (auto const* sender : user_services(database))
-                    if (auto harm =
-                            harm_to({id, {database.name, SentBy::initiator, service}, *sender}, after_))
-                        return harm;
+        std::set<ServiceName> senders;
+        for (auto const& one : before_.index().conversations)
+            if (one.from_service) senders.insert(*one.from_service);
+        for (auto const& [name, sites] : before_.index().services)
+            if (sites.size() == 1) senders.emplace(name);
+        for (auto const& sender : senders)
+            for (auto const& site : before_.sites_with(sender))
+                if (auto harm =
+                        harm_to({site.server, {site.database, SentBy::initiator, service}, sender}, after_))
+                    return harm;
         return std::nullopt;
     }
 
