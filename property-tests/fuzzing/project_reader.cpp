@@ -28,7 +28,7 @@ extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size
         {"Sales/Broker/Service.sql", "CREATE SERVICE S ON QUEUE Q"},
         {"Core/Core.sqlproj", R"(<Project Sdk="Microsoft.Build.Sql"/>)"},
         {"Core/Queue.sql", "CREATE QUEUE Q"}};
-    for (auto& file : files) file.folder = ".";
+    for (auto& file : files) file.folder = std::string(".");
     auto const result = result_of(files);
     std::reverse(files.begin(), files.end());
     fuzzing::expect(result_of(files) == result, "the same result in any order");

@@ -467,7 +467,7 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     grep -q 'data-outcome="send"' drawn.svg
     refused "--case rules/matching/absent: no such case" \
         ssbroute decide --case rules/matching/absent group.json
-    refused "--case send: expected the id of a case" ssbroute decide --case send send.json
+    refused "--case send: no such case" ssbroute decide --case send send.json
 }
 
 @test "--diagram - prints only the picture" {

@@ -133,8 +133,8 @@ TEST(Comparison, WhoSendsAMessageIsToldWhereItMatters) {
 }
 
 TEST(Comparison, AnIdentifierThatADatabaseGetsShowsForRepliesAlso) {
-    auto const here = [](std::string guid) {
-        return instance().in({database("Parts").identified_by(std::move(guid)).offering({"Stock"})});
+    auto const here = [](std::string given) {
+        return instance().in({database("Parts").identified_by(std::move(given)).offering({"Stock"})});
     };
     // LOCATE-1, LOCATE-4: what has no identifier here is dropped.
     EXPECT_THAT(
