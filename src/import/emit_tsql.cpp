@@ -208,12 +208,11 @@ void InstanceWriter::write_route(sql::CreateRoute const& change) {
         leave_out(fmt::format("route '{}' expires at {}, beyond the maximum LIFETIME", route.name,
                               route.lifetime->text()));
     auto const statement = sql::statement(change, now_);
-    auto const violations = refusals(definition_of(route));
-    if (violations.empty() && !sql::has_placeholder(change)) return script_.add(statement);
-    leave_out(violations.empty()
-                  ? fmt::format("route '{}' needs a broker GUID that was not given", route.name)
-                  : fmt::format("SQL Server rejects route '{}' ({}: {})", route.name,
-                                id(violations.front().rule), violations.front().message));
+    for (auto const& violation : refusals(definition_of(route)))
+        script_.comment(fmt::format("SQL Server rejects the next statement ({}: {}).", id(violation.rule),
+                                    violation.message));
+    if (!sql::has_placeholder(change)) return script_.add(statement);
+    leave_out(fmt::format("route '{}' needs a broker GUID that was not given", route.name));
     script_.commented_out([&] { script_.add(statement); });
 }
 

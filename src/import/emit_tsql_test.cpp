@@ -194,12 +194,13 @@ TEST(WriteTsql, SeveralInstancesComeBack) {
     expect_to_come_back(import.instances);
 }
 
-TEST(WriteTsql, ARouteThatTheServerRejectsIsCommentedOut) {
+TEST(WriteTsql, ARouteThatTheServerRejectsIsKeptWithAWarning) {
     auto const instances = instance_of({test::database("msdb").routing_by(
         {local, test::route("R").to("X").at("nowhere").mirrored_at("LOCAL")})});
     auto const script = write_tsql(instances, now);
-    EXPECT_THAT(script.left_out, ElementsAre(HasSubstr("DEFINE-")));
-    EXPECT_THAT(script.text, HasSubstr("-- CREATE ROUTE R "));
+    EXPECT_TRUE(script.left_out.empty());
+    EXPECT_THAT(script.text, HasSubstr("-- SQL Server rejects the next statement (DEFINE-"));
+    EXPECT_THAT(script.text, HasSubstr("\nCREATE ROUTE R "));
 }
 
 TEST(WriteTsql, WhatTsqlCannotSayIsLeftOutAndTold) {
