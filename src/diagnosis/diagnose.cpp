@@ -112,6 +112,10 @@ private:
             found.kind = Kind::reported_by_the_server;
             found.message = std::move(meaning.sentence);
             found.advice = std::move(meaning.advice);
+            if (is_blank && trip_.walks.size() > 1 && open_questions(estate_, conversation_, trip_).empty())
+                found.advice =
+                    "The routes work in both directions. If it keeps waiting, check the SEND permission on "
+                    "the target service, the certificates and the firewalls.";
             // The status was written before the fixes, so it may no longer apply.
             if (!is_blank) found.severity = question_.after_fixes ? Severity::warning : Severity::error;
         }

@@ -7,6 +7,7 @@
 
 #include "cli/text/output.hpp"
 #include "diagnosis/estate/simulated_network.hpp"
+#include "import/recogniser.hpp"
 #include "json/golden_timeline_json.hpp"
 #include "json/object_reader.hpp"
 #include "json/timeline_json.hpp"
@@ -19,6 +20,11 @@ using formats::Json;
 bool begins_as_object(std::string const& text) {
     auto const first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
     return first != std::string::npos && text[first] == '{';
+}
+
+bool is_export(formats::Source const& source) {
+    auto const recognised = formats::recognise(source);
+    return recognised && std::holds_alternative<formats::Tables>(recognised->content);
 }
 
 // What `import` prints has instances, too, and nothing that only a timeline has.
@@ -77,14 +83,11 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
     auto const all = import.sources();
     if (!all) return tl::unexpected(all.error());
     auto const& sources = all->front().sources;
-    if (sources.size() == 1 && import.files_of_instances.empty() && begins_as_object(sources.front().text)) {
+    if (sources.size() == 1 && import.files_of_instances.empty() && begins_as_object(sources.front().text) &&
+        !is_export(sources.front())) {
         auto const document = formats::parse_json(sources.front().text);
-        // sqlcmd breaks a JSON export into lines, which only the importer can join.
-        bool const is_export = sources.front().text.find("\"sys") < sources.front().text.find(':');
-        if (!document && !is_export)
-            return tl::unexpected(formats::in_source(sources.front(), document.error()));
-        if (!is_export && is_timeline(*document))
-            return timelines_in(*document, {sources.front().name, ""}, in_cases);
+        if (!document) return tl::unexpected(formats::in_source(sources.front(), document.error()));
+        if (is_timeline(*document)) return timelines_in(*document, {sources.front().name, ""}, in_cases);
     }
     return network(*all).map([](delivery::Timeline timeline) {
         return std::vector{NamedTimeline{"", "", std::move(timeline)}};

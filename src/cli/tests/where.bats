@@ -436,3 +436,14 @@ guide=$BATS_TEST_DIRNAME/../../../docs/guide
         [[ $output == *deliver* && $output != *00000000-* ]]
     done
 }
+
+@test "trace-route reads a single export" {
+    run -1 ssbroute trace-route "$guide/exports/sales01.json"
+    contains "message: waiting"
+}
+
+@test "a blank status is not blamed on a return route that works" {
+    where --fix fix.sql "$guide/exports"
+    where --check "$guide/exports" fix.sql
+    contains "cannot tell" "work in both directions"
+}
