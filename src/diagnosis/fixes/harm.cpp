@@ -26,9 +26,11 @@ struct Arrivals {
     std::set<Address> exits;
 };
 
+// A message that waits for dynamic routing is expected to arrive too.
 bool arrives(Walk const& walk) {
     return !walk.is_blocked() && any_of(walk.hops, [](Hop const& hop) {
-        return hop.ending == Ending::delivered || hop.ending == Ending::leaves;
+        return hop.ending == Ending::delivered || hop.ending == Ending::leaves ||
+               hop.decision.last_rule == Rule::match_4;
     });
 }
 

@@ -70,6 +70,24 @@ TEST_F(Fixes, ANewDestinationGetsTheReturnRoutesOfOtherSenders) {
     EXPECT_THAT(fixes(), MatchesRegex("shop: CREATE ROUTE To_Stock.*\nwest: CREATE ROUTE To_Billing.*"));
 }
 
+// A LOCAL route (MATCH-2) would keep dialogs with the remote database from reaching dynamic routing
+// (MATCH-4).
+TEST_F(Fixes, ALocalRouteDoesNotStrandDynamicallyRoutedDialogs) {
+    sales.services.emplace_back("Stock");
+    sales.routes = {route("Dynamic").to(dynamic_routing_service)};
+    other_conversations = {order};
+    other_conversations[0].message.to_broker_instance.emplace(guid_2);
+    EXPECT_NE(diagnosis::diagnose(estate(), {.after_fixes = true})->answers.at(1).verdict,
+              diagnosis::Verdict::blocked);
+}
+
+TEST_F(Fixes, AnotherPortOfTheSendingComputerMayBeAnotherInstance) {
+    sales.services.emplace_back("Stock");
+    sales.routes = {route_via("Stock", "").at("TCP://shop:4023")};
+    EXPECT_EQ(fixes(), "");
+    EXPECT_THAT(fixes(Grade::your_decision), HasSubstr("TCP://shop:4022"));
+}
+
 TEST_F(Fixes, ARouteThatAnotherConversationUsesIsNotRenamed) {
     hosts.erase("depot");
     sales.routes = {route_via("stock", "depot")};

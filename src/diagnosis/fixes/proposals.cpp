@@ -181,7 +181,8 @@ sql::Fix correct_address(TripHop const& at) {
                [](HostMatch const& match) { return !match.has_port; });
     bool const may_be_other_instance = at.hop.ending == Ending::wrong_port &&
                                        host_and_port(link.address.text()).port != database_engine_port &&
-                                       (destinations.is_guess || destinations.sites.empty());
+                                       (destinations.is_guess || destinations.sites.empty() ||
+                                        (link.to && link.to->server == at.hop.server));
     if (replicas_differ)
         leave_to_user(fix, "The replicas listen on different ports, so this breaks again after a failover.");
     else if (may_be_other_instance)

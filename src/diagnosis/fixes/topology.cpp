@@ -139,6 +139,12 @@ bool acts_as_forwarder(TripHop const& at, ServerId server) {
     if (instance.message_forwarding() == MessageForwarding::enabled) return true;
     if (!is_one_of(server, at.estate.index().forwarders)) return false;
     // With forwarding off, network routes in msdb may exist only for msdb's own messages.
+    auto const& index = at.estate.index();
+    if (any_of(values_of(index.conversations_to, at.service().text()), [&](std::size_t one) {
+            return index.conversations[one].server == server &&
+                   index.conversations[one].message.origin_database == "msdb";
+        }))
+        return false;
     auto const& from = at.conversation.from_service;
     return forwards_service(at.estate, server, at.conversation.message.to_service_name) ||
            (from && forwards_service(at.estate, server, *from)) ||

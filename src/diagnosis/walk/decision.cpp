@@ -16,9 +16,10 @@ public:
         auto& lookup = decision_.lookup;
         decision_.last_rule = step.rule;
         if (auto const* found = std::get_if<TableFound>(&step.finding)) lookup.table = found->database.name;
-        // The route that MATCH-6 makes up has no name.
+        // The route that MATCH-6 makes up is LOCAL and has no name.
         auto const* chosen = std::get_if<RouteChosen>(&step.finding);
-        if (chosen != nullptr && !chosen->route.name.empty()) lookup.route = chosen->route;
+        if (chosen != nullptr && !(chosen->route.name.empty() && chosen->route.address.is_local()))
+            lookup.route = chosen->route;
         if (step.rule >= Rule::match_4 && step.rule <= Rule::match_7) lookup.is_unnamed = true;
         if (step.rule == Rule::loop_1) decision_.looped = std::exchange(lookup, {});
     }
