@@ -28,11 +28,11 @@ bool is_export(formats::Source const& source) {
 }
 
 // What `import` prints has instances, too, and nothing that only a timeline has.
-bool is_timeline(Json const& document) {
+bool is_timeline(Json const& document, formats::Source const& source) {
     if (!document.is_object()) return false;
     auto const has = [&](char const* member) { return document.contains(member); };
-    bool const is_import = has("instances") && !has("start") && !has("events") && !has("conversations");
-    return !is_import && !has("instance") && !has("databases");
+    if (has("timeline") || has("start") || has("events") || has("conversations")) return true;
+    return !has("instances") && !has("instance") && !has("databases") && !is_export(source);
 }
 
 Expected<std::vector<NamedTimeline>> timelines_in(Json const& document, formats::Source const& source,
@@ -83,11 +83,13 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
     auto const all = import.sources();
     if (!all) return tl::unexpected(all.error());
     auto const& sources = all->front().sources;
-    if (sources.size() == 1 && import.files_of_instances.empty() && begins_as_object(sources.front().text) &&
-        !is_export(sources.front())) {
+    if (sources.size() == 1 && import.files_of_instances.empty() && begins_as_object(sources.front().text)) {
         auto const document = formats::parse_json(sources.front().text);
-        if (!document) return tl::unexpected(formats::in_source(sources.front(), document.error()));
-        if (is_timeline(*document)) return timelines_in(*document, {sources.front().name, ""}, in_cases);
+        // sqlcmd breaks an export into lines, so it need not be valid JSON.
+        if (!document && !is_export(sources.front()))
+            return tl::unexpected(formats::in_source(sources.front(), document.error()));
+        if (document && is_timeline(*document, sources.front()))
+            return timelines_in(*document, {sources.front().name, ""}, in_cases);
     }
     return network(*all).map([](delivery::Timeline timeline) {
         return std::vector{NamedTimeline{"", "", std::move(timeline)}};
