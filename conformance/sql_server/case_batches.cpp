@@ -39,8 +39,7 @@ public:
         script_.add("DECLARE @dialog uniqueidentifier, @conversation uniqueidentifier;");
         script_.add("DECLARE @databases nvarchar(max), @events nvarchar(max), @error nvarchar(max);");
         script_.add("BEGIN TRY");
-        auto const scenario_text = formats::to_line(golden.scenario_json);
-        check_encoding(scenario_text);
+        check_encoding(golden);
         set_up();
         begin_dialog();
         send_and_read();
@@ -75,7 +74,8 @@ private:
         script_.add(fmt::format("EXEC ({});", tsql_string(statement)));
     }
 
-    void check_encoding(std::string_view scenario) {
+    void check_encoding(formats::GoldenCase const& golden) {
+        auto const scenario = formats::to_line(golden.scenario_json);
         if (std::any_of(scenario.begin(), scenario.end(), [](unsigned char c) { return c >= 0x80; }))
             script_.add_if("UNICODE(N'é') <> 233", raise_error("The script was not read as UTF-8."));
     }

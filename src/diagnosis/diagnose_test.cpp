@@ -148,6 +148,7 @@ TEST_F(Diagnose, BlamesTheRoute) {
 TEST_F(Diagnose, DynamicRoutingShadowsOnlyALocalService) {
     sales.routes = {route("Dynamic").to(dynamic_routing_service)};
     EXPECT_EQ(result(), "cannot tell; waiting-for-dynamic-routing shop");
+    parts.services.clear();
     hosts["shop"].databases["Local"] = {guid_3, {"Stock"}};
     EXPECT_EQ(result(), "blocked; hidden-by-dynamic-routing shop Dynamic");
 }
