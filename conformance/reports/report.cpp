@@ -202,7 +202,7 @@ Expected<Report> merge(std::vector<Report> shards) {
             return tl::unexpected(
                 Error{"", fmt::format("these reports are not from the same run: {} differs", what)});
         if (!numbers.insert(one->shard.number).second)
-            return tl::unexpected(Error{"", fmt::format("expected shard {} once", one->shard.number)});
+            return tl::unexpected(Error{"", fmt::format("shard {} was given twice", one->shard.number)});
         if (one->ending == Ending::interrupted) result.ending = Ending::interrupted;
         result.selected += one->selected;
         result.is_strict = result.is_strict || one->is_strict;
@@ -212,14 +212,12 @@ Expected<Report> merge(std::vector<Report> shards) {
     }
     for (std::size_t number = 1; number <= result.shard.of; ++number)
         if (!numbers.contains(number))
-            return tl::unexpected(
-                Error{"", fmt::format("expected shard {}/{}, found none", number, result.shard.of)});
+            return tl::unexpected(Error{"", fmt::format("shard {}/{} is missing", number, result.shard.of)});
     std::sort(result.cases.begin(), result.cases.end(),
               [](CaseReport const& a, CaseReport const& b) { return a.position < b.position; });
     for (std::size_t i = 1; i < result.cases.size(); ++i)
         if (result.cases[i - 1].id == result.cases[i].id)
-            return tl::unexpected(
-                Error{"", fmt::format("expected each case once, found {} twice", result.cases[i].id)});
+            return tl::unexpected(Error{"", fmt::format("duplicate case {}", result.cases[i].id)});
     result.shard = {};
     return result;
 }

@@ -95,7 +95,7 @@ std::string Process::end() {
         read_errors();
     }
     auto const how = child_.end();
-    return ended ? how : "had not ended and was killed";
+    return ended ? how : "did not exit and was killed";
 }
 
 }  // namespace ssbroute::conformance

@@ -62,7 +62,7 @@ TEST_F(ProcessTest, ALineCanBeTooLong) {
 TEST_F(ProcessTest, TimesOut) {
     auto process = Process::start("sleep 100").value();
     EXPECT_EQ(read(process, milliseconds(30)), Waited::timed_out);
-    EXPECT_EQ(process.end(), "had not ended and was killed");
+    EXPECT_EQ(process.end(), "did not exit and was killed");
 }
 
 TEST_F(ProcessTest, StopsWhenAsked) {

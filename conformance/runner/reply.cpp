@@ -46,8 +46,7 @@ Expected<Response> read_set(ObjectReader& reader) {
     auto const add = [&](std::string_view list, std::vector<Outcome> const& found) {
         for (std::size_t i = 0; i < found.size(); ++i)
             if (!seen.insert(canonical(found[i])).second)
-                reader.fail(
-                    {fmt::format("/{}/{}", list, i), "expected each outcome once, found it repeated"});
+                reader.fail({fmt::format("/{}/{}", list, i), "duplicate outcome"});
     };
     add("permitted", outcomes);
     add("contested", contested);
@@ -61,8 +60,7 @@ Expected<Response> read_all_histories(ObjectReader& reader) {
         reader.fail({"/histories", "expected at least one history, found none"});
     for (auto one = histories.begin(); one != histories.end(); ++one)
         if (std::find(histories.begin(), one, *one) != one)
-            reader.fail({fmt::format("/histories/{}", one - histories.begin()),
-                         "expected each history once, found it repeated"});
+            reader.fail({fmt::format("/histories/{}", one - histories.begin()), "duplicate history"});
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return AllHistories{std::move(histories)};
 }
@@ -94,7 +92,7 @@ Expected<Reply> read_reply(Json const& value, Subject subject) {
     auto id = reader.made("id", may_lack_id ? reader.find("id") : reader.require("id"), read_id);
     if (std::count_if(kinds.begin(), kinds.end(), is) != 1)
         reader.fail({"", fmt::format("expected one of {}", fmt::join(kinds, ", "))});
-    if (is("contested") && !is("permitted")) reader.fail({"/contested", "expected only beside permitted"});
+    if (is("contested") && !is("permitted")) reader.fail({"/contested", "not allowed without 'permitted'"});
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
     auto response = read_response(reader);

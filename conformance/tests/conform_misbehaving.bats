@@ -93,7 +93,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 
 @test "crash by a signal" {
     judged 1 "exec $misbehaving signal"
-    shows 'ended by signal 11'
+    shows 'terminated by signal 11'
 }
 
 @test "timeout: one that hangs, one that says nothing, one that closes its output" {

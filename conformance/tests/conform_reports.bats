@@ -119,7 +119,7 @@ PYTHON
     for k in 1 2; do judged 0 "$router" --shard $k/2 --report json=part$k.json; done
     run --separate-stderr "$SSBROUTE" report merge part1.json
     [ "$status" -eq 2 ]
-    [[ $stderr == *'expected shard 2/2, found none'* ]]
+    [[ $stderr == *'shard 2/2 is missing'* ]]
     run --separate-stderr "$SSBROUTE" report merge part1.json part1.json
     [ "$status" -eq 2 ]
     judged 0 "'$SSBROUTE' serve" --shard 2/2 --report json=other.json

@@ -207,7 +207,7 @@ pageTest('two routes of one name are told at the second', {}, async ({ page, cel
     await cell(sales, 1, 'name').click();
     await page.keyboard.type('AutoCreatedLocal');
     await settled();
-    assert.match(await described(page, cell(sales, 1, 'name')), /no other route of the database has/u);
+    assert.match(await described(page, cell(sales, 1, 'name')), /duplicate route name/u);
 });
 
 pageTest('what the review finds leads to the row', {}, async ({ page, cell, settled }) => {

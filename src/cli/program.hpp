@@ -49,7 +49,7 @@ ExitStatus run_chosen(int argc, char const* const* argv) {
         return output.finish();
     }
     if (program.get_subcommands().empty())
-        return complain({"", "expected a command; `ssbroute --help` lists them"});
+        return complain({"", "no command given; `ssbroute --help` lists them"});
     return commands.run();
 }
 

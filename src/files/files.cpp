@@ -26,7 +26,7 @@ Expected<std::string> read_all(std::istream& stream, std::string const& name, st
         stream.read(text.data() + size, piece);
         text.resize(size + static_cast<std::size_t>(stream.gcount()));
     }
-    if (stream.bad()) return tl::unexpected(Error{name, "expected readable text: " + reason(errno)});
+    if (stream.bad()) return tl::unexpected(Error{name, "cannot read the file: " + reason(errno)});
     text.shrink_to_fit();
     return text;
 }
@@ -35,7 +35,7 @@ Expected<std::string> read_file(std::string const& path, std::size_t most_bytes)
     record_input(path);
     errno = 0;
     std::ifstream file(path, std::ios::binary);
-    if (!file) return tl::unexpected(Error{path, "expected a readable file: " + reason(errno)});
+    if (!file) return tl::unexpected(Error{path, "cannot open the file: " + reason(errno)});
     return read_all(file, path, most_bytes);
 }
 
@@ -47,9 +47,8 @@ Expected<std::vector<std::string>> files_below(std::string const& directory) {
          entry.increment(fault))
         if (entry->path().extension() == ".json" && entry->is_regular_file(no_matter))
             files.push_back(entry->path().string());
-    if (fault) return tl::unexpected(Error{directory, "expected a readable directory: " + fault.message()});
-    if (files.empty())
-        return tl::unexpected(Error{directory, "expected .json files in the directory, found none"});
+    if (fault) return tl::unexpected(Error{directory, "cannot read the directory: " + fault.message()});
+    if (files.empty()) return tl::unexpected(Error{directory, "the directory has no .json files"});
     std::sort(files.begin(), files.end());
     return files;
 }
@@ -71,9 +70,7 @@ Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths
     std::vector<Source> sources;
     for (auto const& path : paths) {
         if (path == standard_input) {
-            if (std::cin.eof())
-                return tl::unexpected(
-                    Error{known_as(path), "expected to be read once, found it at its end already"});
+            if (std::cin.eof()) return tl::unexpected(Error{known_as(path), "can be read only once"});
             record_input(path);
             auto text = read_all(std::cin, known_as(path), most_bytes);
             if (!text) return tl::unexpected(std::move(text.error()));

@@ -57,7 +57,7 @@ TEST(ReadSources, TellsOfADirectoryWithoutJsonFiles) {
     TemporaryDirectory const directory;
     directory.write("a.txt", "");
     EXPECT_EQ(read_sources({directory.path()}).error(),
-              (Error{directory.path(), "expected .json files in the directory, found none"}));
+              (Error{directory.path(), "the directory has no .json files"}));
 }
 
 TEST(ReadSources, TellsOfAFileThatIsNotThere) {
@@ -65,14 +65,14 @@ TEST(ReadSources, TellsOfAFileThatIsNotThere) {
     auto const missing = directory.path() + "/missing.json";
     auto const fault = read_sources({directory.write("a.json", ""), missing}).error();
     EXPECT_EQ(fault.where, missing);
-    EXPECT_THAT(fault.message, StartsWith("expected a readable file: "));
+    EXPECT_THAT(fault.message, StartsWith("cannot open the file: "));
 }
 
 TEST(ReadSources, TellsOfAFileThatCannotBeRead) {
     // It can be opened, but has nothing at its beginning.
     auto const fault = read_sources({"/proc/self/mem"}).error();
     EXPECT_EQ(fault.where, "/proc/self/mem");
-    EXPECT_THAT(fault.message, StartsWith("expected readable text: "));
+    EXPECT_THAT(fault.message, StartsWith("cannot read the file: "));
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 namespace ssbroute::formats {
 
 std::string too_large() {
-    return "expected at most 32 MB, found more; remove the parts that are unrelated to Service Broker";
+    return "larger than the limit of 32 MB; remove the parts that are unrelated to Service Broker";
 }
 
 std::string known_as(std::string const& path) { return path == "-" ? "standard input" : path; }

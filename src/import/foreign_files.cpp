@@ -162,7 +162,7 @@ std::string look_of(std::string_view text, Tables const& tables) {
     if (has_rows(lines))
         return fmt::format("a table with the columns {}", names_of(values_of(lines.front())));
     if (begins_program(lines.front())) return "a program in another language; copy the T-SQL out of it";
-    return fmt::format("a text that begins with '{}'", shortened(lines.front(), 60));
+    return fmt::format("text that begins with '{}'", shortened(lines.front(), 60));
 }
 
 }  // namespace ssbroute::formats

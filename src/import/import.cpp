@@ -235,7 +235,7 @@ void Importer::report_idle_scripts() {
     std::erase_if(idle_scripts_,
                   [&](std::string const& path) { return !path.empty() && useful_folders_.contains(path); });
     if (idle_scripts_.empty()) return;
-    std::string message = "found no statement that has to do with routing";
+    std::string message = "found no statement that affects routing";
     if (idle_scripts_.size() > 1)
         message += fmt::format(" in {} scripts, starting here", idle_scripts_.size());
     result_.reported.push_back({{idle_scripts_.front()}, Severity::warning, std::move(message)});

@@ -115,9 +115,8 @@ std::optional<Error> put_together(Import& import, std::vector<PlacedMessage> mes
     for (std::size_t i = 0; i < import.instances.size(); ++i) {
         auto const& one = import.instances[i];
         if (!instances.emplace(ascii::lower(one.name), &one).second)
-            return Error{
-                fmt::format("/instances/{}/name", i),
-                fmt::format("expected a name that no other instance has, found '{}' again", one.name)};
+            return Error{fmt::format("/instances/{}/name", i),
+                         fmt::format("duplicate instance name '{}'", one.name)};
     }
     for (std::size_t i = 0; i < messages.size(); ++i) {
         auto& [wanted, message] = messages[i];

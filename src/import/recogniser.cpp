@@ -87,12 +87,11 @@ tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
             "a .dacpac or .bacpac cannot be read; give the project's .sqlproj file, or the script from "
             "SqlPackage /Action:Script");
     if (auto const format = binary_format(source.text))
-        return refusal(fmt::format("expected a text, found {}", *format));
+        return refusal(fmt::format("expected a text file, found {}", *format));
     auto decoded = decode(source.text);
     if (!decoded) return tl::unexpected(as_damaged(std::move(decoded.error())));
     auto text = without_quotation(std::move(decoded->text));
-    if (is_blank(text))
-        return refusal("expected T-SQL or an export, found an empty file", Unrecognised::Kind::empty);
+    if (is_blank(text)) return refusal("the file is empty", Unrecognised::Kind::empty);
 
     auto const recognised = [&](auto content) {
         return Recognised{std::move(content), decoded->is_taken_for_windows_1252};
@@ -103,7 +102,7 @@ tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
     if (tables.end) return refusal(at(tables.end->position, tables.end->message));
     if (!tables.of_views.empty() && tables.changed_at)
         return refusal(at(*tables.changed_at,
-                          "expected T-SQL or an export, found statements mixed with the rows of a "
+                          "the file mixes T-SQL statements with the rows of a "
                           "catalog view; save them in two files and list the export first"));
     if (!tables.of_views.empty()) return recognised(std::move(tables));
 

@@ -106,15 +106,15 @@ TEST(Recognise, SaysWhatElseATextIs) {
         {"Dear colleagues,\nIf you can, look at the routes.\n", "begins with 'Dear colleagues,'"},
         {"$server = 'x'\nInvoke-Sqlcmd -Query @\"\nCREATE ROUTE R WITH ADDRESS = 'LOCAL'\n\"@\n",
          "a program in another language"},
-        {"", "an empty file"},
-        {" \r\n", "an empty file"},
+        {"", "the file is empty"},
+        {" \r\n", "the file is empty"},
         {exported_routes + "\nGO\nDROP ROUTE R\nGO\n"s, "save them in two files"},
     };
     for (auto const& [text, look] : examples) EXPECT_THAT(refusal_of(text), HasSubstr(look)) << text;
 }
 
 TEST(Recognise, RefusesWhatIsTooLarge) {
-    EXPECT_THAT(refusal_of(std::string(largest_source + 1, ' ')), HasSubstr("at most 32 MB"));
+    EXPECT_THAT(refusal_of(std::string(largest_source + 1, ' ')), HasSubstr("limit of 32 MB"));
 }
 
 }  // namespace

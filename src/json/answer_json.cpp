@@ -30,8 +30,7 @@ OrderedJson with_addresses(std::string_view kind, Address const& address,
 void refuse(ObjectReader& reader, std::string_view kind, std::initializer_list<std::string_view> names) {
     for (auto const name : names)
         if (reader.find(name) != nullptr)
-            reader.fail(
-                {pointer_token(name), fmt::format("expected no such member of the outcome '{}'", kind)});
+            reader.fail({pointer_token(name), fmt::format("not allowed in the outcome '{}'", kind)});
 }
 
 Expected<std::string> read_kind(Json const& value) {

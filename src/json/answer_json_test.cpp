@@ -84,7 +84,7 @@ TEST(ReadOutcome, RefusesTheMembersOfOtherKinds) {
           Foreign{R"({"outcome": "drop", "route_requested": false})", "/route_requested"}}) {
         auto const fault = fault_of_outcome(text);
         EXPECT_EQ(fault.where, member) << text;
-        EXPECT_THAT(fault.message, HasSubstr("expected no such member of the outcome '")) << text;
+        EXPECT_THAT(fault.message, HasSubstr("not allowed in the outcome '")) << text;
     }
 }
 

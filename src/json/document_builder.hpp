@@ -37,7 +37,7 @@ public:
     bool key(std::string& name) {
         auto const [member, is_new] = open_.back().value->emplace(std::move(name), nullptr);
         open_.back().name = &member.key();
-        if (!is_new) return fail({pointer(), "expected each member once, found it repeated"});
+        if (!is_new) return fail({pointer(), "duplicate member"});
         slot_ = &member.value();
         return true;
     }

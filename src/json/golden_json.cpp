@@ -15,7 +15,7 @@ namespace {
 Expected<Rule> read_rule(Json const& value) {
     if (value.is_string())
         if (auto const rule = rule_with_id(value.get_ref<std::string const&>())) return *rule;
-    return tl::unexpected(Error{"", expected_but_found("the id of a rule of one decision", value)});
+    return tl::unexpected(Error{"", expected_but_found("the id of a single-decision rule", value)});
 }
 
 // `outgoing-order-parts`: lower-case letters and digits between hyphens.
@@ -52,13 +52,12 @@ std::optional<Error> fault_of_lists(GoldenCase const& golden) {
     if (golden.rules.empty()) return Error{"/rules", "expected at least one rule, found none"};
     RuleSet rules;
     for (std::size_t i = 0; i < golden.rules.size(); ++i) {
-        if (rules.contains(golden.rules[i]))
-            return Error{fmt::format("/rules/{}", i), "expected each rule once, found it repeated"};
+        if (rules.contains(golden.rules[i])) return Error{fmt::format("/rules/{}", i), "duplicate rule"};
         rules.insert(golden.rules[i]);
     }
     std::set<std::string> seen;
     auto const fault = [&](std::string_view list, std::size_t i) {
-        return Error{fmt::format("/{}/{}", list, i), "expected each outcome once, found it repeated"};
+        return Error{fmt::format("/{}/{}", list, i), "duplicate outcome"};
     };
     if (golden.permitted.empty()) return Error{"/permitted", "expected at least one outcome, found none"};
     for (std::size_t i = 0; i < golden.permitted.size(); ++i)

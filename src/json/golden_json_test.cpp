@@ -114,8 +114,7 @@ TEST(ReadGoldenGroup, TellsWhatAPatchSpoiltAtThePatch) {
     auto const patch = R"("given": [{"op": "add", "path": "/databases/0/name", "value": "msdb"}], )";
     auto const fault = fault_of_group(group(one("a", sales_to_svc) + "," + one("b", patch + sales_to_svc)));
     EXPECT_EQ(fault.where, "/cases/1/given");
-    EXPECT_THAT(fault.message,
-                StartsWith("the instance /databases/1/name: expected a name that no other database"));
+    EXPECT_THAT(fault.message, StartsWith("the instance /databases/1/name: duplicate database name"));
 }
 
 TEST(ReadGoldenGroup, TellsALifetimeWithoutNowAtTheCaseThatLacksIt) {
@@ -124,7 +123,7 @@ TEST(ReadGoldenGroup, TellsALifetimeWithoutNowAtTheCaseThatLacksIt) {
     auto const fault = fault_of_group(group(one("a", patch + sales_to_svc)));
     EXPECT_EQ(fault.where, "/cases/0");
     EXPECT_THAT(fault.message,
-                StartsWith("/instance/databases/0/routes/0/lifetime: expected the scenario to set 'now'"));
+                StartsWith("/instance/databases/0/routes/0/lifetime: the scenario must set 'now'"));
 }
 
 TEST(ReadGoldenGroup, TellsAnUnsoundInstanceOnceAndNotAtACase) {
@@ -144,8 +143,7 @@ TEST(ReadGoldenGroup, RefusesAnOutcomeThatIsPermittedAndContested) {
         {"outcome": "delay", "readings": {"expiry-instant": "live"}},
         {"outcome": "send", "address": "tcp://host:01", "readings": {"expiry-instant": "live"}}], )" +
                       sales_to_svc + "}";
-    EXPECT_EQ(fault_of_group(group(text)),
-              (Error{"/cases/0/contested/1", "expected each outcome once, found it repeated"}));
+    EXPECT_EQ(fault_of_group(group(text)), (Error{"/cases/0/contested/1", "duplicate outcome"}));
 }
 
 TEST(ReadGoldenGroup, TellsSendFromForwardAndAddressFromMirror) {

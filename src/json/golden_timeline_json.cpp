@@ -72,7 +72,7 @@ Expected<GoldenTimeline> read_timeline_case(Json const& value, TimelineGroup con
 Expected<std::pair<ProfileOverTime, std::vector<ReadingOverTime>>> read_readings_over_time(
     Json const& value) {
     if (!value.is_object() || value.empty())
-        return tl::unexpected(Error{"", expected_but_found("an object with a reading or more", value)});
+        return tl::unexpected(Error{"", expected_but_found("an object with at least one reading", value)});
     std::pair<ProfileOverTime, std::vector<ReadingOverTime>> result;
     for (auto const& [id, answer] : value.items()) {
         auto const text = answer.is_string() ? answer.get<std::string>() : std::string();

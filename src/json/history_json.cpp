@@ -25,8 +25,7 @@ Expected<Part> read_part(Json const& value) {
 Expected<ObservationKind> read_what(Json const& value) {
     for (auto const& one : observation_kinds)
         if (value == one.word) return one.kind;
-    return tl::unexpected(
-        Error{"", expected_but_found("the word for what happened, like send or delay", value)});
+    return tl::unexpected(Error{"", expected_but_found("an action such as send or delay", value)});
 }
 
 std::string canonical_object(ObservationKind kind, std::string text) {
@@ -52,8 +51,7 @@ Expected<Observation> read_observation(Json const& value) {
     auto const member = entry(*what).object;
     for (std::string_view const one : {"address", "database", "service", "identifier", "because"})
         if (one != member && reader.find(one) != nullptr)
-            reader.fail(
-                {pointer_token(one), fmt::format("expected no such member of {}", entry(*what).word)});
+            reader.fail({pointer_token(one), fmt::format("not allowed in {}", entry(*what).word)});
     auto object = member.empty() ? std::string() : reader.required_text(member);
     if (reader.fault()) return tl::unexpected(*reader.fault());
     auto canonical = canonical_object(*what, object);

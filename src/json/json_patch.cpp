@@ -118,7 +118,7 @@ Expected<Json> apply_patch(JsonPatch const& patch, Json document) {
         } catch (std::exception const& fault) {
             std::string const found(in_our_words(fault.what()));
             return tl::unexpected(
-                Error{"/" + std::to_string(i), "expected an operation that applies: " + shortened(found)});
+                Error{"/" + std::to_string(i), "the operation cannot be applied: " + shortened(found)});
         }
     }
     return document;

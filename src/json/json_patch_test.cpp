@@ -29,7 +29,7 @@ TEST_P(JsonPatchExample, IsFollowed) {
     if (result == nullptr) {
         ASSERT_FALSE(value) << *value;
         EXPECT_EQ(value.error().where, "/0");
-        EXPECT_THAT(value.error().message, StartsWith("expected an operation that applies: "));
+        EXPECT_THAT(value.error().message, StartsWith("the operation cannot be applied: "));
         return;
     }
     ASSERT_TRUE(value) << value.error().message;

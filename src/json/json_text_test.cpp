@@ -99,8 +99,7 @@ TEST(ParseJson, RefusesInvalidUtf8) {
 }
 
 TEST(ParseJson, TellsOfARepeatedMemberByItsPointer) {
-    EXPECT_EQ(fault_of_text(R"({"a": 1, "a": 1})"),
-              (Error{"/a", "expected each member once, found it repeated"}));
+    EXPECT_EQ(fault_of_text(R"({"a": 1, "a": 1})"), (Error{"/a", "duplicate member"}));
     EXPECT_EQ(fault_of_text(R"({"a": [0, [1, {"b/~": {"": 1, "c": 2, "": 3}}]]})").where, "/a/1/1/b~1~0/");
 }
 

@@ -98,16 +98,16 @@ TEST(ReadRequest, KnowsNoIdWhereALineHasNone) {
 
 TEST(ReadRequest, TellsARepeatedMemberOfTheScenarioFromTheScenarioOn) {
     EXPECT_EQ(unanswerable(R"({"id": 7, "scenario": {"message": {"a": 1, "a": 2}}})").error,
-              (Error{"/message/a", "expected each member once, found it repeated"}));
+              (Error{"/message/a", "duplicate member"}));
 }
 
 TEST(ReadRequest, TellsARepeatedMemberOfTheLineByItsName) {
     EXPECT_EQ(unanswerable(R"({"id": 7, "scenario": {}, "scenario": {}})").error,
-              (Error{"", "scenario: expected each member once, found it repeated"}));
+              (Error{"", "scenario: duplicate member"}));
     EXPECT_EQ(unanswerable(R"({"scenario/x": {}, "scenario/x": {}})").error,
-              (Error{"", "scenario~1x: expected each member once, found it repeated"}));
+              (Error{"", "scenario~1x: duplicate member"}));
     EXPECT_EQ(unanswerable(R"({"scenarios": {}, "scenarios": {}})").error,
-              (Error{"", "scenarios: expected each member once, found it repeated"}));
+              (Error{"", "scenarios: duplicate member"}));
 }
 
 TEST(WriteGreeting, NamesProtocolImplementationAndVersion) {

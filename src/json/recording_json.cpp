@@ -79,9 +79,9 @@ public:
                 if (auto done = member(name->get<std::string>()); !done || is_over_) return done;
             } while (pieces_.take(','));
             if (!pieces_.take('}'))
-                return fault("", "expected , or } behind a member, found the text cut off or something else");
+                return fault("", "expected ',' or '}' after a member; the text may be cut off");
         }
-        if (pieces_.peek() != Pieces::end) return fault("", "expected nothing behind the recording");
+        if (pieces_.peek() != Pieces::end) return fault("", "unexpected text after the recording");
         if (!has_timeline_) return fault("", "expected the member timeline");
         if (!has_history_) return fault("", "expected the member history");
         return {};
@@ -127,8 +127,7 @@ private:
             if (auto heard = hear(text); !heard || is_over_) return heard;
         } while (pieces_.take(','));
         if (!pieces_.take(']'))
-            return fault("/history",
-                         "expected , or ] behind an element, found the text cut off or something else");
+            return fault("/history", "expected ',' or ']' after an element; the text may be cut off");
         return {};
     }
 

@@ -176,7 +176,7 @@ EventKind make_send(NamesReader& reader) {
     if (auto const count = reader.made("count", reader.find("count"), many))
         send.count = static_cast<std::uint64_t>(*count);
     if (send.from && send.sent_by == SentBy::initiator && !reader.fault())
-        reader.fail({"/from", "expected no such member where the initiator sends"});
+        reader.fail({"/from", "not allowed when the initiator sends"});
     return send;
 }
 
@@ -254,7 +254,7 @@ EventReader const event_readers[] = {
 Expected<EventReader const*> read_event_word(Json const& value) {
     for (auto const& one : event_readers)
         if (value == one.word) return &one;
-    return expected("the word for an event, like send or route-created", value);
+    return expected("an event type such as send or route-created", value);
 }
 
 // Every member that some event has. Which of them this event may have is looked at once its word is known.
@@ -274,8 +274,8 @@ Expected<Event> read_event(Json const& value, Names const& names) {
         bool const belongs = name == "at" || name == "event" ||
                              std::find(kind.members.begin(), kind.members.end(), name) != kind.members.end();
         if (!belongs)
-            return tl::unexpected(Error{pointer_token(name),
-                                        fmt::format("expected no such member of the event {}", kind.word)});
+            return tl::unexpected(
+                Error{pointer_token(name), fmt::format("not allowed in the event {}", kind.word)});
     }
     auto made = kind.make(reader);
     if (reader.fault()) return tl::unexpected(*reader.fault());

@@ -35,18 +35,16 @@ Expected<Instance> Instance::create(InstanceParts parts) {
     for (std::size_t i = 0; i < databases.size(); ++i) {
         Database const& database = databases[i];
         if (!index->by_name.emplace(database.name, &database).second)
-            return tl::unexpected(fault_in_database(
-                i, "name",
-                "expected a name that no other database has, found '" + database.name + "' again"));
+            return tl::unexpected(
+                fault_in_database(i, "name", "duplicate database name '" + database.name + "'"));
         if (database.broker == Broker::disabled) continue;
 
         if (auto const& guid = database.service_broker_guid) {
             auto const [found, is_new] = index->by_identifier.emplace(guid->canonical(), &database);
             if (!is_new)
-                return tl::unexpected(fault_in_database(i, "service_broker_guid",
-                                                        "expected an identifier that no other database with "
-                                                        "an enabled broker has, found that of '" +
-                                                            found->second->name + "'"));
+                return tl::unexpected(fault_in_database(
+                    i, "service_broker_guid",
+                    "database '" + found->second->name + "' has the same identifier and an enabled broker"));
         }
         for (auto const& service : database.services) {
             auto& having_it = index->by_service[service.text()];
@@ -55,7 +53,7 @@ Expected<Instance> Instance::create(InstanceParts parts) {
     }
     auto const msdb = index->by_name.find(msdb_name);
     if (msdb == index->by_name.end())
-        return tl::unexpected(Error{"/databases", "expected a database msdb: every instance has one"});
+        return tl::unexpected(Error{"/databases", "database msdb is missing; every instance has one"});
     index->msdb = msdb->second;
     index->addresses.insert(index->parts.addresses.begin(), index->parts.addresses.end());
     for (auto const& service : index->parts.pending_route_requests) index->pending.insert(service.text());

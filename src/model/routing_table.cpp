@@ -126,9 +126,8 @@ Expected<RoutingTable> RoutingTable::create(std::vector<Route> routes) {
     std::unordered_set<std::string_view> names;
     for (std::size_t i = 0; i < routes.size(); ++i) {
         if (!names.insert(routes[i].name).second)
-            return tl::unexpected(Error{"/" + std::to_string(i) + "/name",
-                                        "expected a name that no other route of the database has, found '" +
-                                            routes[i].name + "' again"});
+            return tl::unexpected(
+                Error{"/" + std::to_string(i) + "/name", "duplicate route name '" + routes[i].name + "'"});
     }
     return RoutingTable(std::move(routes));
 }

@@ -26,7 +26,7 @@ Expected<Scenario> Scenario::create(Instance instance, Message message, std::opt
     if (!now) {
         if (auto const place = first_lifetime(instance))
             return tl::unexpected(
-                Error{*place, "expected the scenario to set 'now', because this route has a lifetime"});
+                Error{*place, "the scenario must set 'now', because this route has a lifetime"});
     }
     Database const* origin = nullptr;
     if (auto const& name = message.origin_database) {

@@ -60,8 +60,8 @@ public:
         for (auto const& option : text_options(definition_)) {
             auto const length = option.text ? utf_16_length(*option.text) : 0;
             if (length > option.longest)
-                overlong.push_back(fmt::format("{} has {} UTF-16 code units, at most {} fit its column",
-                                               option.name, length, option.longest));
+                overlong.push_back(fmt::format("{} has {} UTF-16 code units; the limit is {}", option.name,
+                                               length, option.longest));
         }
         if (!overlong.empty())
             refuse(DefinitionRule::define_2, 9660, fmt::format("{}", fmt::join(overlong, "; ")));
@@ -74,16 +74,16 @@ public:
         if (!definition_.service_name) missing.emplace_back("SERVICE_NAME");
         if (!definition_.broker_instance) missing.emplace_back("BROKER_INSTANCE");
         refuse(DefinitionRule::define_3, 9661,
-               fmt::format("MIRROR_ADDRESS {} needs {} beside it", in_quotes(*definition_.mirror_address),
+               fmt::format("MIRROR_ADDRESS {} requires {}", in_quotes(*definition_.mirror_address),
                            fmt::join(missing, " and ")));
     }
 
     // DEFINE-4. A route with an identifier must specify a service name.
     void define_4() {
         if (!definition_.broker_instance || definition_.service_name) return;
-        refuse(DefinitionRule::define_4, 9662,
-               fmt::format("BROKER_INSTANCE {} needs SERVICE_NAME beside it",
-                           in_quotes(*definition_.broker_instance)));
+        refuse(
+            DefinitionRule::define_4, 9662,
+            fmt::format("BROKER_INSTANCE {} requires SERVICE_NAME", in_quotes(*definition_.broker_instance)));
     }
 
     // DEFINE-5. The two addresses of a mirrored route must be real network addresses, neither LOCAL nor
@@ -97,8 +97,8 @@ public:
             unreal.emplace_back("MIRROR_ADDRESS " + in_quotes(mirror_address_->text()));
         if (!unreal.empty())
             refuse(DefinitionRule::define_5, 9743,
-                   fmt::format("{} of a mirrored route {} no network address", fmt::join(unreal, " and "),
-                               verb(unreal.size())));
+                   fmt::format("{} {} not allowed in a mirrored route, which requires network addresses",
+                               fmt::join(unreal, " and "), verb(unreal.size())));
     }
 
     // DEFINE-6. An address must have the documented form: LOCAL, TRANSPORT or a valid network address.
@@ -119,7 +119,7 @@ public:
     void define_7() {
         if (!address_ || !address_->is_transport() || !definition_.service_name) return;
         refuse(DefinitionRule::define_7, 9745,
-               fmt::format("ADDRESS {} goes with no SERVICE_NAME, found {}", in_quotes(address_->text()),
+               fmt::format("ADDRESS {} cannot be combined with SERVICE_NAME {}", in_quotes(address_->text()),
                            in_quotes(*definition_.service_name)));
     }
 

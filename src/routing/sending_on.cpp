@@ -31,7 +31,8 @@ std::optional<Hop> transport_1(Decision const& decision) {
 // TRANSPORT-2. If the target service name does not start with a valid address, the message is undeliverable.
 // The outcome is that of CHOOSE-5, and no other route is tried.
 Outcome transport_2(Decision const& decision) {
-    decision.observer.passed({Rule::transport_2, Reason{"the service name begins with no network address"}});
+    decision.observer.passed(
+        {Rule::transport_2, Reason{"the service name does not begin with a network address"}});
     return nothing_can_be_chosen(decision);
 }
 

@@ -84,7 +84,7 @@ struct Ends {
 // Both ends are closed in whatever else is started meanwhile, or a pipe would never be seen to end.
 Expected<Ends> open_pipe() {
     std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) return tl::unexpected(fault("no pipe can be opened", errno));
+    if (pipe2(ends.data(), O_CLOEXEC) != 0) return tl::unexpected(fault("cannot open a pipe", errno));
     return Ends{Pipe(ends[0]), Pipe(ends[1])};
 }
 
@@ -129,7 +129,7 @@ private:
 std::string how_it_ended(int status) {
     if (WIFEXITED(status)) return fmt::format("ended with status {}", WEXITSTATUS(status));
     int const number = WTERMSIG(status);
-    return fmt::format("was ended by signal {} ({})", number, strsignal(number));
+    return fmt::format("was terminated by signal {} ({})", number, strsignal(number));
 }
 
 }  // namespace

@@ -65,7 +65,7 @@ OrderedJson reply(formats::Request const& request, Place place, QuestionOptions 
         return reply(*question, options, profile);
     if (auto const* fault = std::get_if<formats::Unanswerable>(&request)) return formats::write_error(*fault);
     if (place == Place::first_line) return formats::write_greeting("ssbroute", version);
-    return formats::write_error({std::nullopt, {"", "protocol: expected on the first line only"}});
+    return formats::write_error({std::nullopt, {"", "protocol: allowed only on the first line"}});
 }
 
 bool is_blank(std::string const& line) { return line.find_first_not_of(" \t\r") == std::string::npos; }
@@ -91,7 +91,7 @@ ExitStatus Serve::run() const {
         place = Place::later;
     }
     auto const status = output.finish();
-    return std::cin.bad() ? complain({"standard input", "could not be read to the end"}) : status;
+    return std::cin.bad() ? complain({"standard input", "could not be read completely"}) : status;
 }
 
 }  // namespace ssbroute::cli

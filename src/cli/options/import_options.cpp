@@ -109,7 +109,7 @@ void ImportOptions::add_reading_to(CLI::App& command) {
 Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text) {
     auto const equals = text.find('=');
     if (equals == std::string::npos || equals == 0)
-        return tl::unexpected(Error{fmt::format("{} {}", option, text), "expected a name, = and a value"});
+        return tl::unexpected(Error{fmt::format("{} {}", option, text), "expected NAME=VALUE"});
     return NameAndValue{text.substr(0, equals), text.substr(equals + 1)};
 }
 

@@ -87,7 +87,7 @@ TEST_F(ImportOptionsTest, AVariableWithoutValueIsRefused) {
     parse({"-v", "port"});
     auto const error = options_.reading().error();
     EXPECT_EQ(error.where, "-v port");
-    EXPECT_THAT(error.message, HasSubstr("a name, = and a value"));
+    EXPECT_THAT(error.message, HasSubstr("NAME=VALUE"));
 }
 
 TEST_F(ImportOptionsTest, TheTimeIsGiven) {

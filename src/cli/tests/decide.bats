@@ -284,17 +284,17 @@ on_terminal() {
 # --- wrong input ---
 
 @test "a file that is not there is named" {
-    refused "missing.json: expected a readable file: " ssbroute decide missing.json
+    refused "missing.json: cannot open the file: " ssbroute decide missing.json
 }
 
 @test "a file that cannot be read is named" {
-    refused "/proc/self/mem: expected readable text: " ssbroute decide /proc/self/mem
+    refused "/proc/self/mem: cannot read the file: " ssbroute decide /proc/self/mem
 }
 
 @test "a directory without .json files is named" {
     mkdir empty
     touch empty/notes.txt
-    refused "empty: expected .json files in the directory, found none" ssbroute decide empty
+    refused "empty: the directory has no .json files" ssbroute decide empty
 }
 
 @test "an empty or blank file is named" {
@@ -308,8 +308,8 @@ on_terminal() {
     refused "standard input: expected JSON, found nothing" sh -c '"$SSBROUTE" decide - </dev/null'
     refused "standard input: /instance: expected an object, found 7" \
         sh -c "echo '{\"instance\": 7}' | \"\$SSBROUTE\" decide -"
-    refused "standard input: expected readable text: " sh -c '"$SSBROUTE" decide - <.'
-    refused "standard input: expected readable text: " sh -c '"$SSBROUTE" decide - <&-'
+    refused "standard input: cannot read the file: " sh -c '"$SSBROUTE" decide - <.'
+    refused "standard input: cannot read the file: " sh -c '"$SSBROUTE" decide - <&-'
 }
 
 @test "a truncated file is told by line and column" {
@@ -379,7 +379,7 @@ on_terminal() {
 
 @test "a repeated member is told by its pointer" {
     sed 's/"to_service_name"/"to_service_name": "Other", "to_service_name"/' send.json >fault.json
-    refused "fault.json: /message/to_service_name: expected each member once, found it repeated" \
+    refused "fault.json: /message/to_service_name: duplicate member" \
         ssbroute decide fault.json
 }
 
@@ -404,11 +404,11 @@ on_terminal() {
 # --- standard output that takes no more ---
 
 @test "a full standard output is told" {
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" decide send.json >/dev/full'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" decide send.json >/dev/full'
 }
 
 @test "a closed standard output is told" {
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" decide send.json >&-'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" decide send.json >&-'
 }
 
 @test "a reader that goes away is told" {
@@ -417,7 +417,7 @@ on_terminal() {
     { "$SSBROUTE" decide --json "${files[@]}" 2>message || echo $? >status; } | head -c 1 >first
     [ "$(<first)" = "{" ]
     [ "$(<status)" -eq 2 ]
-    [ "$(<message)" = "ssbroute: standard output: could not be written to the end" ]
+    [ "$(<message)" = "ssbroute: standard output: could not be written completely" ]
 }
 
 # --- pictures ---

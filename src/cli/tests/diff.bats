@@ -135,7 +135,7 @@ print(json.dumps({"instance": json.load(open("after.json"))["instances"][0]["ins
 
 @test "standard input is read once" {
     before_and_after
-    refused "standard input: expected to be read once" ssbroute diff - - <before.sql
+    refused "standard input: can be read only once" ssbroute diff - - <before.sql
 }
 
 # looks_up DATABASE...: a script that begins a dialog with the broker identifier of each database.

@@ -207,10 +207,10 @@ JSON
 @test "no command reads what is neither a script nor an export" {
     printf 'PK\3\4' >routes.xlsx
     echo "CREATE DATABASE Sales" >sales.sql
-    refused "routes.xlsx: expected a text, found a ZIP archive" ssbroute import routes.xlsx
-    refused "routes.xlsx: expected a text, found a ZIP archive" ssbroute lint routes.xlsx
-    refused "routes.xlsx: expected a text, found a ZIP archive" ssbroute where --to Orders routes.xlsx
-    refused "routes.xlsx: expected a text, found a ZIP archive" ssbroute diff sales.sql routes.xlsx
+    refused "routes.xlsx: expected a text file, found a ZIP archive" ssbroute import routes.xlsx
+    refused "routes.xlsx: expected a text file, found a ZIP archive" ssbroute lint routes.xlsx
+    refused "routes.xlsx: expected a text file, found a ZIP archive" ssbroute where --to Orders routes.xlsx
+    refused "routes.xlsx: expected a text file, found a ZIP archive" ssbroute diff sales.sql routes.xlsx
 }
 
 @test "decide names the command for scripts and exports" {
@@ -222,7 +222,7 @@ JSON
 
 @test "a file that is too large is refused at once" {
     truncate -s 8G huge.sql
-    refused "huge.sql: expected at most 32 MB" ssbroute import huge.sql
+    refused "huge.sql: larger than the limit of 32 MB" ssbroute import huge.sql
 }
 
 @test "a script that executes itself without end is given up" {

@@ -211,5 +211,5 @@ SQL
 
 @test "standard output that takes no more is told" {
     faulty
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" lint faulty.json >/dev/full'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" lint faulty.json >/dev/full'
 }

@@ -77,7 +77,7 @@ misused() {
 }
 
 @test "help and version are results: standard output that takes no more is told" {
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" --help >/dev/full'
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" --version >&-'
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" decide --help >/dev/full'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" --help >/dev/full'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" --version >&-'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" decide --help >/dev/full'
 }

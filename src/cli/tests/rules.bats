@@ -113,6 +113,6 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 }
 
 @test "standard output that takes no more is told" {
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" rules >/dev/full'
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" rules MATCH-2 >&-'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" rules >/dev/full'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" rules MATCH-2 >&-'
 }

@@ -67,7 +67,7 @@ LINES
     prints '{"id":7,"error":"/instance/databases/0/name: expected a string, found 1"}
 {"id":"a","error":"/message: expected a member '"'to_service_name'"'"}
 {"id":8,"error":": expected a member '"'instance'"'"}
-{"id":9,"error":"/message/sent_by: expected each member once, found it repeated"}' serve
+{"id":9,"error":"/message/sent_by: duplicate member"}' serve
 }
 
 @test "a line without id, with other members or no JSON at all is answered with error, for the whole" {
@@ -109,7 +109,7 @@ LINES
     { question 1 send.json; echo '{"protocol": 1}'; question 2 send.json; } >requests
     run serve
     [ "${#lines[@]}" -eq 3 ]
-    [ "${lines[1]}" = '{"error":": protocol: expected on the first line only"}' ]
+    [ "${lines[1]}" = '{"error":": protocol: allowed only on the first line"}' ]
     [ "${lines[2]}" = '{"id":2,'"${sent#\{}" ]
 }
 
@@ -221,14 +221,14 @@ LINES
 }
 
 @test "standard input that cannot be read is told" {
-    refused "standard input: could not be read to the end" sh -c '"$SSBROUTE" serve <.'
-    refused "standard input: could not be read to the end" sh -c '"$SSBROUTE" serve <&-'
+    refused "standard input: could not be read completely" sh -c '"$SSBROUTE" serve <.'
+    refused "standard input: could not be read completely" sh -c '"$SSBROUTE" serve <&-'
 }
 
 @test "standard output that takes no more is told" {
     echo '{"protocol": 1}' >requests
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" serve <requests >/dev/full'
-    refused "standard output: could not be written to the end" sh -c '"$SSBROUTE" serve <requests >&-'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" serve <requests >/dev/full'
+    refused "standard output: could not be written completely" sh -c '"$SSBROUTE" serve <requests >&-'
 }
 
 @test "it stops asking once its answers go nowhere" {
@@ -237,5 +237,5 @@ LINES
     { yes "$(<line)" | { timeout 60 "$SSBROUTE" serve 2>message || echo $? >status; }; } | head -n 1 >first
     [ "$(<first)" = '{"id":1,'"${sent#\{}" ]
     [ "$(<status)" -eq 2 ]
-    [ "$(<message)" = "ssbroute: standard output: could not be written to the end" ]
+    [ "$(<message)" = "ssbroute: standard output: could not be written completely" ]
 }

@@ -330,7 +330,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     echo '{"timeline": {}}' >recorded.json
     refused "recorded.json: " ssbroute check-history recorded.json
     recorded '{"at": "2026-01-01T00:00:00Z", "instance": "here", "message": "m1", "what": "delay", "address": "x"}' >recorded.json
-    refused "recorded.json: /history/0/address: expected no such member of delay" ssbroute check-history recorded.json
+    refused "recorded.json: /history/0/address: not allowed in delay" ssbroute check-history recorded.json
     recorded "$sends" | head -c -20 >recorded.json
     refused "recorded.json: /history" ssbroute check-history recorded.json
     echo '{"timeline": {}, "timeline": {}}' >recorded.json

@@ -55,7 +55,7 @@ void Output::flush() {
 ExitStatus Output::finish() {
     flush();
     if (works_) return ExitStatus::done;
-    return complain({"standard output", "could not be written to the end"});
+    return complain({"standard output", "could not be written completely"});
 }
 
 std::string visible(std::string_view text) {

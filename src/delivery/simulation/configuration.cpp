@@ -280,7 +280,7 @@ Expected<void> change_routes(Database& database, EventKind const& event) {
         routes.erase(place);
     }
     auto table = RoutingTable::create(std::move(routes));
-    if (!table) return fault("/route/name", "expected a name that no route of the table has at that time");
+    if (!table) return fault("/route/name", "a route with this name already exists at that time");
     database.routes = std::move(*table);
     return {};
 }

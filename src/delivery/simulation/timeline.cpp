@@ -15,7 +15,7 @@ std::optional<Error> fault_of_names(TimelineParts const& parts) {
     for (std::size_t i = 0; i < parts.instances.size(); ++i) {
         auto const& setup = parts.instances[i];
         if (!names.insert(setup.name).second)
-            return Error{fmt::format("/instances/{}/name", i), "expected a name that no other instance has"};
+            return Error{fmt::format("/instances/{}/name", i), "duplicate instance name"};
         auto const& mirrored = setup.mirrored_databases;
         auto const unknown = std::find_if(mirrored.begin(), mirrored.end(), [&](MirroredDatabase const& one) {
             return setup.instance.database(one.name) == nullptr;
@@ -27,7 +27,7 @@ std::optional<Error> fault_of_names(TimelineParts const& parts) {
         for (std::size_t j = 0; j < own.size(); ++j)
             if (!is_loopback(own[j]) && owners.emplace(own[j], i).first->second != i)
                 return Error{fmt::format("/instances/{}/instance/addresses/{}", i, j),
-                             "expected an address that no other instance has"};
+                             "another instance has this address"};
     }
     for (std::size_t i = 0; i < parts.instances.size(); ++i) {
         auto const& mirrored = parts.instances[i].mirrored_databases;
@@ -36,15 +36,14 @@ std::optional<Error> fault_of_names(TimelineParts const& parts) {
             auto const owner = owners.find(*mirrored[j].listener);
             if (owner != owners.end() && owner->second != i)
                 return Error{fmt::format("/instances/{}/mirrored_databases/{}/listener", i, j),
-                             "expected an address that no other instance has as its own"};
+                             "this is another instance's own address"};
         }
     }
     std::set<std::string> conversations;
     for (std::size_t i = 0; i < parts.conversations.size(); ++i) {
         auto const& one = parts.conversations[i];
         if (!conversations.insert(one.id).second)
-            return Error{fmt::format("/conversations/{}/id", i),
-                         "expected an id that no other conversation has"};
+            return Error{fmt::format("/conversations/{}/id", i), "duplicate conversation id"};
         if (parts.instances[one.initiator.instance].instance.database(one.initiator.database) == nullptr)
             return Error{fmt::format("/conversations/{}/database", i), "expected a database of the instance"};
     }
@@ -85,10 +84,10 @@ private:
 // The messages that an event sends, and those that are acknowledged, are known.
 std::optional<Error> fault_of_messages(EventKind const& event, SentMessages& sent) {
     if (auto const* send = std::get_if<SendMessage>(&event))
-        if (!sent.insert(*send)) return Error{"/message", "expected an id that no earlier message has"};
+        if (!sent.insert(*send)) return Error{"/message", "duplicate message id"};
     if (auto const* acknowledge = std::get_if<Acknowledge>(&event))
         if (!sent.contains(acknowledge->message))
-            return Error{"/message", "expected a message that was sent before"};
+            return Error{"/message", "no earlier event sends this message"};
     return std::nullopt;
 }
 

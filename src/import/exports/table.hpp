@@ -11,10 +11,10 @@ namespace ssbroute::formats {
 inline constexpr std::size_t most_columns = 4096;
 inline constexpr std::size_t most_rows = 500'000;
 inline constexpr auto too_many_rows =
-    "expected at most 500,000 rows; group waiting messages with COUNT(*) AS message_count";
+    "more than the limit of 500,000 rows; group waiting messages with COUNT(*) AS message_count";
 inline constexpr auto too_many_columns =
-    "expected at most 4,096 columns; export only the Service Broker views";
-inline constexpr auto too_many_tables = "expected at most 4,096 tables in one file; split the file";
+    "more than the limit of 4,096 columns; export only the Service Broker views";
+inline constexpr auto too_many_tables = "more than the limit of 4,096 tables in one file; split the file";
 /// Added to a complaint about the columns of a table that was printed on a console.
 inline constexpr auto console_advice =
     "; if the console cut off the table, as PowerShell's Format-Table does, use Export-Csv";

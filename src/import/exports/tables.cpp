@@ -104,9 +104,9 @@ private:
             return true;
         }
         if (value.shortened_line)
-            found_.warning = {
-                {*value.shortened_line, 1},
-                "the line ends inside a text and is shorter than others; it may have lost spaces at its end"};
+            found_.warning = {{*value.shortened_line, 1},
+                              "the line ends inside a string and is shorter than others; it may have lost "
+                              "spaces at its end"};
         add(rows_of_array.take());
         return value.document.empty() || read_document(value.document);
     }

@@ -108,7 +108,7 @@ Expected<Source> read_included_file(std::string const& path, std::string const& 
     auto source = locate_included(path, including);
     std::error_code no_matter;
     if (!fs::is_regular_file(source.name, no_matter))
-        return tl::unexpected(Error{source.name, "expected a readable file"});
+        return tl::unexpected(Error{source.name, "cannot open the file"});
     // A file of this name; - alone would be standard input.
     auto sources = read_sources({source.name == "-" ? "./-" : source.name}, largest_source);
     if (!sources) return tl::unexpected(std::move(sources.error()));

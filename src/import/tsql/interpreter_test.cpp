@@ -36,7 +36,7 @@ struct Ran {
         ScriptVariables variables;
         ScriptStart const start{
             "S", std::move(database), test::time("2026-01-01T00:00:00Z"), [](auto const& path, auto const&) {
-                return Expected<Source>(tl::unexpected(Error{path, "expected a readable file"}));
+                return Expected<Source>(tl::unexpected(Error{path, "cannot open the file"}));
             }};
         result = run_script({"s.sql", text}, start, servers, variables);
     }
