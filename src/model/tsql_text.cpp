@@ -10,6 +10,16 @@ namespace {
 bool is_letter(char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '_'; }
 bool may_follow(char c) { return is_letter(c) || (c >= '0' && c <= '9'); }
 
+// An extra continuation separates a backslash from the line break after it, so that both survive.
+std::string with_continuations_escaped(std::string_view text) {
+    std::string result;
+    for (; !text.empty(); text.remove_prefix(1)) {
+        result += text.front();
+        if (line_continuation_length(text) > 0) result += "\\\n";
+    }
+    return result;
+}
+
 }  // namespace
 
 std::string doubled(std::string_view text, char quote) {
@@ -21,6 +31,12 @@ std::string doubled(std::string_view text, char quote) {
     return result;
 }
 
+std::size_t line_continuation_length(std::string_view text) {
+    for (std::string_view const continuation : {"\\\n", "\\\r\n"})
+        if (text.starts_with(continuation)) return continuation.size();
+    return 0;
+}
+
 std::string tsql_name(std::string_view name) {
     bool const is_plain = !name.empty() && is_letter(name.front()) &&
                           std::all_of(name.begin(), name.end(), may_follow) && !is_reserved(name);
@@ -30,13 +46,7 @@ std::string tsql_name(std::string_view name) {
 std::string tsql_string(std::string_view text) {
     bool const is_ascii =
         std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x80; });
-    return (is_ascii ? "'" : "N'") + doubled(text, '\'') + "'";
-}
-
-std::string tsql_comment(std::string_view text) {
-    std::string result = "-- ";
-    for (char const c : text) result += c == '\n' || c == '\r' ? ' ' : c;
-    return result;
+    return (is_ascii ? "'" : "N'") + doubled(with_continuations_escaped(text), '\'') + "'";
 }
 
 }  // namespace ssbroute

@@ -20,9 +20,9 @@ TEST(TsqlString, HasItsQuotesTwice) {
     EXPECT_EQ(tsql_string("it's"), "'it''s'");
     EXPECT_EQ(tsql_string("größer"), "N'größer'");
     EXPECT_EQ(tsql_string(""), "''");
+    EXPECT_EQ(tsql_string("a\\b"), "'a\\b'");
+    EXPECT_EQ(tsql_string("a\\\nb"), "'a\\\\\n\nb'");
 }
-
-TEST(TsqlComment, EndsWithItsLine) { EXPECT_EQ(tsql_comment("a\r\nDROP b"), "-- a  DROP b"); }
 
 }  // namespace
 }  // namespace ssbroute

@@ -63,6 +63,15 @@ OrderPartsRoute TCP://host2.example:4022" ]
     [ "$(json "d['reported']")" = "[]" ]
 }
 
+@test "a backslash at the end of a line continues a string" {
+    for ending in $'\n' $'\r\n'; do
+        echo "USE Sales; CREATE ROUTE Long WITH ADDRESS = 'TCP://parts\\$ending.example:4022';" >long.sql
+        imported long.sql
+        [ "$(routes_of Sales)" = "AutoCreatedLocal LOCAL
+Long TCP://parts.example:4022" ]
+    done
+}
+
 @test "LIFETIME counts from --now" {
     routes_sql
     imported routes.sql

@@ -1,5 +1,7 @@
 #include "import/tsql/source_text.hpp"
 
+#include "model/tsql_text.hpp"
+
 namespace ssbroute::formats::tsql {
 namespace {
 
@@ -12,6 +14,17 @@ std::string undelimited(std::string_view text, char close) {
     for (std::size_t i = 0; i < text.size(); ++i) {
         result += text[i];
         if (text[i] == close) ++i;
+    }
+    return result;
+}
+
+std::string without_line_continuations(std::string_view text) {
+    std::string result;
+    result.reserve(text.size());
+    while (!text.empty()) {
+        auto const skipped = line_continuation_length(text);
+        if (skipped == 0) result += text.front();
+        text.remove_prefix(skipped == 0 ? 1 : skipped);
     }
     return result;
 }
@@ -45,7 +58,8 @@ std::vector<std::optional<Name>> SourceText::qualified_name(Node const& node) co
 
 std::string SourceText::string(Node const& node) const {
     auto const written = text_.substr(node.begin, node.end - node.begin);
-    return undelimited(written.front() == '\'' ? written : written.substr(1), '\'');
+    return without_line_continuations(
+        undelimited(written.front() == '\'' ? written : written.substr(1), '\''));
 }
 
 std::size_t SourceText::length(std::string_view text) {
