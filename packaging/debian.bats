@@ -15,6 +15,7 @@ teardown() { as_root dpkg --purge libssbroute-dev libssbroute0 ssbroute; }
     conforms /usr/bin/ssbroute
     dpkg --listfiles ssbroute | grep -q man1/ssbroute.1.gz
     dpkg --listfiles ssbroute | grep -q bash-completion/completions/ssbroute
+    dpkg --listfiles ssbroute | grep -q THIRD-PARTY-LICENSES
 }
 
 @test "the library" {

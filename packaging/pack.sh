@@ -41,6 +41,7 @@ debian() {
     control=$(<packaging/debian/control)
     mkdir -p "$folder"
     cp -r packaging/debian "$folder"
+    packaging/third_party_licenses.sh >"$folder/THIRD-PARTY-LICENSES"
     printf '%s\n' "${control/@MAINTAINER@/"$author"}" >"$folder/debian/control"
     printf 'ssbroute (%s) unstable; urgency=medium\n\n  * Commit %s.\n\n -- %s  %s\n' \
         "$version" "$(git rev-parse --short=8 HEAD)" "$author" "$(git log -1 --format=%aD)" >"$folder/debian/changelog"
