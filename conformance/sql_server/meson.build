@@ -28,7 +28,7 @@ sql_server_tests = executable(
 test(
     'sql server suite',
     sql_server_tests,
-    workdir: meson.project_source_root(),
+    env: {'GOLDEN': meson.project_source_root() / 'golden'},
     protocol: 'gtest',
     suite: ['units', 'conformance'],
     timeout: 600,

@@ -37,11 +37,12 @@ test('a page decides', { timeout: 60_000 }, async () => {
     await new Promise((listening) => server.on('listening', listening));
     const options = ['--no-sandbox', '--disable-gpu', `--user-data-dir=${profile}`];
     const address = `http://127.0.0.1:${server.address().port}/page`;
-    const browser = spawn('chromium-headless-shell', [...options, '--remote-debugging-port=0', address], { stdio: 'ignore' });
+    // Debian starts the browser from a wrapper script, so it gets a process group that can be killed as a whole.
+    const browser = spawn('chromium-headless-shell', [...options, '--remote-debugging-port=0', address], { stdio: 'ignore', detached: true });
     try {
         assert.deepEqual(JSON.parse(await answer), permitted);
     } finally {
-        browser.kill();
+        process.kill(-browser.pid);
         await new Promise((ended) => browser.on('exit', ended));
         server.closeAllConnections();
         server.close();

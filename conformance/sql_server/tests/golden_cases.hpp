@@ -1,6 +1,7 @@
-// The golden corpus, for tests that run in the project's root directory.
+// The golden corpus, read from $GOLDEN or else from ./golden.
 #pragma once
 
+#include <cstdlib>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -10,7 +11,8 @@
 namespace ssbroute::test {
 
 inline std::vector<formats::GoldenCase> const& golden_cases() {
-    static auto const cases = formats::read_corpus({"golden"}).value();
+    char const* const folder = std::getenv("GOLDEN");
+    static auto const cases = formats::read_corpus({folder != nullptr ? folder : "golden"}).value();
     return cases;
 }
 
