@@ -119,7 +119,7 @@ BEGIN
 
     SET @all_databases += N',' + (
         SELECT @name AS name, d.service_broker_guid, d.is_broker_enabled, d.is_trustworthy_on,
-               d.is_master_key_encrypted_by_server,
+               d.is_master_key_encrypted_by_server, d.is_read_only, d.user_access_desc,
                CASE WHEN @is_sysadmin = 1 THEN @has_master_key END AS has_master_key,
                CASE WHEN @is_sysadmin = 0 OR @dbo_sid IS NULL THEN NULL
                     WHEN d.owner_sid = @dbo_sid AND SUSER_SNAME(d.owner_sid) IS NOT NULL THEN 1

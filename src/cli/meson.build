@@ -142,4 +142,5 @@ command_tests = files(
     'tests/serve.bats',
     'tests/simulate.bats',
     'tests/where.bats',
+    'tests/where_verdicts.bats',
 )

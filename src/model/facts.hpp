@@ -73,6 +73,9 @@ struct DatabaseFacts {
     bool is_unreadable = false;
     Fact<Broker> broker = {};
     Fact<ReplicaRole> role = {};
+    Fact<bool> is_offline = {};
+    Fact<bool> is_read_only = {};
+    Fact<bool> is_single_user = {};
     Fact<bool> has_master_key = {};
     Fact<bool> is_trustworthy = {};
     Fact<bool> has_valid_owner = {};

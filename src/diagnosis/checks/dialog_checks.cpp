@@ -28,14 +28,15 @@ public:
         for (auto const& hop : hops)
             if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
         if (origin && (is_remote || !targets.empty()))
-            check_master_key({conversation_.server, *origin}, is_remote);
+            check_sender({conversation_.server, *origin}, is_remote);
         for (auto const& target : targets) {
             if (conversation_.message.sent_by == SentBy::initiator) check_contract(target);
-            check_queue(target);
+            check_queue(target, service_, Severity::error);
             check_owner(target);
             if (origin && target != Site{conversation_.server, *origin})
                 check_pair({conversation_.server, *origin}, target);
         }
+        for (auto const& site : databases_on_path()) check_availability(site);
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops)
                 if (hop.link && hop.link->replica_on_other_port) report_replica(*hop.link);
@@ -55,6 +56,58 @@ private:
 
     [[nodiscard]] DatabaseFacts const& facts_of(Site const& site) const {
         return estate_.server(site.server).facts(site.database);
+    }
+
+    [[nodiscard]] std::set<Site> databases_on_path() const {
+        std::set<Site> sites;
+        for (auto const& walk : trip_.walks)
+            for (auto const& hop : walk.hops) {
+                if (!hop.decision.lookup.table.empty()) sites.insert({hop.server, hop.decision.lookup.table});
+                if (hop.ending == Ending::delivered) sites.insert({hop.server, hop.database});
+            }
+        return sites;
+    }
+
+    // See messages 9788, 9790, 28012 and 28075. These modes are usually deliberate, so there is no fix.
+    void check_availability(Site const& site) {
+        if (estate_.server(site.server).is_standby(site.database)) return;
+        auto const check = [&](Fact<bool> const& restriction, std::string_view state,
+                               std::string_view option) {
+            if (!is_known_to_be(restriction, true)) return;
+            report(Kind::database_unavailable, site, restriction->place,
+                   fmt::format("Database {} is {}, so its broker is not running.", site.database, state),
+                   std::nullopt)
+                .advice = fmt::format("Find out why before you set the database to {}.", option);
+        };
+        auto const& facts = facts_of(site);
+        check(facts.is_offline, "not online", "ONLINE");
+        check(facts.is_read_only, "read-only", "READ_WRITE");
+        check(facts.is_single_user, "in single-user mode", "MULTI_USER");
+    }
+
+    [[nodiscard]] bool has_binding() const {
+        auto const& bound =
+            facts_of({conversation_.server, *conversation_.message.origin_database}).bound_services;
+        return bound && is_one_of(service_.text(), bound->value);
+    }
+
+    void check_sender(Site const& sender, bool is_remote) {
+        check_master_key(sender, is_remote);
+        if (is_remote) check_binding(sender);
+        // The message itself can arrive, but replies cannot.
+        if (conversation_.from_service && conversation_.from_service != service_)
+            check_queue(sender, *conversation_.from_service, Severity::warning);
+    }
+
+    // Only a warning, because the broker configuration service can create the binding on demand.
+    void check_binding(Site const& sender) {
+        auto const& bound = facts_of(sender).bound_services;
+        if (!conversation_.dialog.is_encrypted.value_or(false) || !bound || has_binding()) return;
+        report(Kind::remote_service_binding_missing, sender, bound->place,
+               fmt::format("The dialog is encrypted, but database {} has no remote service binding for '{}'.",
+                           sender.database, service_.text()),
+               std::nullopt)
+            .advice = entry(Kind::remote_service_binding_missing).remedy;
     }
 
     void check_pair(Site const& sender, Site const& target) {
@@ -91,30 +144,38 @@ private:
                    fix);
     }
 
-    void check_queue(Site const& target) {
-        auto const& facts = estate_.server(target.server).facts(target.database, service_);
+    void check_queue(Site const& site, ServiceName const& service, Severity severity) {
+        auto const& facts = estate_.server(site.server).facts(site.database, service);
         if (!is_known_to_be(facts.is_queue_enabled, false)) return;
-        sql::Fix fix{sql::EnableQueue{target.database, facts.queue_schema,
-                                      facts.queue ? facts.queue->value : "<queue>"},
-                     sql::Grade::your_decision,
-                     "If a poison message disabled the queue, it will do so again until it is handled."};
+        sql::Fix fix{
+            sql::EnableQueue{site.database, facts.queue_schema, facts.queue ? facts.queue->value : "<queue>"},
+            sql::Grade::your_decision,
+            "If a poison message disabled the queue, it will do so again until it is handled."};
         if (!facts.queue)
             ask_for_value(
                 fix, "Fill in the queue: SELECT name FROM sys.service_queues WHERE is_receive_enabled = 0;");
-        report(Kind::queue_disabled, target, facts.is_queue_enabled->place,
-               fmt::format("The queue of service '{}' in {} is disabled.", service_.text(), target.database),
-               fix);
+        report(Kind::queue_disabled, site, facts.is_queue_enabled->place,
+               fmt::format("The queue of service '{}' in {} is disabled.", service.text(), site.database),
+               fix)
+            .severity = severity;
     }
 
     // Microsoft documents this for dialogs between servers. Servers are reported to require it locally too.
     void check_master_key(Site const& site, bool is_remote) {
         auto const& key = facts_of(site).has_master_key;
-        if (!conversation_.dialog.is_encrypted.value_or(false) || !is_known_to_be(key, false)) return;
+        // A binding overrides ENCRYPTION = OFF (Determining the Dialog Security Type).
+        bool const is_bound =
+            is_remote && conversation_.message.sent_by == SentBy::initiator && has_binding();
+        bool const is_encrypted = is_bound || conversation_.dialog.is_encrypted.value_or(false);
+        if (!is_encrypted || !is_known_to_be(key, false)) return;
         auto& one = report(
             Kind::master_key_missing, site, key->place,
             fmt::format("The dialog is encrypted, but database {} has no master key.", site.database),
-            sql::Fix{sql::CreateMasterKey{site.database}, sql::Grade::needs_value,
-                     "Choose a password and back up the key, or begin the dialog WITH ENCRYPTION = OFF."});
+            sql::Fix{
+                sql::CreateMasterKey{site.database}, sql::Grade::needs_value,
+                is_bound
+                    ? "Choose a password and back up the key. The remote service binding requires encryption."
+                    : "Choose a password and back up the key, or begin the dialog WITH ENCRYPTION = OFF."});
         if (is_remote) one.severity = Severity::error;
     }
 
@@ -132,9 +193,8 @@ private:
 
     void check_trust(Site const& sender, Site const& target) {
         auto const& facts = facts_of(sender);
-        bool const is_bound = facts.bound_services && is_one_of(service_.text(), facts.bound_services->value);
         bool const is_system_dialog = conversation_.dialog.source == MessageSource::event_notification;
-        if (!is_known_to_be(facts.is_trustworthy, false) || is_bound || is_system_dialog ||
+        if (!is_known_to_be(facts.is_trustworthy, false) || has_binding() || is_system_dialog ||
             conversation_.message.sent_by == SentBy::target)
             return;
         report(Kind::cross_database_not_trusted, sender, facts.is_trustworthy->place,

@@ -136,7 +136,9 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
     std::vector<Assumed> found;
     auto const& server = estate.server(hop.server);
     for (auto const& one : server.background.assumptions)
-        if (depends_on(hop.decision, one)) found.push_back(assumed_on(server, one));
+        if (depends_on(hop.decision, one) ||
+            (one.unknown == Unknown::statement && ascii::equal_without_case(one.database, hop.database)))
+            found.push_back(assumed_on(server, one));
     if (!hop.link || !hop.link->to) return found;
 
     auto const& next = estate.server(hop.link->to->server);

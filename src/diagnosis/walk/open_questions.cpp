@@ -68,9 +68,10 @@ std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const&
             if ((hop.previous || hop.ending == Ending::none) && !server.endpoint().state)
                 found.push_back(
                     unanswered(server, {"The state of the Service Broker endpoint was not given."}));
-            if (server.assumed(Unknown::statement, hop.decision.lookup.table) != nullptr)
+            if (server.assumed(Unknown::statement, hop.decision.lookup.table) != nullptr ||
+                server.assumed(Unknown::statement, hop.database) != nullptr)
                 found.push_back(
-                    unanswered(server, {"A statement that could not be evaluated may change the routes."}));
+                    unanswered(server, {"A statement that could not be evaluated may change the result."}));
             if (!hop.gap && is_known_to_be(server.background.facts.login_sees_everything, false))
                 found.push_back(
                     unanswered(server, {"The export may lack routes that its login cannot see."}));

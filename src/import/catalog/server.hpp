@@ -36,6 +36,7 @@ enum class Contracts : std::uint8_t { none, some };
 /// A group of facts that a statement can change.
 enum class Topic : std::uint8_t {
     broker,
+    access,
     master_key,
     trustworthy,
     owner,
@@ -44,9 +45,9 @@ enum class Topic : std::uint8_t {
     contracts,
     endpoint
 };
-inline constexpr std::array all_topics = {Topic::broker,    Topic::master_key, Topic::trustworthy,
-                                          Topic::owner,     Topic::bindings,   Topic::queues,
-                                          Topic::contracts, Topic::endpoint};
+inline constexpr std::array all_topics = {Topic::broker,      Topic::access,    Topic::master_key,
+                                          Topic::trustworthy, Topic::owner,     Topic::bindings,
+                                          Topic::queues,      Topic::contracts, Topic::endpoint};
 
 /// What the server would say to a statement. An error has no effect; a warning is a definition that the
 /// server would refuse and that was taken all the same.
@@ -159,6 +160,9 @@ public:
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
     /// Something that may have changed routes of a database, or of any (empty), was not evaluated.
     void doubt(std::string_view database, std::string sentence);
+    /// Procedures whose body changes routes. The database and schema are ignored.
+    void add_routing_procedure(std::string_view procedure);
+    [[nodiscard]] bool is_routing_procedure(std::string_view procedure) const;
     /// master is shown in the instance only where it matters: where it has a route or a service, and after
     /// this.
     void show_master() { shows_master_ = true; }
@@ -245,6 +249,7 @@ private:
     std::vector<Address> loaded_addresses_;
     std::vector<ServiceName> pending_route_requests_;
     InOrder<Doubts, WithoutCase> doubts_;
+    std::unordered_set<std::string> routing_procedures_;  // in lowercase
     std::optional<int> assumed_port_;
     bool knows_databases_ = false;
     bool shows_master_ = false;

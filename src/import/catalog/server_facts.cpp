@@ -40,12 +40,23 @@ void Server::drop_binding(std::string_view database, std::string_view binding, P
     bound->place = place;
 }
 
+void Server::add_routing_procedure(std::string_view procedure) {
+    routing_procedures_.insert(ascii::lower(procedure));
+}
+
+bool Server::is_routing_procedure(std::string_view procedure) const {
+    return routing_procedures_.contains(ascii::lower(procedure));
+}
+
 void Server::forget(std::string_view database, Topic topic) {
     auto* entry = databases_.find(database);
     if (entry == nullptr) return;
     auto& known = entry->facts;
     switch (topic) {
         case Topic::broker: return known.broker.reset();
+        case Topic::access:
+            known.is_offline = known.is_read_only = known.is_single_user = std::nullopt;
+            return;
         case Topic::master_key: return known.has_master_key.reset();
         case Topic::trustworthy: return known.is_trustworthy.reset();
         case Topic::owner: return known.has_valid_owner.reset();

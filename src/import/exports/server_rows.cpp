@@ -104,6 +104,9 @@ private:
         facts.is_unreadable = row.read_error.has_value();
         // The flag of a database that is not running says nothing about its state after recovery or failover.
         if (!row.read_error && !is_standby(row)) update(facts.broker, row.facts.broker);
+        update(facts.is_offline, row.facts.is_offline);
+        update(facts.is_read_only, row.facts.is_read_only);
+        update(facts.is_single_user, row.facts.is_single_user);
         update(facts.role, row.facts.role);
         update(facts.has_master_key, row.facts.has_master_key);
         update(facts.is_trustworthy, row.facts.is_trustworthy);

@@ -103,6 +103,16 @@ Read<DatabaseRow> database_row(RowValues const& row, Place const& place) {
                                                              {"MIRROR", ReplicaRole::mirror},
                                                              {"PRIMARY", ReplicaRole::primary},
                                                              {"SECONDARY", ReplicaRole::secondary}}),
+        // RESTORING is the normal state of a mirror, so it leaves the fact unknown.
+        .is_offline = read.one_of<bool>(Column::state_desc, {{"ONLINE", false},
+                                                             {"OFFLINE", true},
+                                                             {"SUSPECT", true},
+                                                             {"EMERGENCY", true},
+                                                             {"RECOVERY_PENDING", true}}),
+        .is_read_only = read.bit(Column::is_read_only),
+        .is_single_user =
+            read.one_of<bool>(Column::user_access_desc,
+                              {{"MULTI_USER", false}, {"RESTRICTED_USER", false}, {"SINGLE_USER", true}}),
         .has_master_key = master_key_of(read),
         .is_trustworthy = read.bit(Column::is_trustworthy_on),
         .has_valid_owner = read.bit(Column::has_valid_owner)};

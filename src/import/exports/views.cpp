@@ -56,6 +56,8 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::product_version, "product_version"},
     ColumnEntry{Column::engine_edition, "engine_edition"},
     ColumnEntry{Column::is_sysadmin, "is_sysadmin"},
+    ColumnEntry{Column::is_read_only, "is_read_only"},
+    ColumnEntry{Column::user_access_desc, "user_access_desc"},
     ColumnEntry{Column::is_trustworthy_on, "is_trustworthy_on"},
     ColumnEntry{Column::has_master_key, "has_master_key"},
     ColumnEntry{Column::is_master_key_encrypted_by_server, "is_master_key_encrypted_by_server"},

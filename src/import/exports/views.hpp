@@ -58,6 +58,8 @@ enum class Column : std::uint8_t {
     product_version,
     engine_edition,
     is_sysadmin,
+    is_read_only,
+    user_access_desc,
     is_trustworthy_on,
     has_master_key,
     is_master_key_encrypted_by_server,

@@ -117,19 +117,19 @@ void FactRecorder::record(Setting const& statement) {
                              !one.login.empty() && one.login.find('\\') == std::string::npos;
                          facts.has_valid_owner = is_sql_login ? Fact<bool>(here(true)) : std::nullopt;
                      },
-                     [&](Setting::Restore const&) { forget_database(database); }},
+                     [&](Setting::Mode const& one) { facts.*one.restriction = here(one.applies); }},
                statement.what);
 }
 
 void FactRecorder::forget(Statement const& statement) {
-    std::visit(
-        Match{[&](AlterDatabase const& one) { forget(one); },
-              [&](DropDatabase const& one) { forget_database(one.database.text); },
-              [&](AlterService const& one) { forget_service(one.service); },
-              [&](DropService const& one) { forget_service(one.service); },
-              [&](SetEndpoint const& one) { forget(one); }, [&](DropEndpoint const& one) { forget(one); },
-              [&](Setting const& one) { forget(one); }, [](auto const&) {}},
-        statement.what);
+    std::visit(Match{[&](AlterDatabase const& one) { forget(one); },
+                     [&](DropDatabase const& one) { forget_database(one.database.text); },
+                     [&](AlterService const& one) { forget_service(one.service); },
+                     [&](DropService const& one) { forget_service(one.service); },
+                     [&](SetEndpoint const& one) { forget(one); },
+                     [&](DropEndpoint const& one) { forget(one); }, [&](Setting const& one) { forget(one); },
+                     [&](Unsimulated const& one) { forget(one); }, [](auto const&) {}},
+               statement.what);
 }
 
 void FactRecorder::forget(SetEndpoint const& statement) {
@@ -147,6 +147,10 @@ void FactRecorder::forget(SetEndpoint const& statement) {
 void FactRecorder::forget(DropEndpoint const& statement) {
     if (is_broker_endpoint(server_.facts().endpoint, statement.endpoint) != Truth::no)
         server_.forget(Topic::endpoint);
+}
+
+void FactRecorder::forget(Unsimulated const& statement) {
+    if (statement.restored) forget_database(statement.restored->text);
 }
 
 void FactRecorder::forget(AlterDatabase const& statement) {
@@ -170,7 +174,9 @@ void FactRecorder::forget(Setting const& statement) {
                      },
                      [&](Setting::Binding const&) { server_.forget(database, Topic::bindings); },
                      [&](Setting::Owner const&) { server_.forget(database, Topic::owner); },
-                     [&](Setting::Restore const&) { forget_database(database); }},
+                     [&](Setting::Mode const& one) {
+                         forget_if_changed<bool>(server_.facts(database).*one.restriction, one.applies);
+                     }},
                statement.what);
 }
 

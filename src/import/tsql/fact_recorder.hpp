@@ -40,6 +40,7 @@ public:
     void forget(Statement const& statement);
     void forget(SetEndpoint const& statement);
     void forget(DropEndpoint const& statement);
+    void forget(Unsimulated const& statement);
 
 private:
     void forget(AlterDatabase const& statement);

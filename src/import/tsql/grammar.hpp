@@ -365,9 +365,15 @@ struct altered_database : sor<current, database_name> {
 struct new_database_name
     : seq<word<"MODIFY">, word<"NAME">, must<equals, node<Kind::new_database_name, database_name>>> {};
 struct roll_back_others : seq<word<"WITH">, word<"ROLLBACK">> {};
+struct database_mode_words {
+    static constexpr auto all =
+        std::to_array<std::string_view>({"emergency", "multi_user", "offline", "online", "read_only",
+                                         "read_write", "restricted_user", "single_user"});
+};
+struct database_mode : seq<node<Kind::database_mode, keyword_among<database_mode_words>>, _> {};
 struct change_of_database
-    : sor<seq<word<"SET">,
-              plus<sor<broker_setting, trustworthy, roll_back_others, seq<not_at<end>, skipped_piece>>>>,
+    : sor<seq<word<"SET">, plus<sor<broker_setting, trustworthy, database_mode, roll_back_others,
+                                    seq<not_at<end>, skipped_piece>>>>,
           new_database_name,
           seq<not_at<broker_setting_word>, opt<word<"ADD">>,
               plus<sor<roll_back_others, seq<not_at<end>, skipped_piece>>>>> {
@@ -421,7 +427,8 @@ struct create_binding : node<Kind::create_binding, word<"CREATE">, binding_words
 struct drop_binding : node<Kind::drop_binding, word<"DROP">, binding_words, name> {};
 struct set_owner : node<Kind::set_owner, word<"ALTER">, word<"AUTHORIZATION">, word<"ON">, word<"DATABASE">,
                         pegtl::two<':'>, _, name, word<"TO">, name> {};
-struct restore_database : node<Kind::restore_database, word<"RESTORE">, word<"DATABASE">, name> {};
+struct restore_database
+    : node<Kind::restore_database, word<"RESTORE">, word<"DATABASE">, sor<variable, name>> {};
 struct setting
     : seq<sor<queue_statement<Kind::create_queue, "CREATE">, queue_statement<Kind::alter_queue, "ALTER">,
               queue_statement<Kind::drop_queue, "DROP">, create_master_key, drop_master_key, create_binding,
@@ -725,8 +732,8 @@ struct told_of_modules
     : seq<at<keyword_among<words_in_modules>>,
           sor<node<Kind::hidden_statement, sor<word<"CREATE">, word<"ALTER">, word<"DROP">>, word<"ROUTE">>,
               tried<sor<begin_dialog, declare, set_variable, set_by_method, select_variables>>>> {};
-struct module_body
-    : node<Kind::module_body, definition_of_module, star<sor<told_of_modules, touches_by_name, token>>> {};
+struct module_body : node<Kind::module_body, definition_of_module, opt<qualified_name>,
+                          star<sor<told_of_modules, touches_by_name, token>>> {};
 
 struct statement
     : sor<use_database, create_route, alter_route, drop_route, create_database, alter_database, drop_database,

@@ -96,6 +96,8 @@ public:
                 run_batch(*batch, *parsed++);
             else if (auto const* on_error = std::get_if<OnError>(&step))
                 on_error_ = *on_error;
+            else if (auto const* missing = std::get_if<MissingInclude>(&step))
+                doubt_everything(missing->place, ":r");
             else
                 connect(std::get<Connection>(step));
         }
@@ -127,6 +129,8 @@ public:
     Flow operator()(If const& one);
     Flow operator()(While const& one);
     Flow operator()(Jump const& one);
+    Flow operator()(Unsimulated const& one);
+    Flow operator()(ProcedureCall const& one);
 
 private:
     // A string that is executed has variables of its own, and its USE ends with it.
@@ -187,12 +191,15 @@ private:
     }
     // Answers are doubtful after something that was not evaluated.
     void doubt(Place const& place, Effect effect, std::string_view what) {
-        if (effect < Effect::routes) return;
+        if (effect >= Effect::routes)
+            doubt_database(place, effect == Effect::routes ? scope_.database : "", what);
+    }
+    // An empty name means every database.
+    void doubt_database(Place const& place, std::string const& database, std::string_view what) {
         auto const where = place.file.empty() ? fmt::format("line {}", place.line)
                                               : fmt::format("{}:{}", place.file, place.line);
         auto sentence = fmt::format("{} does not affect routing (not evaluated: {})", where, what);
-        if (doubts_.insert(sentence).second)
-            server().doubt(effect == Effect::routes ? scope_.database : "", std::move(sentence));
+        if (doubts_.insert(sentence).second) server().doubt(database, std::move(sentence));
     }
     // Returns whether the statement took effect.
     bool tell(Complaints complaints) {
@@ -323,7 +330,10 @@ bool Interpreter::compiles(Parsed const& parsed) {
         if (reported.severity == Severity::error) fail(reported.place);
         remarks_.add(reported);
     }
-    if (!parsed.rejected_at || servers_.strictness() == Strictness::lenient) return true;
+    if (!parsed.rejected_at || servers_.strictness() == Strictness::lenient) {
+        for (auto const& place : parsed.unparsed) doubt(place, Effect::server, "syntax error");
+        return true;
+    }
     remarks_.add({*parsed.rejected_at, Severity::warning,
                   "this syntax error keeps the whole batch from running; use --lenient to apply it anyway"});
     return false;
@@ -459,7 +469,27 @@ Flow Interpreter::operator()(AlterDatabase const& one) {
 }
 
 Flow Interpreter::operator()(Setting const& one) {
+    // This is often the first statement that mentions the database.
+    auto const* mode = std::get_if<Setting::Mode>(&one.what);
+    if (mode != nullptr && mode->applies && one.database && !server().is_dropped(one.database->text))
+        assume(one.database->text);
     facts().record(one);
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(Unsimulated const& one) {
+    facts().forget(one);
+    if (one.restored)
+        assume(one.restored->text);
+    else
+        work_.take(server().forget(Topic::access));
+    doubt_database(*place_, one.restored ? one.restored->text : "", one.description);
+    return Flow::goes_on;
+}
+
+Flow Interpreter::operator()(ProcedureCall const& one) {
+    if (servers_.has(server_name_) && server().is_routing_procedure(one.procedure))
+        doubt(*place_, Effect::server, "EXEC " + shortened(one.procedure));
     return Flow::goes_on;
 }
 
@@ -635,6 +665,7 @@ Flow Interpreter::operator()(CreateEventNotification const& one) {
 // Nobody calls it here, but what it sends is a question as well. Of a variable that is assigned several times
 // nobody knows which value it has then.
 Flow Interpreter::operator()(Module const& one) {
+    if (one.routing_procedure) server().add_routing_procedure(*one.routing_procedure);
     std::unordered_map<std::string, std::size_t> assigned;
     auto const counts = [](Assignment const& assignment) {
         return assignment.value.operands.front().kind != Operand::Kind::null;

@@ -15,6 +15,7 @@ tsql_library = static_library(
         'fact_recorder.cpp',
         'interpreter.cpp',
         'markdown.cpp',
+        'mentions.cpp',
         'prose.cpp',
         'remarks.cpp',
         'source_text.cpp',

@@ -9,6 +9,7 @@
 
 #include "import/tsql/excerpt.hpp"
 #include "import/tsql/grammar.hpp"
+#include "import/tsql/mentions.hpp"
 #include "import/tsql/statement_builder.hpp"
 
 namespace ssbroute::formats {
@@ -132,6 +133,9 @@ Parsed parse(Batch const& batch) {
         if (!tsql::is_known(batch, tree, error)) findings.push_back(tsql::finding(error, text));
     Parsed parsed;
     parsed.statements = tsql::build_statements(batch, tree, findings);
+    for (auto const& error : tree.errors)
+        if (tsql::mentions_routing(tsql::first_words(text, error.statement)))
+            parsed.unparsed.push_back(batch.place_of(error.statement));
 
     std::stable_sort(findings.begin(), findings.end(),
                      [](auto const& a, auto const& b) { return a.offset < b.offset; });

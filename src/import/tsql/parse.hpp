@@ -17,6 +17,8 @@ struct Parsed {
     std::vector<Reported> reported;
     /// The first syntax error for which SQL Server is known to reject the whole batch.
     std::optional<Place> rejected_at = std::nullopt;
+    /// Statements about routing that could not be parsed. SQL Server may or may not accept them.
+    std::vector<Place> unparsed = {};
 };
 
 /// Statements that play no part in routing are left out, without a word. `times` is left to the caller.

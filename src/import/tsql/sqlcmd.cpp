@@ -192,26 +192,27 @@ private:
         script_.steps.emplace_back(connection(std::move(server), here()));
     }
 
+    void skip_include(std::string problem) {
+        report(Severity::error, std::move(problem));
+        script_.steps.emplace_back(MissingInclude{here()});
+    }
+
     void read_included(std::string const& path) {
         if (files_.size() > deepest_including)
-            return report(Severity::error,
-                          fmt::format(":r is nested more than {} levels deep", deepest_including));
+            return skip_include(fmt::format(":r is nested more than {} levels deep", deepest_including));
         if (++included_files_ > most_included_files)
-            return report(Severity::error,
-                          fmt::format("more than {} files are included", most_included_files));
+            return skip_include(fmt::format("more than {} files are included", most_included_files));
         auto included = read_included_(path, file().name);
         if (!included)
-            return report(Severity::error,
-                          fmt::format("{}: {}", tsql::excerpt(path, 200), included.error().message));
+            return skip_include(fmt::format("{}: {}", tsql::excerpt(path, 200), included.error().message));
         for (auto const& remark : included->remarks) report(Severity::warning, remark);
         replaced_bytes_ += included->text.size();
-        if (replaced_bytes_ > most_replaced_bytes) return report_too_long();
+        if (replaced_bytes_ > most_replaced_bytes) return skip_include(too_long());
         read_file(*included);
     }
 
-    void report_too_long() {
-        report(Severity::error,
-               fmt::format("variable values and included files exceed {} MB", most_replaced_bytes >> 20U));
+    static std::string too_long() {
+        return fmt::format("variable values and included files exceed {} MB", most_replaced_bytes >> 20U);
     }
 
     // Text for the server. A line is looked at once, from left to right: `taken_` of it is in the batch,
@@ -363,7 +364,7 @@ private:
         }
         replaced_bytes_ += found->second.size();
         if (replaced_bytes_ <= most_replaced_bytes) return &found->second;
-        if (!is_too_long_) report_too_long();
+        if (!is_too_long_) report(Severity::error, too_long());
         is_too_long_ = true;
         return nullptr;
     }

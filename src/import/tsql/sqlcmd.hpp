@@ -39,8 +39,13 @@ struct Connection {
 /// `:on error`: what becomes of the script when a batch has failed.
 enum class OnError : std::uint8_t { ignore, exit };
 
+/// A `:r` whose file could not be read.
+struct MissingInclude {
+    Place place;
+};
+
 struct Script {
-    std::vector<std::variant<Batch, Connection, OnError>> steps;
+    std::vector<std::variant<Batch, Connection, OnError, MissingInclude>> steps;
     std::vector<Reported> reported;
 };
 

@@ -52,8 +52,8 @@ std::vector<std::string> steps_of(Script const& script) {
                              (batch->times == 1 ? "" : " x " + std::to_string(batch->times)));
         else if (auto const* const on_error = std::get_if<OnError>(&step))
             result.emplace_back(*on_error == OnError::exit ? "exit on error" : "go on after errors");
-        else
-            result.push_back("-> " + std::get<Connection>(step).server);
+        else if (auto const* const connection = std::get_if<Connection>(&step))
+            result.push_back("-> " + connection->server);
     }
     return result;
 }

@@ -184,11 +184,27 @@ struct Setting {
         /// Empty if it is not a constant.
         std::string login;
     };
-    struct Restore {};
+    /// OFFLINE, READ_ONLY, SINGLE_USER, or one of their opposites.
+    struct Mode {
+        Fact<bool> DatabaseFacts::*restriction = nullptr;
+        bool applies = false;
+    };
 
-    std::variant<Queue, MasterKey, Binding, Owner, Restore> what;
+    std::variant<Queue, MasterKey, Binding, Owner, Mode> what;
     /// Empty for the current database.
     std::optional<Name> database = std::nullopt;
+};
+
+/// A statement that can change routing in a way that is not simulated.
+struct Unsimulated {
+    std::string description;
+    /// For RESTORE, the database that it replaces. Otherwise any database can be affected.
+    std::optional<Name> restored = std::nullopt;
+};
+
+/// EXEC of a user's procedure.
+struct ProcedureCall {
+    std::string procedure;
 };
 
 // Messages.
@@ -264,6 +280,8 @@ struct Try {
 /// to variables, in the order in which they stand.
 struct Module {
     std::vector<Statement> statements;
+    /// Its name, if the body changes routes, directly or through dynamic SQL.
+    std::optional<std::string> routing_procedure = std::nullopt;
 };
 
 /// IF ... ELSE IF ... ELSE ...
@@ -368,7 +386,8 @@ struct Statement {
     Place place;
     std::variant<UseDatabase, CreateRoute, AlterRoute, DropRoute, CreateDatabase, AlterDatabase, DropDatabase,
                  CreateService, AlterService, DropService, Setting, SetEndpoint, DropEndpoint, BeginDialog,
-                 CreateEventNotification, Assignment, ExecuteString, Block, Try, Module, If, While, Jump>
+                 CreateEventNotification, Assignment, ExecuteString, Block, Try, Module, If, While, Jump,
+                 Unsimulated, ProcedureCall>
         what;
 };
 

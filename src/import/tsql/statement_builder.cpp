@@ -12,6 +12,7 @@
 #include "import/tsql/condition_builder.hpp"
 #include "import/tsql/excerpt.hpp"
 #include "import/tsql/expression_builder.hpp"
+#include "import/tsql/mentions.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats::tsql {
@@ -82,6 +83,13 @@ std::optional<bool> switch_in(Node const& node) {
     return std::nullopt;
 }
 
+Setting::Mode mode_named(std::string_view written) {
+    auto const option = ascii::lower(written);
+    if (option.starts_with("read_")) return {&DatabaseFacts::is_read_only, option == "read_only"};
+    if (option.ends_with("_user")) return {&DatabaseFacts::is_single_user, option == "single_user"};
+    return {&DatabaseFacts::is_offline, option != "online"};
+}
+
 // The database in database.schema.object.
 std::optional<Name> database_in(std::vector<std::optional<Name>> const& parts) {
     return parts.size() >= 3 ? parts[parts.size() - 3] : std::nullopt;
@@ -104,8 +112,7 @@ public:
             if (errors_ != errors)
                 statements.erase(added, statements.end());
             else if (source_.is_refused(node))
-                statements.erase(std::remove_if(added, statements.end(), is_without_effect),
-                                 statements.end());
+                remove_refused(node, statements, added);
         }
         return statements;
     }
@@ -125,7 +132,21 @@ private:
             for (auto& operand : assignment->value.operands) operand.kind = Operand::Kind::other;
             return false;
         }
-        return !std::holds_alternative<UseDatabase>(statement.what);
+        return !std::holds_alternative<UseDatabase>(statement.what) &&
+               !std::holds_alternative<Unsimulated>(statement.what) &&
+               !std::holds_alternative<ProcedureCall>(statement.what);
+    }
+
+    // The server may well have run the statement, with its variables filled in.
+    void remove_refused(Node const& node, Statements& statements, Statements::iterator added) {
+        auto const removed = std::remove_if(added, statements.end(), is_without_effect);
+        if (removed == statements.end()) return;
+        statements.erase(removed, statements.end());
+        bool const only_sends = node.kind == Kind::begin_dialog ||
+                                node.kind == Kind::create_event_notification ||
+                                node.kind == Kind::module_body;
+        if (!only_sends && mentions_routing(source_.text(node)))
+            put(node, statements, Unsimulated{first_words(source_.text(), node.begin)});
     }
 
     void remark(Node const& node, Severity severity, std::string message) {
@@ -194,8 +215,7 @@ private:
             case Kind::create_binding:
             case Kind::drop_binding: return add_binding(node, statements);
             case Kind::set_owner: return add_owner(node, statements);
-            case Kind::restore_database:
-                return put(node, statements, Setting{Setting::Restore{}, name_in(node)});
+            case Kind::restore_database: return add_restore(node, statements);
             case Kind::begin_dialog: return add_begin_dialog(node, statements);
             case Kind::create_event_notification: return add_event_notification(node, statements);
             case Kind::declare:
@@ -273,11 +293,23 @@ private:
         AlterDatabase statement{std::nullopt, broker_settings(node), switch_in(node)};
         if (auto const* const database = children(node).find(Kind::name))
             statement.database = name(*database);
-        if (auto const* const renamed = children(node).find(Kind::new_database_name))
+        if (auto const* const renamed = children(node).find(Kind::new_database_name)) {
             remark(*renamed, Severity::warning,
                    "renaming a database is not supported; it keeps its old name");
+            put(node, statements, Unsimulated{"MODIFY NAME"});
+        }
+        for (auto const& child : children(node))
+            if (child.kind == Kind::database_mode)
+                put(node, statements, Setting{mode_named(source_.text(child)), statement.database});
         if (!statement.settings.empty() || statement.is_trustworthy.has_value())
             put(node, statements, std::move(statement));
+    }
+
+    void add_restore(Node const& node, Statements& statements) {
+        Unsimulated statement{"RESTORE DATABASE"};
+        if (auto const* const database = children(node).find(Kind::name))
+            statement.restored = name(*database);
+        put(node, statements, std::move(statement));
     }
 
     void add_drop_database(Node const& node, Statements& statements) {
@@ -374,15 +406,12 @@ private:
     }
 
     // EXEC sp_changedbowner 'login'
-    void add_owner_procedure(Node const& call, Statements& statements) {
-        auto const* const procedure = children(call).find(Kind::qualified_name);
+    void add_owner_procedure(Node const& call, std::optional<Name> database, Statements& statements) {
         auto const* const argument = children(call).find(Kind::argument);
-        if (procedure == nullptr || argument == nullptr) return;
-        auto const parts = source_.qualified_name(*procedure);
-        if (!ascii::equal_without_case(parts.back()->text, "sp_changedbowner")) return;
+        if (argument == nullptr) return;
         auto const* const login = children(*children(*argument).find(Kind::expression)).find(Kind::string);
         put(call, statements,
-            Setting{Setting::Owner{login == nullptr ? "" : source_.string(*login)}, database_in(parts)});
+            Setting{Setting::Owner{login == nullptr ? "" : source_.string(*login)}, std::move(database)});
     }
 
     // Messages.
@@ -461,12 +490,23 @@ private:
     void add_execute(Node const& node, Node const& executed, Statements& statements) {
         auto statement =
             executed.kind == Kind::execute_string ? executed_string(executed) : executed_by(executed);
-        if (statement) put(node, statements, std::move(*statement));
-        add_owner_procedure(executed, statements);
+        if (statement)
+            put(node, statements, std::move(*statement));
+        else
+            add_call(executed, statements);
         for (auto const& child : children(executed)) {
             if (child.kind == Kind::touched) add_touched(child, statements);
             if (child.kind == Kind::argument) add_output(child, statements);
         }
+    }
+
+    void add_call(Node const& call, Statements& statements) {
+        auto const parts = source_.qualified_name(*children(call).find(Kind::qualified_name));
+        auto const procedure = ascii::lower(parts.back()->text);
+        if (procedure == "sp_changedbowner") return add_owner_procedure(call, database_in(parts), statements);
+        for (auto const* known : {"sp_attach_db", "sp_attach_single_file_db", "sp_detach_db", "sp_renamedb"})
+            if (procedure == known) return put(call, statements, Unsimulated{procedure});
+        put(call, statements, ProcedureCall{parts.back()->text});
     }
 
     std::optional<ExecuteString> executed_string(Node const& node) {
@@ -574,7 +614,11 @@ private:
         bool const begins_dialogs =
             std::any_of(module.statements.begin(), module.statements.end(),
                         [](Statement const& one) { return std::holds_alternative<BeginDialog>(one.what); });
-        if (begins_dialogs) put(node, statements, std::move(module));
+        if (!begins_dialogs) module.statements.clear();
+        if (auto const* const full_name = children(node).find(Kind::qualified_name);
+            full_name != nullptr && mentions_route_statement(source_.text(node)))
+            module.routing_procedure = source_.qualified_name(*full_name).back()->text;
+        if (begins_dialogs || module.routing_procedure) put(node, statements, std::move(module));
     }
 
     SourceText source_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "import/tsql/excerpt.hpp"
+#include "import/tsql/mentions.hpp"
 #include "import/tsql/parse.hpp"
 #include "model/ascii.hpp"
 
@@ -56,16 +57,14 @@ void forget(std::vector<Statement> const& statements, Variables& variables) {
 }
 
 Effect effect_of_beginning(std::string_view beginning) {
-    auto const text = ascii::lower(beginning);
-    for (auto const* word : {"route", "broker", "service", "endpoint"})
-        if (text.find(word) != std::string::npos) return Effect::server;
-    return may_be_anything(beginning) ? Effect::server : Effect::none;
+    return tsql::mentions_routing(beginning) || may_be_anything(beginning) ? Effect::server : Effect::none;
 }
 
 std::vector<Topic> topics_of_beginning(std::string_view beginning) {
     if (may_be_anything(beginning)) return {all_topics.begin(), all_topics.end()};
-    constexpr std::array<std::pair<std::string_view, Topic>, 8> keywords = {
+    constexpr std::array<std::pair<std::string_view, Topic>, 9> keywords = {
         {{"database", Topic::broker},
+         {"database", Topic::access},
          {"database", Topic::trustworthy},
          {"master key", Topic::master_key},
          {"authorization on", Topic::owner},
@@ -111,6 +110,10 @@ Effect Supposition::of(Statement const& statement) {
         }
         Effect operator()(Module const&) const { return Effect::none; }
         Effect operator()(ExecuteString const& one) const { return self.of(one); }
+        Effect operator()(Unsimulated const&) const { return Effect::server; }
+        Effect operator()(ProcedureCall const& one) const {
+            return self.server_.is_routing_procedure(one.procedure) ? Effect::server : Effect::none;
+        }
         Effect operator()(Jump const&) const { return Effect::none; }
         Effect operator()(Setting const&) const { return Effect::none; }
         Effect operator()(AlterService const&) const { return Effect::none; }

@@ -80,6 +80,7 @@ enum class Kind : std::uint8_t {
     drop_binding,
     set_owner,
     restore_database,
+    database_mode,
     switched_on,  // STATUS, TRUSTWORTHY or ENCRYPTION, whichever the statement has
     switched_off,
     // Messages.

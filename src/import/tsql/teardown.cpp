@@ -36,6 +36,8 @@ struct RoleFinder {
         return removes_unless(enables || one.is_trustworthy.value_or(false));
     }
     Role operator()(Setting const& one) const {
+        if (auto const* mode = std::get_if<Setting::Mode>(&one.what))
+            return mode->applies ? Role::removes : Role::neutral;
         return removes_unless(
             std::visit(Match{[](Setting::Queue const& queue) { return queue.is_enabled.value_or(false); },
                              [](Setting::MasterKey const& master_key) { return master_key.exists; },
@@ -45,6 +47,7 @@ struct RoleFinder {
     }
     Role operator()(UseDatabase const&) const { return Role::neutral; }
     Role operator()(Assignment const&) const { return Role::neutral; }
+    Role operator()(ProcedureCall const&) const { return Role::neutral; }
     Role operator()(Jump const&) const { return Role::neutral; }
     Role operator()(Block const& one) { return of(one.statements); }
     Role operator()(Try const& one) { return of(one.statements); }

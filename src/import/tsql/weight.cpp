@@ -43,6 +43,8 @@ Weight weight(Statement const& statement) {
         Weight operator()(BeginDialog const&) const { return Weight::acts; }
         Weight operator()(CreateEventNotification const&) const { return Weight::acts; }
         Weight operator()(ExecuteString const&) const { return Weight::acts; }
+        Weight operator()(Unsimulated const&) const { return Weight::acts; }
+        Weight operator()(ProcedureCall const&) const { return Weight::none; }
         Weight operator()(Module const&) const { return Weight::acts; }
     };
     return std::visit(Visitor{}, statement.what);

@@ -1,0 +1,91 @@
+#!/usr/bin/env bats
+# Two servers whose routes are correct, and statements that must still prevent an all-clear.
+
+load commands
+
+# server DATABASE SERVICE PEER_SERVICE PEER_HOST
+server() {
+    cat <<SQL
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;
+CREATE DATABASE $1;
+GO
+USE $1;
+CREATE QUEUE Inbox;
+CREATE SERVICE $2 ON QUEUE Inbox ([DEFAULT]);
+CREATE ROUTE Peer WITH SERVICE_NAME = '$3', ADDRESS = 'TCP://$4:4022';
+GO
+SQL
+}
+
+# answers "VERDICT ID..." ON_TARGET [ON_SENDER [ENCRYPTION [OPTION...]]]
+answers() {
+    printf '%s\n' "$(server Parts Stock Orders shop)" "$2" >depot.sql
+    printf '%s\n' "$(server Sales Orders Stock depot)" \
+        "BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = ${4:-OFF};" "${3:-}" >shop.sql
+    run --separate-stderr ssbroute where --json --instance shop=shop.sql --instance depot=depot.sql "${@:5}"
+    local found
+    found=$(python3 -c 'import json, sys; a = json.load(sys.stdin); print(a["verdict"], *sorted({d["id"] for d in a["diagnostics"]}))' <<<"$output")
+    echo "$2 ${3:-}: $found"
+    [ "$found" = "$1" ]
+}
+
+@test "harmless statements leave the all-clear" {
+    answers arrives ''
+    answers arrives 'ALTER DATABASE Parts SET SINGLE_USER WITH ROLLBACK IMMEDIATE; ALTER DATABASE Parts SET MULTI_USER;'
+    answers arrives 'ALTER DATABASE Parts SET QUERY_STORE (OPERATION_MODE = READ_ONLY);'
+    answers arrives "RESTORE DATABASE Archive FROM DISK = 'archive.bak'; ALTER DATABASE Archive SET READ_ONLY;"
+    answers arrives $'CREATE PROCEDURE Cleanup AS DROP ROUTE Peer;\nGO\nEXEC Report;'
+    answers arrives "CREATE LOGIN broker WITH PASSWORD = '\$(Password)';"
+    answers arrives '' "USE master; ALTER DATABASE Sales SET SINGLE_USER; EXEC sp_who; DROP DATABASE Sales;"
+}
+
+@test "an unavailable database blocks the message" {
+    for mode in OFFLINE EMERGENCY read_only 'ENABLE_BROKER, SINGLE_USER WITH ROLLBACK IMMEDIATE'; do
+        answers 'blocked database-unavailable' "ALTER DATABASE Parts SET $mode;"
+    done
+    answers 'blocked database-unavailable' 'ALTER DATABASE msdb SET SINGLE_USER;'
+    answers 'blocked database-unavailable' '' 'ALTER DATABASE CURRENT SET SINGLE_USER;'
+}
+
+@test "an export shows whether a database is available" {
+    exported() {
+        printf '%s\n' name,is_broker_enabled,state_desc,is_read_only,user_access_desc msdb,1,ONLINE,0,MULTI_USER "Parts,1,$2" >databases.csv
+        answers "$1" '' '' OFF --instance depot=databases.csv
+    }
+    exported arrives ONLINE,0,RESTRICTED_USER
+    for row in SUSPECT,0,MULTI_USER ONLINE,1,MULTI_USER ONLINE,0,SINGLE_USER; do
+        exported 'blocked database-unavailable' "$row"
+    done
+}
+
+@test "a restored, renamed or detached database has an unknown state" {
+    for statement in "RESTORE DATABASE Parts FROM DISK = 'parts.bak' WITH REPLACE" "RESTORE DATABASE @name FROM DISK = @file" \
+        "EXEC sp_detach_db 'Parts'" "EXEC sys.sp_renamedb 'Parts', 'Old'" \
+        'ALTER DATABASE Parts SET SINGLE_USER; ALTER DATABASE Parts MODIFY NAME = Old; ALTER DATABASE Old SET MULTI_USER'; do
+        answers 'cannot-tell not-given' "USE master; $statement;"
+    done
+}
+
+@test "calling a procedure that changes routes has an unknown effect" {
+    answers 'cannot-tell not-given' $'CREATE PROCEDURE dbo.Cleanup AS DROP ROUTE Peer;\nGO\nEXEC cleanup;'
+    answers 'cannot-tell not-given' $'CREATE PROC Cleanup @r sysname AS EXEC (\'DROP  ROUTE \' + @r);\nGO\nIF RAND() > 0.5 EXEC Cleanup Peer;'
+}
+
+@test "text that cannot be read has an unknown effect" {
+    answers 'cannot-tell not-given' ':r missing.sql'
+    answers 'cannot-tell not-given' "ALTER ROUTE Peer WITH ADDRESS = '\$(Address)';"
+    answers 'cannot-tell not-given' "ALTER ENDPOINT Broker AS TCP (LISTENER_PORT = \$(Port));"
+    answers 'cannot-tell not-given' 'DROP ROUTE Peer, Other;'
+}
+
+@test "an encrypted dialog needs a binding, and a binding needs master keys" {
+    key="CREATE MASTER KEY ENCRYPTION BY PASSWORD = 'x';"
+    binding="CREATE REMOTE SERVICE BINDING ToStock TO SERVICE 'Stock' WITH USER = depot;"
+    answers arrives "$key" "$key $binding" ON
+    answers 'cannot-tell remote-service-binding-missing' "$key" "$key" ON
+    answers 'blocked master-key-missing' '' "$key $binding" OFF
+}
+
+@test "the sender's disabled queue is a warning" {
+    answers 'cannot-tell queue-disabled' '' 'ALTER QUEUE Inbox WITH STATUS = OFF;'
+}
