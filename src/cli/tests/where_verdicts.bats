@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Two servers whose routes are correct, and statements that must still prevent an all-clear.
+# Two servers whose routes are correct, and statements that must still prevent an all-clear or an executable fix.
 
 load commands
 
@@ -88,4 +88,22 @@ answers() {
 
 @test "the sender's disabled queue is a warning" {
     answers 'cannot-tell queue-disabled' '' 'ALTER QUEUE Inbox WITH STATUS = OFF;'
+}
+
+@test "a fix in an unavailable database is not executed" {
+    answers 'blocked route-missing' 'DROP ROUTE Peer;' '' OFF --fix fix.sql
+    grep '^ *CREATE ROUTE' fix.sql
+    answers 'blocked database-unavailable route-missing' 'DROP ROUTE Peer; ALTER DATABASE Parts SET READ_ONLY;' '' OFF --fix fix.sql
+    grep '^-- *CREATE ROUTE' fix.sql
+}
+
+@test "a broker is not enabled if its identifier is routed to an unknown server" {
+    guid=11D8F523-9013-5224-8C87-20090D97734A
+    printf '%s\n' name,is_broker_enabled,service_broker_guid msdb,1,NULL "Sales,0,$guid" >databases.csv
+    for host in shop production; do
+        answers 'blocked broker-disabled' "ALTER ROUTE Peer WITH BROKER_INSTANCE = '$guid', ADDRESS = 'TCP://$host:4022';" '' OFF \
+            --instance shop=databases.csv --fix "$host.fix.sql"
+    done
+    grep '^ *ALTER DATABASE Sales SET ENABLE_BROKER' shop.fix.sql
+    grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' production.fix.sql
 }

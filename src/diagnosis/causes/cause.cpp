@@ -129,6 +129,11 @@ Diagnostic cause_by_ending(TripHop const& at) {
     }
 }
 
+bool is_unavailable(DatabaseFacts const& facts) {
+    return is_known_to_be(facts.is_offline, true) || is_known_to_be(facts.is_read_only, true) ||
+           is_known_to_be(facts.is_single_user, true);
+}
+
 // Caveats that apply to a fix of any kind.
 void add_caveats(TripHop const& at, Diagnostic& found) {
     auto& fix = *found.fix;
@@ -137,8 +142,9 @@ void add_caveats(TripHop const& at, Diagnostic& found) {
                                std::holds_alternative<sql::AlterRoute>(fix.change);
     if (fix.grade != sql::Grade::verified) return;
     if (server.assumed(Unknown::statement, found.database) != nullptr)
-        leave_to_user(
-            fix, "The scripts have statements that could not be evaluated, and those may already do this.");
+        leave_to_user(fix, "Part of the input could not be evaluated, so this may be unnecessary or wrong.");
+    else if (is_unavailable(server.facts(found.database)))
+        leave_to_user(fix, "The database must first be online, writable and in multi-user mode.");
     else if (at.walk.answers && at.trip.is_sender_unknown && changes_route)
         leave_to_user(
             fix, fmt::format("The sending service was not given; this assumes '{}'.", at.service().text()));

@@ -121,6 +121,22 @@ sql::Change change_address(TripHop const& at, Address address) {
     return sql::AlterRoute{at.table().database, before, std::move(after)};
 }
 
+// A route that names the database's identifier but leads to no given server suggests that this is a copy.
+Route const* route_to_possible_original(Estate const& estate, Site const& site) {
+    auto const& database = estate.database(site);
+    for (auto const* service : user_services(database))
+        for (auto const& table : values_of(estate.index().tables, service->text())) {
+            auto const is_given = [&](Address const& address) {
+                return !estate.index().hosts.resolve(table.server, address).empty();
+            };
+            auto const routes = estate.database(table).routes.named(service->text());
+            for (auto const& route : routes.with_identifier(*database.service_broker_guid).all())
+                if (route.address.is_network() && !any_of(network_addresses_of(route), is_given))
+                    return &route;
+        }
+    return nullptr;
+}
+
 }  // namespace
 
 sql::Fix add_route(TripHop const& at, Route const* model) {
@@ -214,6 +230,10 @@ sql::Fix enable_broker(Estate const& estate, Site const& site) {
         "original is still in use: the copy would send its old messages."};
     if (estate.server(site.server).facts(site.database).is_unreadable)
         leave_to_user(fix, "The database could not be read; it may be offline or a standby.");
+    if (auto const* route = route_to_possible_original(estate, site))
+        leave_to_user(fix, fmt::format("Route {} sends messages for this broker identifier to {}, which was "
+                                       "not given and may have the original.",
+                                       route->name, route->address.text()));
     if (twin != nullptr) leave_to_user(fix, "Enable only one of the databases that share this identifier.");
     if (estate.server(site.server).facts(site.database).role)
         leave_to_user(fix,

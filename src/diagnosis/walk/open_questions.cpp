@@ -70,8 +70,8 @@ std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const&
                     unanswered(server, {"The state of the Service Broker endpoint was not given."}));
             if (server.assumed(Unknown::statement, hop.decision.lookup.table) != nullptr ||
                 server.assumed(Unknown::statement, hop.database) != nullptr)
-                found.push_back(
-                    unanswered(server, {"A statement that could not be evaluated may change the result."}));
+                found.push_back(unanswered(
+                    server, {"Part of the input could not be evaluated, and may change the result."}));
             if (!hop.gap && is_known_to_be(server.background.facts.login_sees_everything, false))
                 found.push_back(
                     unanswered(server, {"The export may lack routes that its login cannot see."}));
