@@ -390,7 +390,7 @@ constexpr std::array kind_entries = {
     KindEntry{Kind::queue_disabled,
               "queue-disabled",
               Severity::error,
-              "The queue of the target service is disabled. For the sending service, this is a warning.",
+              "The queue of the target service is disabled (for the sending service, this is a warning).",
               "Handle any poison message, then enable the queue.",
               {}},
     KindEntry{Kind::database_unavailable,

@@ -111,19 +111,19 @@ TEST(RouteDefinition, Define3AMirrorAddressNeedsServiceNameAndIdentifier) {
     EXPECT_THAT(broken({.address = here, .mirror_address = partner}), ElementsAre("DEFINE-3"));
     EXPECT_THAT(
         message_of_the_only({.service_name = "OrderParts", .address = here, .mirror_address = partner}),
-        AllOf(HasSubstr("needs BROKER_INSTANCE beside"), HasSubstr(partner)));
+        AllOf(testing::EndsWith("requires BROKER_INSTANCE"), HasSubstr(partner)));
     EXPECT_THAT(refusals({.broker_instance = test::guid_1, .address = here, .mirror_address = partner})
                     .front()
                     .message,
-                HasSubstr("needs SERVICE_NAME beside"));
+                testing::EndsWith("requires SERVICE_NAME"));
     EXPECT_THAT(message_of_the_only({.address = here, .mirror_address = partner}),
-                HasSubstr("needs SERVICE_NAME and BROKER_INSTANCE beside"));
+                testing::EndsWith("requires SERVICE_NAME and BROKER_INSTANCE"));
 }
 
 // What a refusal says of a mirror address that lacks all that it needs.
 std::string quoted(std::string const& mirror_address) {
     auto const message = refusals({.address = here, .mirror_address = mirror_address}).front().message;
-    return message.substr(0, message.find(" needs "));
+    return message.substr(0, message.find(" requires "));
 }
 
 TEST(RouteDefinition, OfAnOverlongValueAMessageQuotesTheBeginningUpToACharacter) {

@@ -38,12 +38,17 @@ test('a page decides', { timeout: 60_000 }, async () => {
     const options = ['--no-sandbox', '--disable-gpu', `--user-data-dir=${profile}`];
     const address = `http://127.0.0.1:${server.address().port}/page`;
     // Debian starts the browser from a wrapper script, so it gets a process group that can be killed as a whole.
-    const browser = spawn('chromium-headless-shell', [...options, '--remote-debugging-port=0', address], { stdio: 'ignore', detached: true });
+    const browser = spawn('chromium-headless-shell', [...options, '--remote-debugging-port=0', address], {
+        stdio: ['ignore', 'ignore', 'pipe'],
+        detached: true,
+    });
+    browser.stderr.resume();
     try {
         assert.deepEqual(JSON.parse(await answer), permitted);
     } finally {
-        process.kill(-browser.pid);
-        await new Promise((ended) => browser.on('exit', ended));
+        process.kill(-browser.pid, 'SIGKILL');
+        // The pipe closes when the last process that could write to the profile has exited.
+        await new Promise((ended) => browser.on('close', ended));
         server.closeAllConnections();
         server.close();
         rmSync(profile, { recursive: true, force: true, maxRetries: 10, retryDelay: 100 });

@@ -385,7 +385,7 @@ on_terminal() {
 
 @test "a fault of a golden group is told by file and pointer" {
     sed 's/"CHOOSE-5"/"CHOOSE-6"/' group.json >fault.json
-    refused "fault.json: /cases/1/rules/2: expected the id of a rule" ssbroute decide fault.json
+    refused "fault.json: /cases/1/rules/2: expected the id of a single-decision rule" ssbroute decide fault.json
 }
 
 @test "nothing is answered if one of several files is at fault" {

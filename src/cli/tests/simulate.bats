@@ -214,7 +214,7 @@ PYTHON
     timeline "$send, {\"at\": \"2025-01-01T00:00:00Z\", \"event\": \"advance\"}" >timeline.json
     refused "timeline.json: /events/1/at: expected a time not before 2026-01-01T00:00:00Z" ssbroute simulate timeline.json
     timeline '{"at": "2026-01-01T00:00:00Z", "event": "explode"}' >timeline.json
-    refused "timeline.json: /events/0/event: expected the word for an event" ssbroute simulate timeline.json
+    refused "timeline.json: /events/0/event: expected an event type" ssbroute simulate timeline.json
     refused "absent-file.json: " ssbroute simulate absent-file.json
 }
 

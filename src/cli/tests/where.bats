@@ -314,7 +314,7 @@ SQL
     printf 'database_name,name\nSales,OrderEntry\n' >rows.csv
     refused "rows.csv: expected T-SQL or an export" ssbroute where --to OrderParts rows.csv
     : >empty.sql
-    refused "empty.sql: expected T-SQL or an export" ssbroute where --to OrderParts empty.sql
+    refused "empty.sql: the file is empty" ssbroute where --to OrderParts empty.sql
 }
 
 @test "an export that cannot be read whole is no ground for an answer" {

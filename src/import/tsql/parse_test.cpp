@@ -399,7 +399,8 @@ TEST(Database, IsAltered) {
     EXPECT_THAT(settings_of("ALTER DATABASE a SET ERROR_BROKER_CONVERSATIONS"),
                 ElementsAre(BrokerSetting::error_conversations));
     EXPECT_THAT(
-        settings_of("ALTER DATABASE a SET SINGLE_USER, enable_broker, TRUSTWORTHY ON WITH ROLLBACK AFTER 5"),
+        settings_of(
+            "ALTER DATABASE a SET AUTO_CLOSE OFF, enable_broker, TRUSTWORTHY ON WITH ROLLBACK AFTER 5"),
         ElementsAre(BrokerSetting::enable));
     EXPECT_EQ(only<AlterDatabase>("ALTER DATABASE [a b] SET ENABLE_BROKER").database.value().text, "a b");
     EXPECT_FALSE(only<AlterDatabase>("ALTER DATABASE CURRENT SET ENABLE_BROKER").database);
@@ -977,7 +978,7 @@ TEST(SkippedStatement, SaysNothingWhereTheScriptWasRefusedBefore) {
     EXPECT_THAT(result.reported.front().message, StartsWith("DROP ROUTE: expected"));
 }
 
-TEST(RefusedText, LeavesNothingButADatabaseAndAnUnknownValue) {
+TEST(RefusedText, LeavesADatabaseAnUnknownValueOrAnUnknownEffect) {
     Batch batch;
     auto const file = batch.add_file("a.sql");
     auto const append = [&](std::string_view before, std::string_view behind) {
@@ -995,7 +996,9 @@ TEST(RefusedText, LeavesNothingButADatabaseAndAnUnknownValue) {
     ASSERT_EQ(result.statements.size(), 3U);
     EXPECT_EQ(std::get<UseDatabase>(result.statements[0].what).database.text, "$(a)");
     EXPECT_EQ(assignments_in(result.statements), "@a=?x$(a)");
-    EXPECT_THAT(std::get<If>(result.statements[2].what).branches.at(0).statements, IsEmpty());
+    auto const& branch = std::get<If>(result.statements[2].what).branches.at(0).statements;
+    ASSERT_EQ(branch.size(), 1U);
+    EXPECT_EQ(std::get<Unsimulated>(branch.front().what).description, "DROP ROUTE");
 }
 
 }  // namespace
