@@ -41,7 +41,7 @@ typedef enum ssbroute_status {
     SSBROUTE_FAILED = 2       /* out of memory, or an internal error */
 } ssbroute_status;
 
-/* These functions accept a null pointer, which is the result of a call that failed. */
+/* These functions accept a null pointer and treat it as the result of a failed call. */
 SSBROUTE_API ssbroute_status ssbroute_result_status(ssbroute_result const* result);
 /* The null-terminated text, and its size without the terminator. */
 SSBROUTE_API char const* ssbroute_result_text(ssbroute_result const* result);
@@ -58,9 +58,9 @@ typedef struct ssbroute_oracle ssbroute_oracle;
 /*
  * Creates an oracle. *oracle is null unless the status is SSBROUTE_DONE. Options:
  *   "readings": {"absent-service-outgoing": "drop"}  preferred answers to open questions (spec/readings.md)
- *   "contested": false      omit outcomes that only other answers permit
- *   "ways": 1000000         reject a message that can take more paths
- *   "explanations": 250000  reject an explanation with more outcomes times routes
+ *   "contested": false      omit outcomes that require non-preferred answers
+ *   "ways": 1000000         reject a message with more possible paths than this
+ *   "explanations": 250000  reject an explanation if outcomes times routes exceeds this
  */
 SSBROUTE_API ssbroute_result* ssbroute_oracle_new(char const* options, size_t options_size,
                                                   ssbroute_oracle** oracle);
@@ -107,7 +107,7 @@ typedef struct ssbroute_file {
 
 /*
  * Returns an import (spec/schema/import.schema.json). Additional options:
- *   "name": "routes.sql", "instance": "SQL01"  the file name and server of input that has none
+ *   "name": "routes.sql", "instance": "SQL01"  the file name and server to use if the input has none
  */
 SSBROUTE_API ssbroute_result* ssbroute_import_sql(char const* text, size_t text_size, char const* options,
                                                   size_t options_size);
@@ -136,7 +136,7 @@ SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, si
  *   "answers"        what `ssbroute where --json` prints for each message
  *   "groups"         [{"messages", "answers"}]: the count and the answer indexes for each cause
  *   "script"         what `ssbroute where --fix` writes, without the checksum comment
- *   "unknown_hosts"  the host name for each address that leads to no given server
+ *   "unknown_hosts"  the host name for each address that matches no server in the input
  *   "files"          [{"name", "read_as", "servers", "is_skipped", "is_server_assumed"}]
  *   "reported", "servers", "services"  remarks about the files, and what the files describe
  * Additional options:

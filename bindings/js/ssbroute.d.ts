@@ -1,13 +1,13 @@
-// Types of the npm package ssbroute. The formats are those of spec/schema; absent and null mean the same.
+// Types of the npm package ssbroute. The formats follow spec/schema. A null member is equivalent to an absent one.
 
 // --- scenarios ---
 
 /** A row of `sys.routes`. */
 export interface Route {
     name: string;
-    /** The service that the route leads to, compared byte by byte. If absent, any. */
+    /** The service that the route leads to, compared byte by byte. If absent, the route matches any service. */
     remote_service_name?: string | null;
-    /** The identifier of the database that the route leads to. If absent, any. */
+    /** The identifier of the database that the route leads to. If absent, the route matches any identifier. */
     broker_instance?: string | null;
     /** The expiration time (RFC 3339, UTC by default). If absent, the route never expires. */
     lifetime?: string | null;
@@ -67,7 +67,7 @@ export type Outcome =
     | { outcome: 'delay'; route_requested?: true }
     | { outcome: 'drop' };
 
-/** An outcome that needs other answers to readings. `readings` is a minimal set of them. */
+/** An outcome that requires non-preferred answers to readings. `readings` is a minimal set of such answers. */
 export type ContestedOutcome = Outcome & { readings: Readings };
 
 export interface Answer {
@@ -78,7 +78,7 @@ export interface Answer {
 /** A rule that was applied, and its result. */
 export interface TraceStep {
     rule: string;
-    /** The database whose table comes into scope. */
+    /** The database whose routing table is used. */
     table?: string;
     /** Routes that were ignored because they have expired. */
     expired?: string[];
@@ -90,21 +90,21 @@ export interface TraceStep {
     reason?: string;
 }
 
-/** A route of a table in scope that was not taken. */
+/** A route that was in scope but was not chosen. */
 export interface WhyNot {
-    /** The database of the table. */
+    /** The database that contains the route. */
     table: string;
     route: string;
     /** The first rule that eliminated it. */
     rule: string;
-    /** The values that were compared, in words. */
+    /** A description of the values that were compared. */
     because: string;
 }
 
 export interface Explanation {
     trace: TraceStep[];
     why_not: WhyNot[];
-    /** What `sys.transmission_queue` shows while the message waits there, where it is known. */
+    /** What `sys.transmission_queue` shows while the message waits, if known. */
     transmission_status?: { number: number; meaning: string };
 }
 
@@ -118,13 +118,13 @@ export interface OracleOptions {
     readings?: Readings | null;
     /** Set to false to omit contested outcomes. */
     contested?: boolean | null;
-    /** Reject a message that can take more paths. Defaults to 1,000,000. */
+    /** Reject a message with more possible paths than this. Defaults to 1,000,000. */
     ways?: number | null;
-    /** `explain` rejects an answer with more outcomes times routes. Defaults to 250,000. */
+    /** `explain` rejects an answer if the number of outcomes times the number of routes exceeds this. Defaults to 250,000. */
     explanations?: number | null;
 }
 
-/** The outcomes that are permitted, and those that only another reading of the documents permits. */
+/** Returns the permitted outcomes, and the contested ones that require a different reading of the documentation. */
 export function decide(scenario: Scenario | string, options?: OracleOptions): Answer;
 
 /** Like `decide`, with the rules behind each outcome and the reason that each other route was eliminated. */
@@ -205,9 +205,9 @@ export interface ReadOptions {
 }
 
 export interface ImportOptions extends ReadOptions {
-    /** The file name of a text. */
+    /** The file name to use if the input is a string. */
     name?: string | null;
-    /** The server of input that has none. */
+    /** The server name to use if the input names none. */
     instance?: string | null;
 }
 
@@ -251,7 +251,7 @@ export interface Finding {
     advice: string;
     location?: { file: string; line: number; column: number };
     leg?: Leg;
-    /** An address that leads to no given server. */
+    /** An address that matches no server in the input. */
     address?: string;
     notes?: string[];
     assumptions?: { id: string; instance: string; database?: string; message: string }[];
@@ -337,7 +337,7 @@ export interface MessageAnswer {
     /** The first problem after that. */
     obstacle?: { what: Leg; instance: string; unknown_address?: string; causes: Cause[] };
     path: Hop[];
-    /** What the answer depends on and the input does not give. */
+    /** Assumptions that the answer depends on but the input does not state. */
     assumptions: { id: string; instance: string; database: string; sentence: string }[];
     /** The status in `sys.transmission_queue`, and whether it agrees with the answer. */
     transmission_status?: { number?: number; agrees?: boolean; sentence: string };
@@ -349,7 +349,7 @@ export interface Diagnosis {
     groups: { messages: number; answers: number[] }[];
     /** All fixes. Only the verified ones execute. */
     script: string;
-    /** The host name for each address that leads to no given server. */
+    /** The host name for each address that matches no server in the input. */
     unknown_hosts: Record<string, string>;
     /** `is_server_assumed` marks files that name no server and were taken to describe the same one. */
     files: { name: string; read_as: string; servers: string[]; is_skipped: boolean; is_server_assumed: boolean }[];
@@ -379,7 +379,7 @@ export interface Reading extends Rule {
     answers: { answer: string; preferred: boolean }[];
 }
 
-/** The rules, and the readings that `decide` can be asked with, as the specification words them. */
+/** Returns the specification's text for the rules, and for the readings that `decide` accepts. */
 export function rules(): { rules: Rule[]; readings: Reading[] };
 
 /** The version of ssbroute. */

@@ -13,12 +13,12 @@ export const asScenario = ({ scenario }) => json(scenario);
 export function asGoldenCase({ scenario: { now, instance, message }, title }, { permitted, contested }) {
     return json({
         group: 'playground/my-table',
-        source: 'TO BE DERIVED: the document and section that this stands on. Expectations below are printed, not yet derived.',
+        source: 'TO BE DERIVED: cite the source document and section. The expected outcomes below are ssbroute output, not yet derived from it.',
         instance,
         cases: [
             {
                 id: 'my-message',
-                title: title ?? 'TO BE DERIVED: one sentence, what is shown and why it is so',
+                title: title ?? 'TO BE DERIVED: one sentence that says what the case demonstrates and why',
                 ...(isGiven(now) && { now }),
                 message,
                 rules: [...new Set(permitted.flatMap(passedRules))],

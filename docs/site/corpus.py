@@ -89,7 +89,7 @@ class Timelines:
         return (
             f"{found['title']} (`{found['id']}`):\n\n"
             f"![One permitted history]({identifier}.svg){{ .history }}\n\n"
-            + folded("The history in words", fence(history), "history")
+            + folded("History as text", fence(history), "history")
             + folded("Timeline", f"<!-- schema: timeline -->\n\n{fence(timeline, 'json')}", "scenario")
         )
 
@@ -121,7 +121,7 @@ class Corpus:
         simplest, choosing = self.simplest(identifier), self.choosing(identifier)
         text = self.running_case(simplest, f"case-{identifier}", identifier) if simplest else ""
         if choosing and choosing != simplest:
-            text += "\nWith a choice:\n\n" + self.running_case(choosing, f"choice-{identifier}", identifier)
+            text += "\nAn example with an arbitrary choice:\n\n" + self.running_case(choosing, f"choice-{identifier}", identifier)
         return text
 
     def case(self, name):
@@ -140,7 +140,7 @@ class Corpus:
             f'<div class="running">\n'
             f'<ssbroute-case scenario="{name}" case="{case["id"]}" about="{about}" shows="{escape(case["title"], quote=True)}">'
             f'<p>{escape(case["title"])}.</p><p>{"<br>".join(answers)}</p>'
-            f"<p>With JavaScript and WebAssembly this case runs here, step by step.</p>"
+            f"<p>Enable JavaScript and WebAssembly to step through this case.</p>"
             f"</ssbroute-case>\n</div>\n\n"
             + folded("Scenario", f"<!-- schema: scenario -->\n\n{fence(scenario, 'json')}", "scenario", name)
         )

@@ -20,7 +20,7 @@ class Schema:
         for name, schema in self._schema.get("$defs", {}).items():
             parts.append(f"## {schema.get('title', name)} {{ #{name} }}\n\n{_meaning(schema)}\n")
             parts.append(self._members(schema) or f"{self._type(schema)}\n")
-        parts.append(folded("The schema", fence(self._text, "json"), "schema"))
+        parts.append(folded("JSON Schema", fence(self._text, "json"), "schema"))
         return "\n".join(parts)
 
     def _example(self):

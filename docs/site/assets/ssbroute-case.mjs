@@ -65,13 +65,13 @@ function question({ message, instance, now }) {
     const of = [
         message.to_broker_instance != null && ['with the identifier ', element('code', {}, message.to_broker_instance)],
         message.sent_by === 'target' && ['sent by the target'],
-        message.conversation_begun_at && [`of a conversation begun at ${message.conversation_begun_at}`],
+        message.conversation_begun_at && [`in a conversation that began at ${message.conversation_begun_at}`],
         now && [`at ${now}`],
     ].filter(Boolean);
     const state = [
         instance.is_message_forwarding_enabled && 'Message forwarding is enabled.',
         instance.addresses?.length > 0 && `Addresses of the instance: ${instance.addresses.join(', ')}.`,
-        instance.pending_route_requests?.length > 0 && `Pending requests for: ${instance.pending_route_requests.join(', ')}.`,
+        instance.pending_route_requests?.length > 0 && `Pending route requests: ${instance.pending_route_requests.join(', ')}.`,
     ].filter(Boolean);
     const from = message.origin_database == null ? ' from outside the instance' : [' from database ', strong(message.origin_database)];
     return element(
@@ -99,7 +99,7 @@ function lookedAt({ rule, table: name, expired, chosen, routes, database, addres
     if (address) return mirror ? `${address} or ${mirror}` : address;
     if (reason) return reason;
     if (database) return `database ${database}`;
-    return routes?.length ? routes.join(', ') : (nothingFound[rule] ?? 'nothing found: the next step follows');
+    return routes?.length ? routes.join(', ') : (nothingFound[rule] ?? 'no match; the next step is tried');
 }
 
 /** A step that found nothing and hands on. */
@@ -111,7 +111,7 @@ function steps({ trace }) {
         'data-rule': step.rule,
         cells: [link(step.rule), titled(step.rule, lookedAt(step))],
     }));
-    return table('Steps', ['rule', 'what it looked at'], rows, 'case-steps');
+    return table('Steps', ['rule', 'details'], rows, 'case-steps');
 }
 
 function notTaken({ why_not: why }) {
@@ -187,7 +187,7 @@ class SsbrouteCase extends HTMLElement {
         const { decide, follow, picture } = this.oracle;
         const answer = decide(scenario, { readings });
         const way = follow(scenario, { readings, picks });
-        const drawn = element('figure', { class: 'case-picture', tabindex: '0', 'aria-label': 'The way there' });
+        const drawn = element('figure', { class: 'case-picture', tabindex: '0', 'aria-label': 'Routing path' });
         drawn.innerHTML = picture(scenario, { readings, picks });
         this.answer.replaceChildren(
             outcomes(answer),

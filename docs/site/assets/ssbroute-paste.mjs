@@ -22,7 +22,7 @@ class SsbroutePaste extends HTMLElement {
         const address = new URL('../playground/', import.meta.url);
         if (text.trim() !== '') address.hash = await fragmentOfPasted(text);
         if (address.href.length < greatestLength) location.assign(address);
-        else this.querySelector('[role=alert]').textContent = 'This is more than an address holds. Open the playground and paste it there, or choose the file.';
+        else this.querySelector('[role=alert]').textContent = 'This text is too long to fit in a URL. Open the playground and paste it there, or load it as a file.';
     }
 }
 

@@ -3,7 +3,7 @@ import { element, loadOracle } from './page.mjs';
 
 class SsbrouteScript extends HTMLElement {
     connectedCallback() {
-        const change = element('button', { type: 'button' }, 'Change the script');
+        const change = element('button', { type: 'button' }, 'Edit the script');
         change.addEventListener('click', () => this.#open());
         this.append(change);
     }
@@ -22,7 +22,7 @@ class SsbrouteScript extends HTMLElement {
             script.addEventListener('input', show);
             show();
         } catch (error) {
-            said.append(element('li', { role: 'alert' }, `This script cannot be read here: ${error.message}`));
+            said.append(element('li', { role: 'alert' }, `Could not check this script: ${error.message}`));
         }
     }
 }
