@@ -242,7 +242,7 @@ pageTest('a contested outcome shows its way', {}, async ({ page, permitted, sett
 });
 
 pageTest('between alternatives one chooses in the list of outcomes, and at the choice', {}, async ({ page, load, permitted, settled }) => {
-    await load('The sending database lacks the service and two others have it, so either may get the message');
+    await load('The sending database lacks the service and two others have it, so either may receive the message');
     assert.deepEqual(await permitted(), ['Delivered to Factory', 'Delivered to Warehouse']);
     const choice = page.getByLabel(/Arbitrary choice at/u);
     await page.getByRole('button', { name: /^Delivered to Warehouse/u }).click();

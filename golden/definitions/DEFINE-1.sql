@@ -11,19 +11,19 @@ CREATE ROUTE EmptyIdentifier WITH SERVICE_NAME = 'OrderParts', BROKER_INSTANCE =
 GO
 
 USE ssbroute_definitions;
--- Nor has an empty text the form of an address.
+-- An empty string is also not a valid address.
 -- refused: DEFINE-1 (9659), DEFINE-6 (9744)
 CREATE ROUTE EmptyAddress WITH SERVICE_NAME = 'OrderParts', ADDRESS = '';
 GO
 
 USE ssbroute_definitions;
--- Two empty options are one refusal.
+-- Two empty options produce a single error.
 -- refused: DEFINE-1 (9659)
 CREATE ROUTE TwoEmpty WITH SERVICE_NAME = '', BROKER_INSTANCE = '', ADDRESS = 'LOCAL';
 GO
 
 USE ssbroute_definitions;
--- What is not given is not empty.
+-- An omitted option does not count as empty.
 -- taken
 CREATE ROUTE AddressAlone WITH ADDRESS = 'TCP://one.example:4022';
 GO

@@ -11,7 +11,7 @@ CREATE ROUTE Parts WITH ADDRESS = 'TCP://two.example:4022';
 GO
 
 USE ssbroute_definitions_2;
--- In another database the name is free.
+-- Another database can use the same name.
 -- taken
 CREATE ROUTE Parts WITH ADDRESS = 'TCP://two.example:4022';
 GO

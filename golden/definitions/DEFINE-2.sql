@@ -32,19 +32,19 @@ CREATE ROUTE OverlongAddress WITH ADDRESS = 'TCP://aaaaaaaaaaaaaaaaaaaaaaaaaaaaa
 GO
 
 USE ssbroute_definitions;
--- 257 characters that are no address either
+-- 257 characters, and not a valid address
 -- refused: DEFINE-2 (9660), DEFINE-6 (9744)
 CREATE ROUTE OverlongText WITH ADDRESS = 'aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa';
 GO
 
 USE ssbroute_definitions;
--- 128 characters beyond the basic plane, of two code units each
+-- 128 supplementary characters, two UTF-16 code units each
 -- taken
 CREATE ROUTE LongestInCodeUnits WITH SERVICE_NAME = N'😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀', ADDRESS = 'LOCAL';
 GO
 
 USE ssbroute_definitions;
--- 129 such characters
+-- 129 supplementary characters
 -- refused: DEFINE-2 (9660)
 CREATE ROUTE OverlongInCodeUnits WITH SERVICE_NAME = N'😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀', ADDRESS = 'LOCAL';
 GO

@@ -28,7 +28,7 @@ CREATE ROUTE Later WITH SERVICE_NAME = 'OrderParts', ADDRESS = 'TCP://one.exampl
 GO
 
 USE ssbroute_definitions;
--- A route that is altered is checked with what it has.
+-- ALTER ROUTE checks the new options together with the route's existing ones.
 -- refused: DEFINE-3 (9661)
 ALTER ROUTE Later WITH MIRROR_ADDRESS = 'TCP://two.example:4022';
 GO

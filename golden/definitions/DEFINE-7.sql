@@ -12,7 +12,7 @@ CREATE ROUTE ToService WITH SERVICE_NAME = 'OrderParts', ADDRESS = 'TRANSPORT';
 GO
 
 USE ssbroute_definitions;
--- An identifier without a service name is what DEFINE-4 refuses.
+-- DEFINE-4 rejects an identifier without a service name.
 -- refused: DEFINE-4 (9662)
 CREATE ROUTE ToIdentifier WITH BROKER_INSTANCE = '0f0e0d0c-0b0a-0908-0706-050403020100', ADDRESS = 'TRANSPORT';
 GO

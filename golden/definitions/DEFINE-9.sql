@@ -6,7 +6,7 @@ CREATE ROUTE Same WITH SERVICE_NAME = 'OrderParts', BROKER_INSTANCE = '0f0e0d0c-
 GO
 
 USE ssbroute_definitions;
--- These are one address: names of hosts are compared without regard to case.
+-- Host names are case-insensitive, so these addresses are equal.
 -- refused: DEFINE-9 (9747)
 CREATE ROUTE SameHost WITH SERVICE_NAME = 'OrderParts', BROKER_INSTANCE = '0f0e0d0c-0b0a-0908-0706-050403020100', ADDRESS = 'TCP://one.example:4022', MIRROR_ADDRESS = 'TCP://ONE.example:4022';
 GO
