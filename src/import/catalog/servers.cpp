@@ -60,6 +60,10 @@ void Servers::assume_ports() {
     }
 }
 
+void Servers::doubt_all(std::string const& sentence) {
+    for (auto& server : servers_) server.doubt("", sentence);
+}
+
 void Servers::add_alias(std::string_view alias, std::string_view name) {
     aliases_.emplace(server_key(alias), name);
 }

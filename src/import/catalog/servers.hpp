@@ -36,6 +36,8 @@ public:
     /// Endpoints whose port nothing says are taken to have the conventional one, but where several servers
     /// are on one computer.
     void assume_ports();
+    /// Records an unevaluated statement that can affect any of the servers read so far.
+    void doubt_all(std::string const& sentence);
 
     /// From now on `named(alias)` is `named(name)`.
     void add_alias(std::string_view alias, std::string_view name);

@@ -195,14 +195,15 @@ struct binding_words : seq<word<"REMOTE">, word<"SERVICE">, word<"BINDING">> {};
 struct begins_setting
     : sor<seq<sor<word<"CREATE">, word<"ALTER">, word<"DROP">>,
               sor<keyword<"QUEUE">, keyword<"AUTHORIZATION">, master_key_words, binding_words>>,
-          keyword<"RESTORE">> {};
+          keyword<"RESTORE">, seq<word<"BACKUP">, keyword<"LOG">>,
+          seq<word<"ALTER">, keyword<"AVAILABILITY">>> {};
 
 /// The first of the first words of the statements below.
 struct recognised_words {
     static constexpr auto all = std::to_array<std::string_view>(
-        {"alter",  "begin",   "break",    "continue", "create", "declare", "deny",      "drop",
-         "exec",   "execute", "goto",     "grant",    "if",     "insert",  "raiserror", "restore",
-         "return", "revoke",  "rollback", "select",   "set",    "update",  "use",       "while"});
+        {"alter",  "backup",   "begin",  "break", "continue", "create", "declare",   "deny",    "drop",
+         "exec",   "execute",  "goto",   "grant", "if",       "insert", "raiserror", "restore", "return",
+         "revoke", "rollback", "select", "set",   "update",   "use",    "while"});
 };
 /// The first words of the statements below.
 struct recognised_beginning
@@ -371,9 +372,11 @@ struct database_mode_words {
                                          "read_write", "restricted_user", "single_user"});
 };
 struct database_mode : seq<node<Kind::database_mode, keyword_among<database_mode_words>>, _> {};
+struct mirroring_failover
+    : node<Kind::failover, word<"PARTNER">, sor<word<"FAILOVER">, word<"FORCE_SERVICE_ALLOW_DATA_LOSS">>> {};
 struct change_of_database
-    : sor<seq<word<"SET">, plus<sor<broker_setting, trustworthy, database_mode, roll_back_others,
-                                    seq<not_at<end>, skipped_piece>>>>,
+    : sor<seq<word<"SET">, plus<sor<broker_setting, trustworthy, database_mode, mirroring_failover,
+                                    roll_back_others, seq<not_at<end>, skipped_piece>>>>,
           new_database_name,
           seq<not_at<broker_setting_word>, opt<word<"ADD">>,
               plus<sor<roll_back_others, seq<not_at<end>, skipped_piece>>>>> {
@@ -429,10 +432,16 @@ struct set_owner : node<Kind::set_owner, word<"ALTER">, word<"AUTHORIZATION">, w
                         pegtl::two<':'>, _, name, word<"TO">, name> {};
 struct restore_database
     : node<Kind::restore_database, word<"RESTORE">, word<"DATABASE">, sor<variable, name>> {};
+struct group_failover : node<Kind::failover, word<"ALTER">, word<"AVAILABILITY">, word<"GROUP">, name,
+                             sor<word<"FAILOVER">, word<"FORCE_FAILOVER_ALLOW_DATA_LOSS">, word<"OFFLINE">>> {
+};
+struct stops_database : sor<word<"NORECOVERY">, word<"STANDBY">> {};
+struct tail_log_backup : node<Kind::tail_log_backup, word<"BACKUP">, word<"LOG">, sor<variable, name>,
+                              star<not_at<sor<end, stops_database>>, token>, stops_database> {};
 struct setting
     : seq<sor<queue_statement<Kind::create_queue, "CREATE">, queue_statement<Kind::alter_queue, "ALTER">,
               queue_statement<Kind::drop_queue, "DROP">, create_master_key, drop_master_key, create_binding,
-              drop_binding, set_owner, restore_database>,
+              drop_binding, set_owner, restore_database, tail_log_backup, group_failover>,
           rest_of_statement> {};
 
 // CREATE | ALTER ENDPOINT name [AUTHORIZATION login] [STATE = ...] [AS TCP (...)] [FOR SERVICE_BROKER (...)]

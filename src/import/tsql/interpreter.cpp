@@ -42,6 +42,12 @@ std::string in_quotes(std::string_view text) { return fmt::format("'{}'", shorte
 
 std::string key(std::string_view variable) { return ascii::lower(variable); }
 
+std::string assumed_harmless(Place const& place, std::string_view what) {
+    auto const where = place.file.empty() ? fmt::format("line {}", place.line)
+                                          : fmt::format("{}:{}", place.file, place.line);
+    return fmt::format("{} does not affect routing (not evaluated: {})", where, what);
+}
+
 // What goes on behind a statement. `fails`: in the CATCH of the TRY that it is in.
 enum class Flow : std::uint8_t { goes_on, leaves_loop, leaves_batch, fails };
 
@@ -196,9 +202,7 @@ private:
     }
     // An empty name means every database.
     void doubt_database(Place const& place, std::string const& database, std::string_view what) {
-        auto const where = place.file.empty() ? fmt::format("line {}", place.line)
-                                              : fmt::format("{}:{}", place.file, place.line);
-        auto sentence = fmt::format("{} does not affect routing (not evaluated: {})", where, what);
+        auto sentence = assumed_harmless(place, what);
         if (doubts_.insert(sentence).second) server().doubt(database, std::move(sentence));
     }
     // Returns whether the statement took effect.
@@ -483,7 +487,11 @@ Flow Interpreter::operator()(Unsimulated const& one) {
         assume(one.restored->text);
     else
         work_.take(server().forget(Topic::access));
-    doubt_database(*place_, one.restored ? one.restored->text : "", one.description);
+    if (!one.affects_other_servers)
+        doubt_database(*place_, one.restored ? one.restored->text : "", one.description);
+    else if (auto const sentence = assumed_harmless(*place_, one.description);
+             work_.take(servers_.all().size()) && doubts_.insert(sentence).second)
+        servers_.doubt_all(sentence);
     return Flow::goes_on;
 }
 

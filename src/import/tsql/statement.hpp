@@ -198,8 +198,10 @@ struct Setting {
 /// A statement that can change routing in a way that is not simulated.
 struct Unsimulated {
     std::string description;
-    /// For RESTORE, the database that it replaces. Otherwise any database can be affected.
+    /// The database that it restores or leaves in the RESTORING state. Otherwise any database can be
+    /// affected.
     std::optional<Name> restored = std::nullopt;
+    bool affects_other_servers = false;
 };
 
 /// EXEC of a user's procedure.

@@ -215,7 +215,9 @@ private:
             case Kind::create_binding:
             case Kind::drop_binding: return add_binding(node, statements);
             case Kind::set_owner: return add_owner(node, statements);
-            case Kind::restore_database: return add_restore(node, statements);
+            case Kind::restore_database: return add_restore(node, "RESTORE DATABASE", statements);
+            case Kind::tail_log_backup: return add_restore(node, "tail-log backup", statements);
+            case Kind::failover: return add_failover(node, statements);
             case Kind::begin_dialog: return add_begin_dialog(node, statements);
             case Kind::create_event_notification: return add_event_notification(node, statements);
             case Kind::declare:
@@ -298,6 +300,7 @@ private:
                    "renaming a database is not supported; it keeps its old name");
             put(node, statements, Unsimulated{"MODIFY NAME"});
         }
+        if (children(node).find(Kind::failover) != nullptr) add_failover(node, statements);
         for (auto const& child : children(node))
             if (child.kind == Kind::database_mode)
                 put(node, statements, Setting{mode_named(source_.text(child)), statement.database});
@@ -305,8 +308,12 @@ private:
             put(node, statements, std::move(statement));
     }
 
-    void add_restore(Node const& node, Statements& statements) {
-        Unsimulated statement{"RESTORE DATABASE"};
+    void add_failover(Node const& node, Statements& statements) {
+        put(node, statements, Unsimulated{.description = "failover", .affects_other_servers = true});
+    }
+
+    void add_restore(Node const& node, std::string description, Statements& statements) {
+        Unsimulated statement{std::move(description)};
         if (auto const* const database = children(node).find(Kind::name))
             statement.restored = name(*database);
         put(node, statements, std::move(statement));

@@ -80,6 +80,8 @@ enum class Kind : std::uint8_t {
     drop_binding,
     set_owner,
     restore_database,
+    tail_log_backup,
+    failover,
     database_mode,
     switched_on,  // STATUS, TRUSTWORTHY or ENCRYPTION, whichever the statement has
     switched_off,
