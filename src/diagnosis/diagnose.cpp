@@ -7,6 +7,7 @@
 
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
+#include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/planner.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/question.hpp"
@@ -77,6 +78,9 @@ public:
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
         answer_.verdict = verdict();
+        if (auto sender = sender_assumption(estate_, conversation_);
+            sender && answer_.verdict != Verdict::blocked)
+            add_once(answer_.assumptions, std::move(*sender));
     }
 
 private:

@@ -36,7 +36,7 @@ enum class Verdict : std::uint8_t { arrives, blocked, cannot_tell };
 
 /// What a verdict of `arrives` does not cover.
 inline constexpr std::string_view not_checked =
-    "Authentication, certificates, permissions, firewalls and name resolution were not checked.";
+    "Endpoint security, LISTENER_IP, certificates, permissions, firewalls and DNS were not checked.";
 
 enum class HopResult : std::uint8_t { passed_on, delivered, blocked, unknown };
 

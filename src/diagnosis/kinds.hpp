@@ -83,6 +83,7 @@ enum class Kind : std::uint8_t {
     endpoint_stopped,
     endpoint_missing,
     replica_port_differs,
+    sending_service_misspelled,
     service_without_contract,
     contract_not_accepted,
     queue_disabled,

@@ -29,6 +29,7 @@ diagnosis_library = static_library(
         'estate/estate.cpp',
         'estate/host_and_port.cpp',
         'estate/host_names.cpp',
+        'estate/sending_service.cpp',
         'estate/server.cpp',
         'estate/simulated_network.cpp',
         'fixes/apply.cpp',

@@ -66,6 +66,37 @@ answers() {
     done
 }
 
+@test "a failover or a tail-log backup has an unknown effect" {
+    answers arrives "BACKUP LOG Parts TO DISK = 'norecovery.trn' WITH INIT; ALTER AVAILABILITY GROUP Failover ADD DATABASE Parts;"
+    answers arrives "BACKUP LOG Archive TO DISK = 'tail.trn' WITH NORECOVERY;"
+    for statement in 'ALTER DATABASE Parts SET PARTNER FAILOVER' 'ALTER AVAILABILITY GROUP [Stock AG] FORCE_FAILOVER_ALLOW_DATA_LOSS' \
+        "BACKUP LOG Parts TO DISK = 'tail.trn' WITH INIT, NORECOVERY" "BACKUP LOG @name TO DISK = @file WITH STANDBY = 'undo'"; do
+        answers 'cannot-tell not-given' "USE master; $statement;"
+    done
+}
+
+@test "a failover that runs on the new primary also affects the old one" {
+    echo 'ALTER AVAILABILITY GROUP Stock FAILOVER;' >replica.sql
+    answers 'cannot-tell not-given' '' '' OFF --instance replica=replica.sql
+}
+
+@test "a sending service that no file creates is a stated assumption" {
+    answers arrives ''
+    [[ $output != *'sending service'* ]]
+    answers arrives '' 'DROP SERVICE Orders;'
+    [[ $output == *"'Sales' has the sending service 'Orders'"* ]]
+}
+
+@test "a misspelled sending service gets a warning, and no executable return route" {
+    for name in Ordrs orders; do
+        renamed="DROP SERVICE Orders; CREATE SERVICE $name ON QUEUE Inbox;"
+        answers 'cannot-tell sending-service-misspelled' '' "$renamed"
+        answers 'blocked route-missing sending-service-misspelled' 'DROP ROUTE Peer;' "$renamed" OFF --fix "$name.fix.sql"
+        grep '^-- *CREATE ROUTE' "$name.fix.sql"
+    done
+    answers arrives '' 'CREATE SERVICE Ordrs ON QUEUE Inbox;'
+}
+
 @test "calling a procedure that changes routes has an unknown effect" {
     answers 'cannot-tell not-given' $'CREATE PROCEDURE dbo.Cleanup AS DROP ROUTE Peer;\nGO\nEXEC cleanup;'
     answers 'cannot-tell not-given' $'CREATE PROC Cleanup @r sysname AS EXEC (\'DROP  ROUTE \' + @r);\nGO\nIF RAND() > 0.5 EXEC Cleanup Peer;'

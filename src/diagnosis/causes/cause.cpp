@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/lookup.hpp"
@@ -148,6 +149,8 @@ void add_caveats(TripHop const& at, Diagnostic& found) {
     else if (at.walk.answers && at.trip.is_sender_unknown && changes_route)
         leave_to_user(
             fix, fmt::format("The sending service was not given; this assumes '{}'.", at.service().text()));
+    else if (at.walk.answers && changes_route && likely_sender(at.estate, at.conversation))
+        leave_to_user(fix, "This is wrong if the dialog misspells its sending service.");
     else if (is_known_to_be(server.background.facts.is_managed_instance, true))
         leave_to_user(
             fix,
@@ -182,6 +185,8 @@ Diagnostic cause_of(TripHop const& at) {
     if (found.place.file.empty()) found.place = at.conversation.place;
     for (auto const* hop = &at.hop; hop != nullptr; hop = at.walk.before(*hop))
         for (auto& one : assumptions_of(at.estate, *hop)) add_once(found.assumptions, std::move(one));
+    if (auto sender = sender_assumption(at.estate, at.conversation); sender && at.walk.answers)
+        found.assumptions.push_back(std::move(*sender));
     if (found.fix) add_caveats(at, found);
     return found;
 }

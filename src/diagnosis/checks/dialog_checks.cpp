@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "diagnosis/causes/cause.hpp"
+#include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
@@ -27,6 +28,7 @@ public:
         std::set<Site> targets;
         for (auto const& hop : hops)
             if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
+        if (auto const likely = likely_sender(estate_, conversation_)) report_misspelled_sender(*likely);
         if (origin && (is_remote || !targets.empty()))
             check_sender({conversation_.server, *origin}, is_remote);
         for (auto const& target : targets) {
@@ -89,6 +91,15 @@ private:
         auto const& bound =
             facts_of({conversation_.server, *conversation_.message.origin_database}).bound_services;
         return bound && is_one_of(service_.text(), bound->value);
+    }
+
+    void report_misspelled_sender(std::string_view likely) {
+        auto const& database = *conversation_.message.origin_database;
+        report(Kind::sending_service_misspelled, {conversation_.server, database}, conversation_.place,
+               fmt::format("The input does not define the sending service '{}', but database {} has '{}'.",
+                           conversation_.from_service->text(), database, likely),
+               std::nullopt)
+            .advice = entry(Kind::sending_service_misspelled).remedy;
     }
 
     void check_sender(Site const& sender, bool is_remote) {

@@ -51,16 +51,22 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
     }
 }
 
-// A message proves that its sending service exists, even if no file defines it.
-void add_sending_services(std::vector<Server>& servers, std::vector<Conversation> const& conversations) {
+// Adds the sending services that no file defines. A waiting message proves that its sender exists, but a
+// BEGIN DIALOG in a script only suggests it.
+void add_sending_services(std::vector<Server>& servers, EstateIndex& index) {
     std::map<ServerId, std::map<std::string, std::set<ServiceName>>> missing;
-    for (auto const& one : conversations) {
+    std::set<std::pair<Site, ServiceName>> proven;
+    for (auto const& one : index.conversations) {
         auto const& server = servers[one.server];
         auto const& origin = one.message.origin_database;
-        if (origin && one.from_service && server.assumed(Unknown::services) != nullptr &&
-            !has_service(*server.instance.database(*origin), *one.from_service))
-            missing[one.server][*origin].insert(*one.from_service);
+        if (!origin || !one.from_service || server.assumed(Unknown::services) == nullptr ||
+            has_service(*server.instance.database(*origin), *one.from_service))
+            continue;
+        missing[one.server][*origin].insert(*one.from_service);
+        auto& services = one.dialog.source == MessageSource::dialog ? index.assumed_services : proven;
+        services.emplace(Site{one.server, *origin}, *one.from_service);
     }
+    for (auto const& one : proven) index.assumed_services.erase(one);
     for (auto const& [id, services] : missing) {
         auto parts = parts_of(servers[id].instance);
         for (auto& database : parts.databases)
@@ -164,7 +170,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     index->hosts = std::move(*hosts);
     index->neighbors.resize(servers.size());
     index_conversations(std::move(conversations), *index);
-    add_sending_services(servers, index->conversations);
+    add_sending_services(servers, *index);
 
     Estate estate(now);
     for (ServerId id = 0; id < servers.size(); ++id) {

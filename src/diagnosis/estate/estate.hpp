@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/checks/similar_names.hpp"
@@ -45,6 +46,8 @@ struct EstateIndex {
     /// Databases by their services and by their canonical identifiers, whether or not they are enabled.
     std::unordered_map<std::string, std::vector<Site>> services = {};
     std::unordered_map<std::string, std::vector<Site>> identifiers = {};
+    /// Those of the services that appear only in the FROM SERVICE clause of a script.
+    std::set<std::pair<Site, ServiceName>> assumed_services = {};
     /// The databases that have a route for each service.
     std::unordered_map<std::string, std::vector<Site>> tables = {};
     /// For each server, the servers that it has a route to or that have a route to it.

@@ -1,0 +1,44 @@
+#include "diagnosis/estate/sending_service.hpp"
+
+#include <fmt/format.h>
+#include <string>
+
+#include "diagnosis/lookup.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+std::optional<Site> site_of_assumed_sender(Estate const& estate, Conversation const& conversation) {
+    auto const& origin = conversation.message.origin_database;
+    if (!origin || !conversation.from_service) return std::nullopt;
+    Site site{conversation.server, *origin};
+    if (!estate.index().assumed_services.contains({site, *conversation.from_service})) return std::nullopt;
+    return site;
+}
+
+}  // namespace
+
+std::optional<Assumed> sender_assumption(Estate const& estate, Conversation const& conversation) {
+    auto const site = site_of_assumed_sender(estate, conversation);
+    if (!site) return std::nullopt;
+    return Assumed{id(Unknown::services), estate.server(site->server).name, site->database,
+                   fmt::format("'{}' has the sending service '{}' (the input does not define it)",
+                               site->database, conversation.from_service->text())};
+}
+
+std::optional<std::string_view> likely_sender(Estate const& estate, Conversation const& conversation) {
+    auto const site = site_of_assumed_sender(estate, conversation);
+    if (!site) return std::nullopt;
+    auto names = estate.service_names().look_alikes(conversation.from_service->text());
+    auto const& misspellings = estate.misspellings(*conversation.from_service);
+    names.insert(names.end(), misspellings.begin(), misspellings.end());
+    for (auto const name : names) {
+        ServiceName const service{std::string(name)};
+        if (is_one_of(*site, estate.sites_with(service)) &&
+            !estate.index().assumed_services.contains({*site, service}))
+            return name;
+    }
+    return std::nullopt;
+}
+
+}  // namespace ssbroute::diagnosis

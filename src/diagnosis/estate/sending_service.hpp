@@ -1,0 +1,18 @@
+// A script can begin a dialog from a service that no file creates. That service may not exist.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "diagnosis/diagnostic.hpp"
+#include "diagnosis/estate/estate.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// The assumption that the sending service exists, unless the input shows that it does.
+std::optional<Assumed> sender_assumption(Estate const& estate, Conversation const& conversation);
+
+/// If the sending service is only assumed, a service of its database that has almost the same name.
+std::optional<std::string_view> likely_sender(Estate const& estate, Conversation const& conversation);
+
+}  // namespace ssbroute::diagnosis
