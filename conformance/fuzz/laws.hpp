@@ -39,11 +39,15 @@ Prediction by_renaming(generation::ScenarioParts const& parts);
 Prediction by_identifier(generation::ScenarioParts const& parts);
 
 inline constexpr std::array laws = {
-    Law{"PAIR", "an outcome is permitted if some route permits it beside each other one", by_pairs},
-    Law{"ARRIVAL", "a message that comes back is routed as if it had arrived from outside", by_arrival},
-    Law{"BYSTANDER", "databases that merely have the service can be looked at one at a time", by_bystanders},
-    Law{"RENAMING", "other names, identifiers, ports and dates change nothing else", by_renaming},
-    Law{"IDENTIFIER", "routes with the conversation's identifier are chosen from like routes without any",
+    Law{"PAIR", "an outcome is permitted if some route permits it when paired with each other route",
+        by_pairs},
+    Law{"ARRIVAL", "a message sent to its own instance is routed as if it had arrived from outside",
+        by_arrival},
+    Law{"BYSTANDER", "uninvolved databases that have the service can be considered one at a time",
+        by_bystanders},
+    Law{"RENAMING", "renaming services, identifiers, ports and dates renames the outcomes in the same way",
+        by_renaming},
+    Law{"IDENTIFIER", "the choice among routes is the same with and without the conversation's identifier",
         by_identifier}};
 
 /// What somebody permits for a scenario.

@@ -1,5 +1,5 @@
 -- DEFINE-10. A route to the dynamic routing service must not specify an identifier. Source: CREATE ROUTE, argument SERVICE_NAME.
--- The number of its message is not known.
+-- The error number is not known.
 
 USE ssbroute_definitions;
 -- refused: DEFINE-10

@@ -1,5 +1,5 @@
 -- DEFINE-2. A route option must not exceed its maximum length. Source: message 9660; sys.routes for the columns,
--- nvarchar(256), that of the identifier nvarchar(128). They count UTF-16 code units.
+-- which are nvarchar(256), or nvarchar(128) for the identifier. Lengths are in UTF-16 code units.
 
 USE ssbroute_definitions;
 -- 256 characters

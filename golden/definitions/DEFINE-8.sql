@@ -1,5 +1,5 @@
 -- DEFINE-8. A lifetime must be a positive number of seconds within the server's range. The bounds are not published;
--- the message prints them as numbers of 32 bits. Source: CREATE ROUTE, argument LIFETIME; message 9746.
+-- the message prints them as 32-bit integers. Source: CREATE ROUTE, argument LIFETIME; message 9746.
 
 USE ssbroute_definitions;
 -- taken

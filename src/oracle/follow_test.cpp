@@ -136,9 +136,8 @@ TEST(Follow, NamesTheRouteThatStandsForIdenticalOnes) {
     EXPECT_EQ(text(mirrored.outcome), "send TCP://a:1 or TCP://b:1");
     ASSERT_EQ(mirrored.choices.size(), 1U);
     EXPECT_EQ(mirrored.choices[0].rule, Rule::choose_0);
-    EXPECT_EQ(mirrored.choices[0].alternatives,
-              (Names{"'Plain' stands for the routes that are identical to it",
-                     "'Mirrored' stands for the routes that are identical to it"}));
+    EXPECT_EQ(mirrored.choices[0].alternatives, (Names{"'Plain' represents its identical routes",
+                                                       "'Mirrored' represents its identical routes"}));
     expect_choices_at_their_steps(mirrored);
     auto const plain = followed(scenario, {0}, profile);
     EXPECT_EQ(text(plain.outcome), "send TCP://a:1");

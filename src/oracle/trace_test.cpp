@@ -115,7 +115,7 @@ TEST(TraceRecorder, RecordsWhyAStepWasNotTried) {
     auto const steps =
         traced(outgoing("A", "Svc").in({database("A").routing_by({route("R").at("TCP://a:1")})}));
     EXPECT_THAT(step(steps, Rule::match_1).reason,
-                Optional(std::string("the conversation gives no identifier")));
+                Optional(std::string("the conversation specifies no identifier")));
 }
 
 TEST(TraceRecorder, RecordsTheChosenRouteAmongItsCandidates) {

@@ -22,7 +22,7 @@ ArrangedRoutes pick_representatives(Decision const& decision, RouteSet const& ro
         auto const members = rest.first(static_cast<std::size_t>(end - rest.begin()));
         Route const& picked = members[decision.arbiter.pick(Rule::choose_0, members.size())];
         if (members.size() > 1) {
-            auto const what = "'" + picked.name + "' stands for the routes that are identical to it";
+            auto const what = "'" + picked.name + "' represents its identical routes";
             decision.observer.passed({Rule::choose_0, Reason{what}});
         }
         representatives.push_back(picked);

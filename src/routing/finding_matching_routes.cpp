@@ -6,8 +6,8 @@
 namespace ssbroute::routing {
 namespace {
 
-constexpr std::string_view gives_no_identifier = "the conversation gives no identifier";
-constexpr std::string_view gives_an_identifier = "the conversation gives an identifier";
+constexpr std::string_view gives_no_identifier = "the conversation specifies no identifier";
+constexpr std::string_view gives_an_identifier = "the conversation specifies an identifier";
 
 // Tells the observer what a step found, and hands it back.
 RouteSet found(Decision const& decision, Step const& step, RouteSet const& routes) {

@@ -66,7 +66,7 @@ Lint::Lint(CLI::App& program)
                      "Lowest severity that gives exit status 1: note, warning or error (default)")
         ->type_name("SEVERITY")
         ->check(CLI::IsMember({"note", "warning", "error"}));
-    command_->add_option("--ignore", ignored_, "Do not report or fix findings with this id; can be repeated")
+    command_->add_option("--ignore", ignored_, "Do not report or fix findings with this id (repeatable)")
         ->type_name("ID")
         ->take_all()
         ->expected(1)

@@ -14,7 +14,7 @@ void EstateOptions::add_to(CLI::App& command) {
 void EstateOptions::add_aliases_to(CLI::App& command) {
     command
         .add_option("--alias", aliases,
-                    "Treat HOST or HOST:PORT, such as a listener, as the server NAME; can be repeated")
+                    "Treat HOST or HOST:PORT, such as a listener, as the server NAME (repeatable)")
         ->type_name("HOST=NAME")
         ->take_all()
         ->expected(1)

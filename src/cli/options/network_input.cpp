@@ -61,7 +61,7 @@ void NetworkInput::add_to(CLI::App& command, std::string const& what) {
                        what + ", or scripts, exports, database projects and folders; - is standard input");
     command
         .add_option("--instance", estate_.import.files_of_instances,
-                    "Read FILE as part of the server NAME; can be repeated")
+                    "Read a file, folder or wildcard as the server NAME (repeatable)")
         ->type_name("NAME=FILE")
         ->take_all()
         ->expected(1)
