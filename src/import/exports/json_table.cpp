@@ -94,6 +94,16 @@ private:
     bool ends_with_bracket_ = false;
 };
 
+// Whether the text after a value closes an enclosing array or object, or goes on with another member.
+bool continues_outer_value(UnbrokenText rest) {
+    auto const next = [&] {
+        while (rest.peek() == ' ' || rest.peek() == '\t') rest.take();
+        return rest.take();
+    };
+    char const first = next();
+    return first == ']' || first == '}' || (first == ',' && next() == '"');
+}
+
 }  // namespace
 
 bool begins_json(TextLines const& lines) {
@@ -117,6 +127,7 @@ JsonValue read_json(TextLines& lines, NestedRows& rows) {
         value.fault->message =
             "the JSON is cut off here; run sqlcmd with -y 0 -w 65535, or save the whole grid in SSMS, which "
             "truncates text results at 256 characters and cells at 65,535";
+    value.is_fragment = !value.fault && continues_outer_value(text);
     // Without the array around them, objects have commas between them.
     if (text.peek() == ',') text.take();
     lines.go_to(text.behind());

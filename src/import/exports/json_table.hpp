@@ -22,6 +22,8 @@ struct JsonValue {
     std::optional<Fault> fault = std::nullopt;
     /// A line that may have lost the spaces at its end.
     std::optional<std::size_t> shortened_line = std::nullopt;
+    /// Whether it is part of a larger value whose beginning is missing.
+    bool is_fragment = false;
 };
 
 /// Reads the value that begins here into `rows`, and goes on behind it and behind a comma.

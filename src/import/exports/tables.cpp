@@ -61,6 +61,9 @@ public:
                 found_.end = {lines_.here().position(), too_many_tables};
         }
         add(single_objects_.take());
+        // JSON that has no rows of a view is harmless; it may be a string in a script.
+        if (json_fragment_ && !found_.end && !found_.of_views.empty())
+            found_.end = {*json_fragment_, "the beginning of the JSON is missing; copy or save all of it"};
         return std::move(found_);
     }
 
@@ -95,9 +98,11 @@ private:
     bool read_json() {
         // Objects that follow each other are rows of one table; an array is one of its own.
         bool const is_array = trimmed(lines_.here().text).front() == '[';
+        auto const position = lines_.here().position();
         NestedRows rows_of_array;
         auto value = formats::read_json(lines_, is_array ? rows_of_array : single_objects_);
         found_.end = std::move(value.fault);
+        if (value.is_fragment && !json_fragment_) json_fragment_ = position;
         if (is_own_json(value.members)) {
             found_.has_own_json = true;
             single_objects_ = {};
@@ -172,6 +177,8 @@ private:
     }
 
     static std::optional<char> separator_of_header(std::string_view line) {
+        // A fragment of JSON has commas and column names too.
+        if (line.find("\":") != std::string_view::npos) return std::nullopt;
         auto const found = std::find_if(separators.begin(), separators.end(), [&](char separator) {
             bool const is_there = line.find(separator) != std::string_view::npos;
             return is_there && is_header_of_a_view(line, separator);
@@ -213,6 +220,7 @@ private:
     TextLines lines_;
     Tables found_;
     NestedRows single_objects_;
+    std::optional<Position> json_fragment_;
     // Behind the last line that has more than words in it.
     std::size_t words_begin_ = 0;
     // Behind a list that is of no view.

@@ -332,6 +332,20 @@ TEST(JsonTable, TellsWhereItIsWrongOrCutOff) {
         EXPECT_THAT(end_of(cut), HasSubstr("the JSON is cut off here; run sqlcmd with -y 0")) << cut;
 }
 
+TEST(JsonTable, IsRejectedIfItsBeginningIsMissing) {
+    std::string const route = R"({"name":"R","address":"LOCAL"})";
+    for (auto const& cut : {route + "]", "\"LOCAL\"},\n  " + route + ",\n  " + route + "\n  ]\n}",
+                            "[" + route + R"(],"services":[]})", R"({"routes":[)" + route + "]}}"})
+        EXPECT_THAT(end_of(cut), HasSubstr("the beginning of the JSON is missing")) << cut;
+    EXPECT_FALSE(find_tables(route + ",\n" + route + "\n\n[" + route + "]\n(1 row affected)\n").end);
+    EXPECT_FALSE(find_tables("SET @json = N'[\n\n{\"order\":1}\n]';\n").end);
+}
+
+TEST(JsonTable, AFragmentIsNotAHeader) {
+    EXPECT_THAT(find_tables(R"(ame":"Broker","is_message_forwarding_enabled":false,"port":4022}]})").of_views,
+                IsEmpty());
+}
+
 TEST(JsonTable, IsNotWhatThisProgramWrites) {
     for (std::string const own : {R"({"databases":[{"name":"A","routes":[{"name":"R","address":"LOCAL"}]}]})",
                                   R"({"instance":{"databases":[]},"message":{}})", R"({"instances":[]})"}) {
