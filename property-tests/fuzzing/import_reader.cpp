@@ -1,6 +1,7 @@
 // Any bytes as a script or an export (the first tells which reader is meant, as `ssbroute import` does):
 // every remark has a place and words, and what was read is printed as JSON and as T-SQL and read again as the
 // same.
+#include <algorithm>
 #include <cstdint>
 #include <string>
 
@@ -19,10 +20,15 @@ Expected<formats::Import> read(std::string text, formats::ImportOptions const& o
     return formats::import({{"(local)", {{"fuzzed", std::move(text)}}}}, options);
 }
 
+// The order of services has no meaning, and an export lists them differently than a script creates them.
 std::string instances_of(formats::Import const& import) {
     std::string text;
-    for (auto const& one : import.instances)
-        text += one.name + formats::to_line(formats::write_instance(one.instance)) + "\n";
+    for (auto const& one : import.instances) {
+        auto instance = formats::write_instance(one.instance);
+        for (auto& database : instance["databases"])
+            std::sort(database["services"].begin(), database["services"].end());
+        text += one.name + formats::to_line(instance) + "\n";
+    }
     return text;
 }
 
