@@ -63,7 +63,8 @@ OrderedJson write_status(diagnosis::StatusComparison const& status) {
     return value;
 }
 
-// `causes` and `obstacle` are two views of the diagnostics: at the sender, and at the first place after it.
+// `causes` and `obstacle` are views of the diagnostics. `causes` covers the sender, and `obstacle` covers the
+// first later hop that has a problem.
 
 bool is_cause(Diagnostic const& one) {
     return one.severity == Severity::error || one.kind == diagnosis::Kind::reported_by_the_server ||
@@ -107,7 +108,8 @@ OrderedJson write_message_answer(diagnosis::Estate const& estate, MessageAnswer 
     value["message"] = formats::write_message(diagnosis::without_stand_in(answer.scenario.message()));
     if (answer.from_service) value["from_service_name"] = answer.from_service->text();
     value["verdict"] = verdict_id(answer.verdict);
-    // Declared while they are empty: adding a member to an ordered object can copy the others.
+    // Create the lists first and fill them later, because adding a member to an ordered object can copy the
+    // other members.
     for (auto const* list : {"permitted", "contested", "causes", "diagnostics", "path", "assumptions"})
         value[list] = OrderedJson::array();
     if (answer.status) value["transmission_status"] = write_status(*answer.status);

@@ -10,7 +10,7 @@ namespace ssbroute::api {
 formats::OrderedJson write_message_answer(diagnosis::Estate const& estate,
                                           diagnosis::MessageAnswer const& answer);
 
-/// `answers` (one for each message of the input), `groups` and `script`.
+/// An object with the members `answers` (one per input message), `groups` and `script`.
 formats::OrderedJson write_diagnosis(diagnosis::Diagnosis const& found);
 
 }  // namespace ssbroute::api

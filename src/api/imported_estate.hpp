@@ -1,4 +1,4 @@
-// From what was read to the estate that is diagnosed.
+// Converts imported instances to an estate for diagnosis.
 #pragma once
 
 #include <set>

@@ -24,7 +24,8 @@ struct InputFile {
 /// A list of files, or a single text without a name. Does not own the contents.
 using Input = std::vector<InputFile>;
 
-/// Reads the members `now`, `database`, `variables` and `lenient`. The default for `now` is the system clock.
+/// Reads the members `now`, `database`, `database_for`, `variables` and `lenient`. The default for `now` is
+/// the system clock.
 formats::ImportOptions read_import_options(formats::ObjectReader& reader);
 
 /// Reads the member `aliases`: `[{"host": "listener.example", "server": "SQL01"}]`.
@@ -33,7 +34,7 @@ std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader);
 /// Imports the files in the order that the command line uses: those without a server, then server by server.
 Expected<formats::Import> import_input(Input const& input, formats::ImportOptions const& options);
 
-/// What each file was read as, and which servers it describes.
+/// Lists each file's detected format and the servers that it describes.
 formats::OrderedJson write_files(formats::Import const& import);
 
 }  // namespace ssbroute::api

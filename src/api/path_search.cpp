@@ -14,10 +14,10 @@ namespace {
 Expected<Picks> first_picks(Oracle const& oracle, Scenario const& scenario,
                             std::function<bool(Outcome const&)> const& is_sought) {
     RoutingProcess process(scenario);
-    Observer nobody;
+    Observer null_observer;
     std::optional<Way> found;
     auto const explored = explore_within(oracle.limits, process, oracle.profile, OtherReadings::left_out,
-                                         nobody, [&](WayTaken const& taken) {
+                                         null_observer, [&](WayTaken const& taken) {
                                              if (!found && is_sought(taken.outcome)) found = taken.way;
                                          });
     if (found) return picks_of(process, oracle.profile, OtherReadings::left_out, *found);

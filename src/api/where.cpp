@@ -87,7 +87,8 @@ Expected<WhereOptions> read_where_options(std::string_view text) {
 
 // --- the result ---
 
-// Each service that can be asked about, with a database that has a route for it, or else the service itself.
+// Lists the known services, each with a default sender: a database that has a route to the service, or else
+// the database that hosts it.
 OrderedJson write_services(formats::Import const& import) {
     std::map<std::string, std::string> senders;
     for (auto const& server : import.instances)

@@ -112,7 +112,7 @@ TEST_F(WhereInFiles, MarkupInNamesStaysText) {
                 testing::AllOf(HasSubstr(R"(<b>\"&amp;\\N)"), Not(HasSubstr("<b>\""))));
 }
 
-TEST_F(WhereInFiles, TheDecisionOfAHopTakesItsRouteAndHidesStandIns) {
+TEST_F(WhereInFiles, HopDecisionFollowsTheHopsRouteAndOmitsStandIns) {
     add_server("hub", "Orders",
                route_sql("Stock", "a") + route_sql("Stock", "b") + dialog_sql("Orders", "Stock"));
     for (auto const& [hop, address] : {std::pair(0, "TCP://a:4022"), std::pair(1, "TCP://b:4022")}) {

@@ -18,7 +18,6 @@
 
 namespace ssbroute::cli {
 
-// One file a command.
 int run_all_commands(int argc, char const* const* argv) {
     return run_program<Decide, Where, Lint, Diff, Serve, Rules, Cases, Conform, Fuzz, ReportCommand,
                        ImportCommand, Simulate, TraceRoute, CheckHistory>(argc, argv);

@@ -1,4 +1,4 @@
-// The program, whole.
+// The entry point of the native program, which has every command.
 #pragma once
 
 namespace ssbroute::cli {

@@ -35,7 +35,7 @@ std::string suggestion(std::string_view typed, std::vector<std::string> names) {
     return names.empty() ? "" : fmt::format("; did you mean `{}`?", fmt::join(names, "` or `"));
 }
 
-// The commands that were recognized, beginning with the program.
+// The chain of parsed commands, starting with the program itself.
 std::vector<CLI::App const*> parsed_commands(CLI::App const& program) {
     std::vector<CLI::App const*> path = {&program};
     while (!path.back()->get_subcommands().empty()) path.push_back(path.back()->get_subcommands().front());

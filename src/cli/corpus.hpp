@@ -1,4 +1,4 @@
-// The golden corpus that the program carries with it.
+// The golden corpus that is embedded in the program.
 #pragma once
 
 #include <string>
@@ -9,11 +9,11 @@
 
 namespace ssbroute::cli {
 
-/// Each file of the corpus, under its path in it.
+/// The files of the corpus, named by their relative paths.
 std::vector<formats::Source> golden_corpus();
 
-/// The built-in decisions: the golden cases and then, if wanted, the cases derived from them. Deriving is
-/// skipped if `globs` cannot select a derived case.
+/// The golden cases, followed by the derived cases if `with_derived` is set. Derivation is skipped if `globs`
+/// cannot select a derived case.
 Expected<std::vector<formats::GoldenCase>> built_in_decisions(bool with_derived,
                                                               std::vector<std::string> const& globs = {});
 

@@ -24,7 +24,7 @@ struct CommandHelp {
     std::string_view examples;
 };
 
-// In the order of the help.
+// The help lists the commands in this order.
 constexpr std::array command_help = {
     CommandHelp{"conform", for_implementers,
                 "Run the suite against your router\n"
@@ -99,7 +99,7 @@ std::string examples_text(CommandHelp const& help) {
     return text;
 }
 
-// CLI11 keeps related options in the order of their addresses.
+// CLI11 orders related options by pointer value, which varies between runs.
 std::string sorted_names(std::set<CLI::Option*> const& options) {
     std::set<std::string> names;
     for (auto const* option : options) names.insert(option->get_name());

@@ -1,4 +1,4 @@
-// The commands of the npm package: what needs neither other programs nor conversations over time.
+// The npm package's entry point. It omits the commands that start other programs or run simulations.
 #include "cli/commands/diff.hpp"
 #include "cli/commands/import.hpp"
 #include "cli/commands/lint.hpp"

@@ -1,4 +1,4 @@
-// A command line out of commands.
+// Assembles a program from a list of command classes.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -15,10 +15,9 @@
 
 namespace ssbroute::cli {
 
-/// The commands of one program.
 template <typename... Commands>
-struct AllOf : Commands... {
-    explicit AllOf(CLI::App& program) : Commands(program)... {}
+struct CommandSet : Commands... {
+    explicit CommandSet(CLI::App& program) : Commands(program)... {}
 
     [[nodiscard]] ExitStatus run() const {
         auto status = ExitStatus::unusable;
@@ -34,9 +33,9 @@ template <typename... Commands>
 ExitStatus run_chosen(int argc, char const* const* argv) {
     CLI::App program("The executable specification of SQL Server Service Broker routing", "ssbroute");
     program.require_subcommand(0, 1);
-    // On every system /path is a file.
+    // Treat /path as a file on Windows too, not as an option.
     program.allow_windows_style_options(false);
-    AllOf<Commands...> const commands(program);
+    CommandSet<Commands...> const commands(program);
     auto const version = version_and_commit();
     program.set_version_flag("--version", version);
     for (auto* command : program.get_subcommands({})) command->set_version_flag("--version", version);
@@ -45,7 +44,7 @@ ExitStatus run_chosen(int argc, char const* const* argv) {
     return commands.run();
 }
 
-/// What `main` does.
+/// The body of `main`.
 template <typename... Commands>
 int run_program(int argc, char const* const* argv) {
     system::prepare_standard_streams();

@@ -14,7 +14,7 @@
 namespace ssbroute::cli {
 namespace {
 
-// One mistake can fail a large part of the scope.
+// One bug can fail a large share of the scenarios.
 constexpr std::size_t most_exhaustive_failures = 100;
 
 ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size_t> const& numbers) {
@@ -36,7 +36,8 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool
     Output output;
     for (auto const& example : result.examples) {
         output.line(fmt::format("{}    {}", case_text(example), formats::to_line(example.question)));
-        if (example.verdict == conformance::Verdict::garbage) break;  // the others would repeat it
+        if (example.verdict == conformance::Verdict::garbage)
+            break;  // further replies would fail the same way
     }
     output.write(readings_text(conformance::decision_readings, result.profile));
     output.write(counts_text(result.implementation, result.by_verdict, progress.all));

@@ -32,7 +32,7 @@ void print_counterexample(conformance::Law const& law, conformance::Counterexamp
         for (auto const& related : example.related) output.line("  " + scenario_line(related));
 }
 
-// A run that could test no law does not pass.
+// The run fails if no law could be tested.
 Expected<bool> obeys_laws(conformance::AskIfSupported const& ask, Profile const& profile, bool is_strict,
                           Output& output) {
     std::size_t passed = 0;

@@ -19,7 +19,7 @@ struct LiveOptions {
     std::string sqlcmd = "sqlcmd";
 };
 
-/// An export of every server, in the given order, or the first failure.
+/// Returns an export of each server in the given order, or the first error.
 Expected<std::vector<formats::InstanceSources>> export_servers(LiveOptions const& options);
 
 }  // namespace ssbroute::cli

@@ -1,4 +1,4 @@
-// The options by which where, lint, trace-route and simulate get an estate.
+// The input options shared by where, lint, trace-route and simulate.
 #pragma once
 
 #include <CLI/CLI.hpp>

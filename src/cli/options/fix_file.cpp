@@ -16,7 +16,7 @@
 namespace ssbroute::cli {
 namespace {
 
-// The recogniser also finds T-SQL in Markdown and in notes, so the content alone is not enough.
+// The format detector also finds T-SQL in Markdown and notes, so the content alone is not enough.
 bool is_blank_or_sql_script(std::string const& path) {
     std::ifstream file(path, std::ios::binary);
     if (!file) return false;

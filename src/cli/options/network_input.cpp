@@ -17,7 +17,7 @@ namespace {
 
 using formats::Json;
 
-bool begins_as_object(std::string const& text) {
+bool starts_with_json_object(std::string const& text) {
     auto const first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
     return first != std::string::npos && text[first] == '{';
 }
@@ -27,7 +27,7 @@ bool is_export(formats::Source const& source) {
     return recognised && std::holds_alternative<formats::Tables>(recognised->content);
 }
 
-// What `import` prints has instances, too, and nothing that only a timeline has.
+// The output of `import` also has `instances`, so look for members that only a timeline has.
 bool is_timeline(Json const& document, formats::Source const& source) {
     if (!document.is_object()) return false;
     auto const has = [&](char const* member) { return document.contains(member); };
@@ -36,12 +36,12 @@ bool is_timeline(Json const& document, formats::Source const& source) {
 }
 
 Expected<std::vector<NamedTimeline>> timelines_in(Json const& document, formats::Source const& source,
-                                                  bool in_cases) {
-    if (!in_cases || !formats::is_timeline_group(document)) {
-        bool const is_inside = document.contains("timeline");
-        auto timeline = formats::read_timeline(is_inside ? document["timeline"] : document);
+                                                  bool expands_cases) {
+    if (!expands_cases || !formats::is_timeline_group(document)) {
+        bool const is_nested = document.contains("timeline");
+        auto timeline = formats::read_timeline(is_nested ? document["timeline"] : document);
         if (timeline) return std::vector{NamedTimeline{"", "", std::move(*timeline)}};
-        auto error = is_inside ? formats::below("/timeline", std::move(timeline.error()))
+        auto error = is_nested ? formats::below("/timeline", std::move(timeline.error()))
                                : std::move(timeline.error());
         return tl::unexpected(formats::in_source(source, std::move(error)));
     }
@@ -70,20 +70,21 @@ Expected<delivery::Timeline> NetworkInput::timeline() const {
     return read(false).map([](std::vector<NamedTimeline> one) { return std::move(one.front().timeline); });
 }
 
-Expected<std::vector<NamedTimeline>> NetworkInput::read(bool in_cases) const {
+Expected<std::vector<NamedTimeline>> NetworkInput::read(bool expands_cases) const {
     auto const& import = estate_.import;
     if (import.files.empty() && import.files_of_instances.empty())
         return tl::unexpected(Error{"TIMELINE", "no input; give a file or --instance NAME=FILE"});
     auto const all = import.sources();
     if (!all) return tl::unexpected(all.error());
     auto const& sources = all->front().sources;
-    if (sources.size() == 1 && import.files_of_instances.empty() && begins_as_object(sources.front().text)) {
+    if (sources.size() == 1 && import.files_of_instances.empty() &&
+        starts_with_json_object(sources.front().text)) {
         auto const document = formats::parse_json(sources.front().text);
         // sqlcmd breaks an export into lines, so it need not be valid JSON.
         if (!document && !is_export(sources.front()))
             return tl::unexpected(formats::in_source(sources.front(), document.error()));
         if (document && is_timeline(*document, sources.front()))
-            return timelines_in(*document, {sources.front().name, ""}, in_cases);
+            return timelines_in(*document, {sources.front().name, ""}, expands_cases);
     }
     return network(*all).map([](delivery::Timeline timeline) {
         return std::vector{NamedTimeline{"", "", std::move(timeline)}};

@@ -1,4 +1,4 @@
-// What a command about several instances is given: a timeline, or the scripts and exports of servers.
+// The input of simulate and trace-route: a timeline, or the scripts and exports of several servers.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -11,7 +11,7 @@
 
 namespace ssbroute::cli {
 
-/// A timeline of a file, and the case of a golden group that it belongs to; empty: it belongs to none.
+/// A timeline with the id and title of its golden case. Both are empty if it is not from a golden group.
 struct NamedTimeline {
     std::string id;
     std::string title;
@@ -20,17 +20,17 @@ struct NamedTimeline {
 
 class NetworkInput {
 public:
-    /// `TIMELINE`, `--instance`, `--alias`, and how scripts and exports are read.
+    /// Adds `TIMELINE`, `--instance`, `--alias` and the import options.
     void add_to(CLI::App& command, std::string const& what);
 
-    /// That of each case of a golden group, or the one that is given otherwise. What scripts and exports
-    /// leave open is told on standard error.
+    /// One timeline per case of a golden group, or else the single timeline of the input. Assumptions about
+    /// scripts and exports are reported on standard error.
     [[nodiscard]] Expected<std::vector<NamedTimeline>> timelines() const;
-    /// Of a golden group the timeline that its cases vary.
+    /// For a golden group, returns the base timeline that its cases vary.
     [[nodiscard]] Expected<delivery::Timeline> timeline() const;
 
 private:
-    [[nodiscard]] Expected<std::vector<NamedTimeline>> read(bool in_cases) const;
+    [[nodiscard]] Expected<std::vector<NamedTimeline>> read(bool expands_cases) const;
     [[nodiscard]] Expected<delivery::Timeline> network(
         std::vector<formats::InstanceSources> const& sources) const;
 

@@ -13,8 +13,8 @@ CLI::Validator seconds_up_to(double most) {
         auto const* const end = text.data() + text.size();
         double seconds = 0;
         auto const [rest, fault] = std::from_chars(text.data(), end, seconds);
-        bool const is_one = fault == std::errc() && rest == end && seconds >= least && seconds <= most;
-        return is_one ? std::string() : fmt::format("expected seconds from {} to {}", least, most);
+        bool const is_valid = fault == std::errc() && rest == end && seconds >= least && seconds <= most;
+        return is_valid ? std::string() : fmt::format("expected seconds from {} to {}", least, most);
     };
     return {check, "SECONDS"};
 }

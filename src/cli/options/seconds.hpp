@@ -1,4 +1,4 @@
-// Seconds on the command line.
+// Validates durations on the command line.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -7,7 +7,7 @@ namespace ssbroute::cli {
 
 inline constexpr double a_day = 86'400;
 
-/// For an option that takes seconds: from a thousandth of one to `most`.
+/// Accepts a number of seconds from 0.001 to `most`.
 CLI::Validator seconds_up_to(double most);
 
 }  // namespace ssbroute::cli

@@ -28,7 +28,7 @@ migrations() {
     refused "deploy/*.csv: no file matches" ssbroute import 'deploy/*.csv'
 }
 
-@test "a file counts once under any spelling" {
+@test "a file is read once, however its path is spelled" {
     migrations
     ln -s deploy/2.sql link.sql
     run -0 ssbroute import deploy "$PWD/deploy/2.sql" link.sql
@@ -42,7 +42,7 @@ migrations() {
     refused "none: found no script" ssbroute import none
 }
 
-@test "a large project gives one line, as a file, as a folder, and from inside" {
+@test "a large project prints one remark, whether given as a file, a folder or ." {
     cp -r "$BATS_TEST_DIRNAME/../../../docs/guide/Sales" .
     mkdir Sales/Tables Sales/bin
     for n in {1..335}; do echo "CREATE TABLE T$n (id int)" >"Sales/Tables/T$n.sql"; done
@@ -58,7 +58,7 @@ migrations() {
     done
 }
 
-@test "unrelated files fail no check, however strict" {
+@test "unrelated files do not fail lint, even with --fail-on warning" {
     migrations
     ln -s nowhere deploy/gone.sql
     truncate -s 1G deploy/trace.out deploy/dump.sql
@@ -72,7 +72,7 @@ migrations() {
     refused "deploy/dump.sql: larger than the limit of 32 MB" ssbroute lint deploy/dump.sql
 }
 
-@test "a fix beside the exports is skipped and can be replaced, but naming it previews it" {
+@test "a fix script in an input folder is skipped, unless it is named explicitly" {
     cp -r "$BATS_TEST_DIRNAME/../../../docs/guide/exports" .
     ssbroute where --fix exports/fix.sql exports
     run -1 ssbroute where --check --fix exports/fix.sql exports
@@ -90,7 +90,7 @@ migrations() {
     refused "--database-for hr=: expected SERVER=DATABASE" ssbroute import --database-for hr= .
 }
 
-@test "similar remarks are counted, and lint's summary includes them" {
+@test "repeated remarks are summarized, and lint counts them all" {
     mkdir repo
     cd repo
     for n in {1..20}; do echo "USE Sales CREATE ROUTE R$n WITH ADDRESS = 'TCP://host'" >"$n.sql"; done

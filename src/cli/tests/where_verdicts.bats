@@ -30,7 +30,7 @@ answers() {
     [ "$found" = "$1" ]
 }
 
-@test "harmless statements leave the all-clear" {
+@test "harmless statements keep the verdict 'arrives'" {
     answers arrives ''
     answers arrives 'ALTER DATABASE Parts SET SINGLE_USER WITH ROLLBACK IMMEDIATE; ALTER DATABASE Parts SET MULTI_USER;'
     answers arrives 'ALTER DATABASE Parts SET QUERY_STORE (OPERATION_MODE = READ_ONLY);'

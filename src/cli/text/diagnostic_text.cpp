@@ -80,10 +80,10 @@ std::string finding_text(diagnosis::Estate const& estate, diagnosis::Diagnostic 
     auto subject = finding.database.empty() ? finding.server : finding.database;
     if (estate.size() > 1 && !finding.database.empty()) subject.insert(0, finding.server + ".");
     auto const heading = fmt::format("{} {} {}", name(finding.severity), id(finding.kind), visible(subject));
-    auto const behind = diagnosis::rules_of(finding.kind);
+    auto const rule_ids = diagnosis::rules_of(finding.kind);
     return fmt::format("{}{}\n    {}{}\n", styled(heading, severity_style(finding.severity)),
                        visible(route_list(finding.routes)), visible(finding.message),
-                       behind.empty() ? "" : fmt::format(" [{}]", fmt::join(behind, ", "))) +
+                       rule_ids.empty() ? "" : fmt::format(" [{}]", fmt::join(rule_ids, ", "))) +
            labeled_line("source", place_text(finding.place)) + remedy_text(estate, finding) +
            assumptions_text(estate, finding.assumptions);
 }

@@ -18,7 +18,7 @@ Style severity_style(Severity severity);
 /// `file:line`; empty if the place is not known.
 std::string place_text(Place const& place);
 
-/// The notes, fix and advice.
+/// The notes, advice and fix.
 std::string remedy_text(diagnosis::Estate const& estate, diagnosis::Diagnostic const& diagnostic);
 
 std::string assumptions_text(diagnosis::Estate const& estate,

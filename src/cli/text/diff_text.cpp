@@ -35,8 +35,8 @@ std::string service_in_words(Difference const& one) {
     return "";
 }
 
-// Differences of one sender and one service that are answered alike, whatever the identifier.
-using Alike = std::vector<Difference const*>;
+// Differences that share a sender, a service and their answers, and vary only by identifier.
+using DifferenceGroup = std::vector<Difference const*>;
 
 std::string identifier_in_words(BrokerIdentifier const& identifier, StandIns const& stand_ins) {
     if (!is_stand_in(identifier)) return "with identifier " + identifier.text();
@@ -45,14 +45,14 @@ std::string identifier_in_words(BrokerIdentifier const& identifier, StandIns con
                                     : "with the identifier of " + owner->second;
 }
 
-std::string identifiers_in_words(Alike const& alike, StandIns const& stand_ins) {
+std::string identifiers_in_words(DifferenceGroup const& group, StandIns const& stand_ins) {
     std::vector<std::string> parts;
     std::size_t identifiers = 0;
-    for (auto const* one : alike)
+    for (auto const* one : group)
         if (one->witness.to_broker_instance && one->identifier == StandsFor::itself) ++identifiers;
-    if (!alike.front()->witness.to_broker_instance) parts.emplace_back("with no identifier");
+    if (!group.front()->witness.to_broker_instance) parts.emplace_back("with no identifier");
     if (identifiers > most_identifiers) parts.push_back(fmt::format("with {} identifiers", identifiers));
-    for (auto const* one : alike) {
+    for (auto const* one : group) {
         if (one->identifier == StandsFor::any_other)
             parts.emplace_back("with any other identifier");
         else if (identifiers <= most_identifiers && one->witness.to_broker_instance)
@@ -61,10 +61,10 @@ std::string identifiers_in_words(Alike const& alike, StandIns const& stand_ins) 
     return fmt::format("{}", fmt::join(parts, ", "));
 }
 
-std::string subject(Alike const& alike, StandIns const& stand_ins) {
-    auto const& one = *alike.front();
+std::string subject(DifferenceGroup const& group, StandIns const& stand_ins) {
+    auto const& one = *group.front();
     auto text = one.witness.origin_database ? "from " + *one.witness.origin_database : "from outside";
-    text += fmt::format(" to {}, {}", service_in_words(one), identifiers_in_words(alike, stand_ins));
+    text += fmt::format(" to {}, {}", service_in_words(one), identifiers_in_words(group, stand_ins));
     if (one.sent_by)
         text += fmt::format(", sent by the {}", *one.sent_by == SentBy::target ? "target" : "initiator");
     return text;
@@ -80,8 +80,8 @@ std::string answer_text(Answer const& answer, std::string_view sign, Style style
     return text;
 }
 
-std::string only(std::string_view what, std::vector<std::string> const& names, std::string_view sign,
-                 Style style) {
+std::string one_sided_lines(std::string_view what, std::vector<std::string> const& names,
+                            std::string_view sign, Style style) {
     std::string text;
     for (auto const& one : names)
         text += styled(visible(fmt::format("{} {} {}", sign, what, one)), style) + "\n";
@@ -96,17 +96,17 @@ bool same_sender_and_service(Difference const& a, Difference const& b) {
 // Adjacent differences with the same answers share one entry.
 std::string text_of(std::vector<Difference> const& differences, StandIns const& stand_ins) {
     std::string text;
-    Alike alike;
+    DifferenceGroup group;
     std::string answers;
     auto const flush = [&] {
-        if (!alike.empty()) text += visible(subject(alike, stand_ins)) + "\n" + answers;
-        alike.clear();
+        if (!group.empty()) text += visible(subject(group, stand_ins)) + "\n" + answers;
+        group.clear();
     };
     for (auto const& one : differences) {
         auto next = answer_text(one.first, "-", Style::bad) + answer_text(one.second, "+", Style::good);
-        if (!alike.empty() && !(same_sender_and_service(*alike.front(), one) && next == answers)) flush();
+        if (!group.empty() && !(same_sender_and_service(*group.front(), one) && next == answers)) flush();
         answers = std::move(next);
-        alike.push_back(&one);
+        group.push_back(&one);
     }
     flush();
     return text;
@@ -115,8 +115,8 @@ std::string text_of(std::vector<Difference> const& differences, StandIns const& 
 std::string text_of(diagnosis::EstateComparison::OfServer const& compared, StandIns const& stand_ins) {
     std::string text;
     if (!compared.name.empty()) text += styled(visible(compared.name), Style::bold) + "\n";
-    text += only("database", compared.comparison.databases_only_in_first, "-", Style::bad);
-    text += only("database", compared.comparison.databases_only_in_second, "+", Style::good);
+    text += one_sided_lines("database", compared.comparison.databases_only_in_first, "-", Style::bad);
+    text += one_sided_lines("database", compared.comparison.databases_only_in_second, "+", Style::good);
     for (auto const& [setting, first, second] : compared.endpoint_changes)
         text += fmt::format("endpoint {}\n{}\n{}\n", setting, styled("    - " + first, Style::bad),
                             styled("    + " + second, Style::good));
@@ -140,8 +140,8 @@ std::string diff_text(diagnosis::EstateComparison const& result, std::string con
     std::string text;
     if (result.is_same())
         text = not_compared.empty() ? "no differences\n" : "no differences in the parts that were compared\n";
-    text += only("instance", result.servers_only_in_first, "-", Style::bad);
-    text += only("instance", result.servers_only_in_second, "+", Style::good);
+    text += one_sided_lines("instance", result.servers_only_in_first, "-", Style::bad);
+    text += one_sided_lines("instance", result.servers_only_in_second, "+", Style::good);
     for (auto const& server : result.servers)
         if (!server.is_same()) text += text_of(server, result.stand_ins);
     text += not_compared;

@@ -10,7 +10,7 @@
 namespace ssbroute::cli {
 namespace {
 
-constexpr std::size_t shown_of_a_kind = 3;
+constexpr std::size_t shown_per_kind = 3;
 
 std::string kind_of_remark(formats::Reported const& remark) {
     constexpr std::size_t compared_length = 48;
@@ -45,9 +45,9 @@ std::vector<formats::Reported> summarized(std::vector<formats::Reported> reporte
     for (auto& one : reported) {
         auto& [all, seen] = counts[kind_of_remark(one)];
         ++seen;
-        bool const is_flood = all > shown_of_a_kind + 1;
-        if (is_flood && seen > shown_of_a_kind) continue;
-        if (is_flood && seen == shown_of_a_kind)
+        bool const is_flood = all > shown_per_kind + 1;
+        if (is_flood && seen > shown_per_kind) continue;
+        if (is_flood && seen == shown_per_kind)
             one.message += fmt::format(" (and {} more like this; `ssbroute import` prints all)", all - seen);
         result.push_back(std::move(one));
     }

@@ -39,7 +39,7 @@ std::string indented(std::string const& text) {
     return result;
 }
 
-// Each with the case that shows it best.
+// Lists each likely cause with its simplest failing case.
 std::string causes_text(Report const& report, Summary const& summary) {
     if (summary.causes.empty()) return "";
     std::string text = "Likely causes, most likely first (`ssbroute rules ID` prints a rule):\n";
@@ -77,7 +77,7 @@ void keep_first_garbage(std::vector<CaseReport const*>& cases) {
         cases, [&, kept = cases.front()](CaseReport const* one) { return one != kept && is_garbage(one); });
 }
 
-// The cases that do not conform, those first that fail the run. One derived case represents its
+// Lists the nonconforming cases, starting with those that fail the run. Shows at most one derived case per
 // transformation.
 std::string cases_text(Report const& report) {
     constexpr std::size_t most_shown = 20;
@@ -115,7 +115,7 @@ std::string cases_text(Report const& report) {
     return text;
 }
 
-// Those that were left when the implementation was given up.
+// Reports the cases that were skipped after the runner abandoned the implementation.
 std::string not_asked_text(Report const& report) {
     auto const was_not_asked = [](CaseReport const& one) { return !one.was_asked; };
     auto const first = std::find_if(report.cases.begin(), report.cases.end(), was_not_asked);

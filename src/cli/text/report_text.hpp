@@ -1,4 +1,4 @@
-// What a run has found, for people.
+// Conformance results as text.
 #pragma once
 
 #include <cstddef>
@@ -13,13 +13,13 @@
 
 namespace ssbroute::cli {
 
-/// The likely cause first, then cases that do not conform, and whether the run passes last.
+/// The likely causes, then the nonconforming cases, then the overall result.
 std::string report_text(conformance::Report const& report, conformance::Summary const& summary);
 
-// Parts of that text, for runs that have no Report.
+// Sections of `report_text`, for runs that do not produce a Report.
 
 std::string case_text(conformance::CaseReport const& one);
-/// Empty if the answers show no reading.
+/// Empty if no reading could be inferred.
 std::string readings_text(std::span<conformance::AnyReading const> listed,
                           conformance::ReadingProfile const& profile);
 std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
@@ -31,7 +31,7 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
 /// Shows the progress of a run on a terminal. The line is erased when the function is destroyed.
 std::function<void(conformance::Progress const&)> progress_line();
 
-/// Tells once that an implementation did not start, with the end of its standard error.
+/// Reports that an implementation failed to start, with the tail of its standard error.
 ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault);
 
 }  // namespace ssbroute::cli

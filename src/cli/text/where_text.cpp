@@ -21,11 +21,11 @@ namespace {
 
 using diagnosis::MessageAnswer;
 
-std::string line_below(std::string_view text) { return "    " + visible(text) + "\n"; }
+std::string indented_line(std::string_view text) { return "    " + visible(text) + "\n"; }
 
-// What decides, and why a destination was not found; that a step of matching found nothing goes without
-// saying.
-bool is_told(TraceStep const& step) {
+// Shows the steps that passed, and those that explain why no destination was found. Matching steps that found
+// nothing are omitted.
+bool is_worth_showing(TraceStep const& step) {
     if (step.passing == Passing::passed) return true;
     return step.rule >= Rule::choose_1 && (step.reason || step.database);
 }
@@ -43,20 +43,20 @@ std::string rules_text(MessageAnswer const& answer) {
         if (one.explanation.trace.empty()) continue;
         if (permitted > 1) text += visible("  " + in_words(one.outcome) + by_route(one.explanation)) + "\n";
         for (auto const& step : one.explanation.trace)
-            if (is_told(step)) text += step_line(step);
+            if (is_worth_showing(step)) text += step_line(step);
     }
     return text;
 }
 
-// The route as it is written, which may differ in case; the name as it is given where there is none.
-std::string route_named(Instance const& instance, std::string const& name) {
-    std::optional<std::string> alike;
+// Returns the route's name in its declared letter case, or `name` if there is no such route.
+std::string declared_route_name(Instance const& instance, std::string const& name) {
+    std::optional<std::string> similar;
     for (auto const& database : instance.databases())
         for (auto const* route : database.routes.as_given()) {
             if (route->name == name) return name;
-            if (!alike && ascii::equal_without_case(route->name, name)) alike = route->name;
+            if (!similar && ascii::equal_without_case(route->name, name)) similar = route->name;
         }
-    return alike.value_or(name);
+    return similar.value_or(name);
 }
 
 std::string outcomes_text(MessageAnswer const& answer) {
@@ -92,7 +92,7 @@ std::string diagnostic_lines(diagnosis::Estate const& estate, diagnosis::Diagnos
     return text + remedy_text(estate, one);
 }
 
-// Local delivery is in the first line already.
+// Omits local delivery, which the heading already shows.
 std::string arrival_line(MessageAnswer const& answer) {
     std::vector<std::string> places;
     for (auto const& hop : answer.path)
@@ -137,7 +137,7 @@ std::string servers_text(diagnosis::Diagnosis const& found, diagnosis::MessageGr
                        names.size() - (most_named - 1));
 }
 
-// Says so if the details of a group apply to only some of its messages.
+// If the details apply to only some messages of the group, names the message that they describe.
 std::string example_line(diagnosis::Diagnosis const& found, diagnosis::MessageGroup const& group) {
     auto const& example = found.answers[group.answers.front()];
     bool const is_uniform = std::all_of(group.answers.begin(), group.answers.end(), [&](std::size_t index) {
@@ -209,20 +209,20 @@ std::string closing_text(diagnosis::Diagnosis const& found) {
 }
 
 std::string expected_text(Scenario const& scenario, std::string const& route) {
-    auto const name = route_named(scenario.instance(), route);
+    auto const name = declared_route_name(scenario.instance(), route);
     auto const found = diagnosis::expected_route(scenario, name);
     std::string text;
     if (!found.taken_for.empty())
-        text += line_below(
+        text += indented_line(
             fmt::format("{} is used: the message is {}", name, fmt::join(found.taken_for, ", or ")));
     for (auto const& reason : found.reasons) {
         auto const table = reason.database.empty() ? std::string() : " of " + reason.database;
         auto const rule = reason.rule ? fmt::format("{}: ", id(*reason.rule)) : std::string();
-        text += line_below(fmt::format("why not {}{}: {}{}", name, table, rule, reason.words));
+        text += indented_line(fmt::format("why not {}{}: {}{}", name, table, rule, reason.words));
     }
     for (auto const& one : found.alike)
         text +=
-            line_below(fmt::format("did you mean route {} of {}: {}", one.route, one.database, one.words));
+            indented_line(fmt::format("did you mean route {} of {}: {}", one.route, one.database, one.words));
     return text;
 }
 

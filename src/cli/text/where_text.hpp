@@ -15,7 +15,7 @@ std::string message_in_words(diagnosis::Estate const& estate, diagnosis::Message
 
 std::string answer_text(diagnosis::Estate const& estate, diagnosis::MessageAnswer const& answer, Depth depth);
 std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGroup const& group);
-/// What applies to all answers and is printed once, after them.
+/// Notes that apply to all answers. They are printed once, at the end.
 std::string closing_text(diagnosis::Diagnosis const& found);
 
 /// Whether the message takes the route, and if not, why.
