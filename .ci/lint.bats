@@ -28,7 +28,7 @@ setup() {
     tidy
 }
 
-@test "a null dereference in a new file is reported, whatever is cached" {
+@test "a null dereference in a new file is reported despite the cache" {
     tidy
     null_dereference planted >>new.cpp
     for _ in first second; do

@@ -1,4 +1,4 @@
-"""Recordings, timelines and links, as large as they are in practice."""
+"""Benchmarks of simulate, check-history and trace-route on inputs of a realistic size."""
 import json
 import statistics
 import tempfile
@@ -11,7 +11,7 @@ RUNS = 3
 BRANCHES = 100
 CONVERSATIONS = 1_000
 MESSAGES = 25_000
-EVENTS_OF_A_MESSAGE = 4
+EVENTS_PER_MESSAGE = 4
 START = datetime(2026, 1, 1)
 
 Measure = Callable[[list[Any]], tuple[float, float]]  # CPU seconds and peak bytes of a command
@@ -33,7 +33,7 @@ def server(number: int, name: str, others: list[str]) -> dict[str, Any]:
 
 
 def timeline(messages: int) -> dict[str, Any]:
-    """Branches send to their head office, a message a second, in one conversation after the other."""
+    """Branches send one message per second to the head office, cycling through the conversations."""
     branches = [f"branch{number}" for number in range(BRANCHES)]
     return {
         "start": time_text(0),
@@ -47,7 +47,7 @@ def timeline(messages: int) -> dict[str, Any]:
 
 
 def recorded(messages: int) -> Iterator[dict[str, Any]]:
-    """What happens then."""
+    """The history of a correct broker for `timeline(messages)`."""
     for number in range(messages):
         branch = f"branch{number % BRANCHES}"
         one = {"at": time_text(number), "message": f"m{number}"}
@@ -83,7 +83,7 @@ def lines(program: Path, measure: Measure) -> list[tuple[str, float, float | Non
         printed = [measure([program, "simulate", sent])[0] / measure([program, "simulate", "--json", sent])[0] for _ in range(RUNS)]
         memory = measure([program, "check-history", middle])[1]
         links = measure([program, "trace-route", "--what-if", "link-down", sent])[0]
-    events = MESSAGES * EVENTS_OF_A_MESSAGE
+    events = MESSAGES * EVENTS_PER_MESSAGE
     return [
         (f"check-history, {2 * events:,} events / {events // 5:,}", statistics.median(judged), 13),
         (f"megabytes to check {events:,} events", memory / 1e6, 150),

@@ -1,4 +1,4 @@
-// How long the playground takes to answer an edit: node benchmarks/playground.mjs [SERVERS]. Needs `./dev site`.
+// Measures the playground's response to an edit: node benchmarks/playground.mjs [SERVERS]. Needs `./dev site`.
 // The estate is a hub with spokes. Each spoke has one conversation, and every tenth has no return route.
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

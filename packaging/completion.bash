@@ -1,9 +1,9 @@
-# Completion for bash: the program's own help says what there is.
+# Bash completion. The candidates are read from the program's help.
 _ssbroute() {
     local word=${COMP_WORDS[COMP_CWORD]} command='' candidates
     [ "$COMP_CWORD" -gt 1 ] && command=${COMP_WORDS[1]}
     if [[ $word == -* ]]; then
-        # shellcheck disable=SC2086  # without a command there is no word
+        # shellcheck disable=SC2086  # an empty command must expand to no argument
         candidates=$("${COMP_WORDS[0]}" $command --help 2>/dev/null | sed -nE 's/^  (-[^ ,]*,)?(--[a-z-]+).*/\2/p')
     elif [ -z "$command" ]; then
         candidates=$("${COMP_WORDS[0]}" --help 2>/dev/null | sed -n '/^Subcommands:/,/^$/ s/^  \([a-z-]\+\) .*/\1/p')
@@ -12,5 +12,5 @@ _ssbroute() {
     fi
     mapfile -t COMPREPLY < <(compgen -W "$candidates" -- "$word")
 }
-# Without a candidate a file is meant.
+# Fall back to file names if there is no candidate.
 complete -o default -F _ssbroute ssbroute

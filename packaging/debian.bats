@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The Debian packages, which are installed on this machine and purged again.
+# Tests the Debian packages. Each test installs them on this machine and then purges them.
 
 load packages
 
@@ -9,7 +9,7 @@ teardown() { as_root dpkg --purge libssbroute-dev libssbroute0 ssbroute; }
 
 @test "lintian finds no errors" { lintian --fail-on error "$CHECKOUT"/dist/*.deb; }
 
-@test "the program" {
+@test "the program package installs a working program, its man page and its completion" {
     as_documented 'sudo apt install ./ssbroute_VERSION_amd64.deb' <<<y
     is_ssbroute /usr/bin/ssbroute
     conforms /usr/bin/ssbroute
@@ -18,7 +18,7 @@ teardown() { as_root dpkg --purge libssbroute-dev libssbroute0 ssbroute; }
     dpkg --listfiles ssbroute | grep -q THIRD-PARTY-LICENSES
 }
 
-@test "the library" {
+@test "the library packages build the documented example" {
     as_documented 'sudo apt install ./libssbroute0_VERSION_amd64.deb ./libssbroute-dev_VERSION_amd64.deb' <<<y
     as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out

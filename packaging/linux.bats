@@ -1,9 +1,9 @@
 #!/usr/bin/env bats
-# The static program for Linux.
+# Tests the statically linked Linux program.
 
 load packages
 
-@test "the program needs nothing but itself" {
+@test "the program runs without any other files" {
     as_documented 'tar -xzf ssbroute-VERSION-linux-x86_64.tar.gz'
     cd ssbroute-"$VERSION"-linux-x86_64
     mv ../sales.sql .

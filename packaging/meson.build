@@ -1,7 +1,7 @@
-# What is installed beside the program and the libraries.
+# The completion script, the man page, and the pkg-config and CMake files.
 install_data('completion.bash', rename: 'ssbroute', install_dir: get_option('datadir') / 'bash-completion' / 'completions')
 
-# It asks the program for its help.
+# The man page is generated from the program's help, so the program must run on the build machine.
 if meson.can_run_host_binaries()
     man_page = custom_target(
         'ssbroute.1',
@@ -13,7 +13,7 @@ if meson.can_run_host_binaries()
     )
 endif
 
-# Written out: Meson would ask everyone who uses the libraries for what they were built with.
+# The flags are explicit, because Meson would otherwise make users depend on all of the build dependencies.
 pkgconfig = import('pkgconfig')
 pkgconfig.generate(
     name: 'ssbroute',
@@ -35,7 +35,7 @@ cmake.configure_package_config_file(
     configuration: {'LIBDIR': get_option('libdir'), 'INCLUDEDIR': get_option('includedir')},
 )
 
-# What a test needs that installs.
+# The targets that must be built before a test can run `meson install`.
 installed = [program, ssbroute_library, shared_ssbroute_library]
 if meson.can_run_host_binaries()
     installed += man_page

@@ -1,25 +1,25 @@
 #!/usr/bin/env bats
-# The npm package.
+# Tests the npm package.
 
 load packages
 
-@test "the command line answers" {
+@test "the package provides a working command line and library" {
     as_documented 'npm install ./ssbroute-VERSION.tgz'
     is_ssbroute npx --no-install ssbroute
 
-    sed 's/orderparts/OrderParts/' sales.sql >mended.sql
-    alone npx --no-install ssbroute diff sales.sql mended.sql
+    sed 's/orderparts/OrderParts/' sales.sql >fixed.sql
+    run_isolated npx --no-install ssbroute diff sales.sql fixed.sql
     [[ $output == *'+ send to TCP://parts.example:4022'* ]]
-    alone npx --no-install ssbroute import sales.sql
+    run_isolated npx --no-install ssbroute import sales.sql
     [ "$status" -eq 0 ]
     [[ $output == *'"OrderPartsRoute"'* ]]
     echo '-- mine' >fix.sql
-    alone npx --no-install ssbroute where --fix fix.sql sales.sql
+    run_isolated npx --no-install ssbroute where --fix fix.sql sales.sql
     grep -q 'ALTER ROUTE' fix.sql
     grep -q mine fix.sql.bak
 
     has_manual node_modules/ssbroute/ssbroute.1
     [ -s node_modules/ssbroute/completion.bash ]
-    alone node --input-type=module --eval 'import { lint } from "ssbroute"; console.log(lint("CREATE DATABASE Sales").findings.length)'
+    run_isolated node --input-type=module --eval 'import { lint } from "ssbroute"; console.log(lint("CREATE DATABASE Sales").findings.length)'
     [ "$output" = 0 ]
 }

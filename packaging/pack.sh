@@ -1,42 +1,42 @@
 #!/usr/bin/env bash
-# Packs what ./dev package has built into dist: pack.sh FORM...
+# Packages the builds of ./dev package into dist: pack.sh FORM...
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 version=$(meson introspect build --projectinfo | python3 -c 'import json, sys; print(json.load(sys.stdin)["version"])')
 processor=$(uname -m)
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
-readonly version processor name=ssbroute-$version build=$PWD/build dist=$PWD/dist place=$PWD/build/packed
+readonly version processor name=ssbroute-$version build=$PWD/build dist=$PWD/dist staging=$PWD/build/packed
 export SOURCE_DATE_EPOCH
 
-# beside_program FOLDER PACKAGE...: the packages are the runtime libraries linked into this form.
-beside_program() {
+# add_support_files FOLDER PACKAGE...: the packages are the runtime libraries linked into this form.
+add_support_files() {
     cp LICENSE packaging/completion.bash build/packaging/ssbroute.1 "$1"
     packaging/third_party_licenses.sh "${@:2}" >"$1/THIRD-PARTY-LICENSES"
 }
 
-# What is committed.
+# Uncommitted changes are not included.
 source() { git archive --prefix="$name/" --output="$dist/$name.tar.gz" HEAD; }
 
 linux() {
-    local folder=$place/$name-linux-$processor
+    local folder=$staging/$name-linux-$processor
     mkdir -p "$folder"
     cp build-static/ssbroute "$folder"
-    beside_program "$folder" libc6-dev libstdc++6
-    tar -C "$place" -czf "$dist/${folder##*/}.tar.gz" "${folder##*/}"
+    add_support_files "$folder" libc6-dev libstdc++6
+    tar -C "$staging" -czf "$dist/${folder##*/}.tar.gz" "${folder##*/}"
 }
 
 windows() {
-    local folder=$place/$name-windows-x86_64
+    local folder=$staging/$name-windows-x86_64
     mkdir -p "$folder"
     cp build-windows/ssbroute.exe "$folder"
-    beside_program "$folder" libstdc++6 mingw-w64-common
+    add_support_files "$folder" libstdc++6 mingw-w64-common
     rm -f "$dist/${folder##*/}.zip"
-    (cd "$place" && zip --quiet --recurse-paths "$dist/${folder##*/}.zip" "${folder##*/}")
+    (cd "$staging" && zip --quiet --recurse-paths "$dist/${folder##*/}.zip" "${folder##*/}")
 }
 
 debian() {
-    local folder=$place/debian/$name author control
+    local folder=$staging/debian/$name author control
     author=$(git log -1 --format='%an <%ae>')
     control=$(<packaging/debian/control)
     mkdir -p "$folder"
@@ -46,7 +46,7 @@ debian() {
     printf 'ssbroute (%s) unstable; urgency=medium\n\n  * Commit %s.\n\n -- %s  %s\n' \
         "$version" "$(git rev-parse --short=8 HEAD)" "$author" "$(git log -1 --format=%aD)" >"$folder/debian/changelog"
     (cd "$folder" && BUILD=$build dpkg-buildpackage --build=binary --no-sign --no-check-builddeps)
-    cp "$place"/debian/*.deb "$dist"
+    cp "$staging"/debian/*.deb "$dist"
 }
 
 npm() {
@@ -54,7 +54,7 @@ npm() {
     command npm pack --silent --pack-destination "$dist" ./build-wasm/bindings/js
 }
 
-rm -rf "$place"
-mkdir -p "$place" "$dist"
+rm -rf "$staging"
+mkdir -p "$staging" "$dist"
 for form in "$@"; do "$form" >&2; done
 ls -sh1 "$dist"

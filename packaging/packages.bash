@@ -1,4 +1,4 @@
-# What the tests of all packages share. Each package is used from an empty folder, with the checkout out of reach.
+# Helpers for the package tests. Each package is used from an empty folder, with the checkout hidden.
 
 export CHECKOUT=${BATS_TEST_DIRNAME%/*}
 VERSION=$(sed -n "s/^    version: '\(.*\)',/\1/p" "$CHECKOUT/meson.build")
@@ -12,7 +12,7 @@ as_root() {
     if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
 }
 
-# documented TEXT: the installation or library page has it, word for word.
+# documented TEXT: asserts that the installation or library page contains the text.
 documented() {
     grep -qF -- "$1" "$CHECKOUT"/docs/{installation,library}.md || { echo "not documented: $1"; return 1; }
 }
@@ -22,40 +22,40 @@ as_documented() {
     eval "${1//VERSION/$VERSION}"
 }
 
-# Runs a command for which the checkout is empty.
-alone() {
+# Runs a command with the checkout hidden behind an empty mount.
+run_isolated() {
     run unshare --map-root-user --mount sh -c 'mount -t tmpfs none "$CHECKOUT" && exec "$@"' sh "$@"
     echo "$output"
 }
 
-# says TEXT COMMAND...: it succeeds, and its output begins with the text.
-says() {
+# prints TEXT COMMAND...: asserts that the command succeeds and that its output starts with the text.
+prints() {
     local text=$1
     shift
-    alone "$@"
+    run_isolated "$@"
     [ "$status" -eq 0 ]
     [[ $output == "$text"* ]]
 }
 
-# is_ssbroute PROGRAM...: it says where the message of the guide goes, and which commit it is.
+# is_ssbroute PROGRAM...: asserts that the program diagnoses the guide's example and reports the current commit.
 is_ssbroute() {
-    says 'OrderParts from Sales: delay' "$@" where sales.sql
-    alone "$@" lint sales.sql
+    prints 'OrderParts from Sales: delay' "$@" where sales.sql
+    run_isolated "$@" lint sales.sql
     [ "$status" -eq 1 ]
     [[ $output == *route-for-another-service* ]]
-    says "ssbroute $VERSION ($(git -C "$CHECKOUT" rev-parse --short=8 HEAD))" "$@" --version
+    prints "ssbroute $VERSION ($(git -C "$CHECKOUT" rev-parse --short=8 HEAD))" "$@" --version
 }
 
-# conforms PROGRAM...: by the cases that it has inside, as it judges itself.
+# conforms PROGRAM...: asserts that the program's own `serve` passes its embedded cases.
 conforms() {
-    alone "$@" conform --impl "${*: -1} serve"
+    run_isolated "$@" conform --impl "${*: -1} serve"
     [ "$status" -eq 0 ]
     [[ $output =~ ([0-9]{3,})\ cases,\ ([0-9]+)\ conforms ]]
     [ "${BASH_REMATCH[1]}" -eq "${BASH_REMATCH[2]}" ]
 }
 
-# decides PROGRAM: it is docs/library/decide_one.cpp.
-decides() { says 'send to TCP://host2.Adventure-Works.com:4022/' "$@"; }
+# decides PROGRAM: asserts that the program prints the output of docs/library/decide_one.cpp.
+decides() { prints 'send to TCP://host2.Adventure-Works.com:4022/' "$@"; }
 
 has_manual() {
     local page

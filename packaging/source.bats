@@ -1,9 +1,9 @@
 #!/usr/bin/env bats
-# The archive of the sources: what Meson builds and installs from it, and the library in programs of others.
+# Tests the source archive: building and installing it with Meson, and using the library from other projects.
 
 load packages
 
-# As ./dev compiles, whose cache has much of it by then.
+# Uses the same flags as ./dev, to reuse its ccache entries.
 meson() {
     [ "$1" != setup ] || set -- "$@" --werror
     CXX='ccache g++' CXXFLAGS=-fmacro-prefix-map=$PWD/build/= CCACHE_BASEDIR=$PWD command meson "$@"
@@ -11,7 +11,7 @@ meson() {
 
 sudo() { "$@"; }
 
-# Installed once, and moved to another place.
+# Installs once, and then moves the installation to check that it is relocatable.
 setup_file() {
     cd "$BATS_FILE_TMPDIR" || return
     tar -xzf "${BATS_TEST_DIRNAME%/*}"/dist/ssbroute-"$VERSION".tar.gz
@@ -26,7 +26,7 @@ setup_file() {
     export PKG_CONFIG_PATH LD_LIBRARY_PATH
 }
 
-@test "the program works where it is moved" {
+@test "the installed program is relocatable" {
     is_ssbroute "$MOVED/bin/ssbroute"
     conforms "$MOVED/bin/ssbroute"
     has_manual "$MOVED/share/man/man1/ssbroute.1"
@@ -34,12 +34,12 @@ setup_file() {
     [ -z "$(find "$MOVED" -name '*test*')" ]
 }
 
-@test "the library by pkg-config" {
+@test "the library can be used with pkg-config" {
     as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out
 }
 
-@test "the library by CMake" {
+@test "the library can be used with CMake" {
     documented 'find_package(ssbroute 0.1 REQUIRED)'
     documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
@@ -54,7 +54,7 @@ CMAKE
     decides build/main
 }
 
-@test "the library as a subproject of Meson" {
+@test "the library can be used as a Meson subproject" {
     mkdir subprojects
     # The documented wrap file, with the address of this repository.
     sed -n '/^\[wrap-git\]/,/^```/p' "$CHECKOUT/docs/library.md" | sed -e "s|^url = .*|url = file://$CHECKOUT|" -e '/^```/d' >subprojects/ssbroute.wrap

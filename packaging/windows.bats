@@ -1,10 +1,10 @@
 #!/usr/bin/env bats
-# The program for Windows, under wine.
+# Tests the Windows program under Wine.
 
 load packages
 
 setup_file() {
-    # Its first start says much.
+    # Initialize Wine here, because its first start is noisy.
     export WINEPREFIX=$BATS_FILE_TMPDIR/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree=d;mshtml=d'
     wine cmd /c exit &>/dev/null
     local archive=ssbroute-$VERSION-windows-x86_64
@@ -14,7 +14,7 @@ setup_file() {
 
 teardown_file() { wineserver --kill; }
 
-@test "it answers, and judges an implementation that it starts" {
+@test "the program diagnoses a script and runs the conformance suite" {
     documented ssbroute-VERSION-windows-x86_64.zip
     cp "$PROGRAM"/* .
     is_ssbroute wine ssbroute.exe
@@ -23,29 +23,29 @@ teardown_file() { wineserver --kill; }
     [ -s completion.bash ]
 }
 
-@test "an implementation that cannot be started is told at once" {
-    alone wine "$PROGRAM/ssbroute.exe" conform --impl nonesuch
+@test "an implementation that cannot start is reported immediately" {
+    run_isolated wine "$PROGRAM/ssbroute.exe" conform --impl nonesuch
     [ "$status" -eq 2 ]
     [[ $output == *'--impl nonesuch: '*'status 9009'* ]]
 }
 
-@test "scripts in UTF-16, and names with spaces and letters beyond ASCII" {
+@test "UTF-16 scripts and paths with spaces or non-ASCII letters work" {
     mkdir 'Vertrieb Süd'
     cp "$PROGRAM/ssbroute.exe" 'Vertrieb Süd/Prüfer.exe'
     { printf '\xff\xfe' && sed 's/orderparts/Aufträge/' sales.sql | iconv -t UTF-16LE; } >'Vertrieb Süd/für 東京.sql'
-    says 'Aufträge from Sales: send to TCP://parts.example:4022' \
+    prints 'Aufträge from Sales: send to TCP://parts.example:4022' \
         wine 'Vertrieb Süd\Prüfer.exe' where --to Aufträge --from Sales 'Vertrieb Süd\für 東京.sql'
-    alone wine 'Vertrieb Süd\Prüfer.exe' where 'fehlt für 東京.sql'
+    run_isolated wine 'Vertrieb Süd\Prüfer.exe' where 'fehlt für 東京.sql'
     [[ $output == *'fehlt für 東京.sql'* ]]
-    alone wine 'Vertrieb Süd\Prüfer.exe' conform --filter 'examples/*' --impl '"Vertrieb Süd\Prüfer.exe" serve'
+    run_isolated wine 'Vertrieb Süd\Prüfer.exe' conform --filter 'examples/*' --impl '"Vertrieb Süd\Prüfer.exe" serve'
     [ "$status" -eq 0 ]
 }
 
-@test "a path that begins with a slash is no option" {
-    says 'OrderParts from Sales: delay' wine "$PROGRAM/ssbroute.exe" where "$PWD/sales.sql"
+@test "a path that starts with a slash is not treated as an option" {
+    prints 'OrderParts from Sales: delay' wine "$PROGRAM/ssbroute.exe" where "$PWD/sales.sql"
 }
 
-@test "it writes the same bytes as on Linux" {
+@test "the output is byte for byte the same as on Linux" {
     local command
     for command in import 'lint --ignore route-for-another-service' 'where --fix fix.sql'; do
         # shellcheck disable=SC2086  # a command and its options

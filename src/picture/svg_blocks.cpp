@@ -19,9 +19,9 @@ std::string rectangle(std::string_view css, double width, double height, double 
 
 double line_height(Font font) { return font.size * 1.42; }
 
-Block paragraph(std::string_view text, std::string_view css, Font font, double most) {
+Block paragraph(std::string_view text, std::string_view css, Font font, double max_width) {
     Block block;
-    for (auto const& line : wrap(printable(text), font, most)) {
+    for (auto const& line : wrap(printable(text), font, max_width)) {
         block.svg += fmt::format(R"(<text class="{}" y="{:.1f}">{}</text>)", css,
                                  block.height + font.size * 1.06, for_xml(line));
         block.width = std::max(block.width, width(line, font));
@@ -30,11 +30,11 @@ Block paragraph(std::string_view text, std::string_view css, Font font, double m
     return block;
 }
 
-Block stacked(std::vector<Block> const& blocks, double between) {
+Block stacked(std::vector<Block> const& blocks, double gap) {
     Block result;
     for (auto const& block : blocks) {
         if (block.height == 0) continue;
-        if (result.height > 0) result.height += between;
+        if (result.height > 0) result.height += gap;
         result.svg += at(0, result.height, block.svg);
         result.width = std::max(result.width, block.width);
         result.height += block.height;
@@ -42,18 +42,18 @@ Block stacked(std::vector<Block> const& blocks, double between) {
     return result;
 }
 
-Block in_rows(std::vector<Block> const& blocks, double most, double between) {
+Block in_rows(std::vector<Block> const& blocks, double max_width, double gap) {
     Block result;
     double x = 0;
     double y = 0;
     for (auto const& block : blocks) {
-        if (x > 0 && x + block.width > most) {
+        if (x > 0 && x + block.width > max_width) {
             x = 0;
-            y = result.height + between;
+            y = result.height + gap;
         }
         result.svg += at(x, y, block.svg);
-        x += block.width + between;
-        result.width = std::max(result.width, x - between);
+        x += block.width + gap;
+        result.width = std::max(result.width, x - gap);
         result.height = std::max(result.height, y + block.height);
     }
     return result;

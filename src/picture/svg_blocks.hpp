@@ -20,11 +20,11 @@ std::string at(double x, double y, std::string_view svg);
 std::string rectangle(std::string_view css, double width, double height, double radius);
 double line_height(Font font);
 
-/// Escaped text, wrapped at the width `most`.
-Block paragraph(std::string_view text, std::string_view css, Font font, double most);
+/// Escaped text, wrapped at `max_width`.
+Block paragraph(std::string_view text, std::string_view css, Font font, double max_width);
 /// Top to bottom. Empty blocks take no space.
-Block stacked(std::vector<Block> const& blocks, double between);
-/// Left to right, wrapped at the width `most`.
-Block in_rows(std::vector<Block> const& blocks, double most, double between);
+Block stacked(std::vector<Block> const& blocks, double gap);
+/// Left to right, wrapped at `max_width`.
+Block in_rows(std::vector<Block> const& blocks, double max_width, double gap);
 
 }  // namespace ssbroute::picture

@@ -86,7 +86,7 @@ using Change =
 /// The statement alone, without USE or a guard. LIFETIME counts from `now`.
 std::string statement(Change const& change, UtcTime now);
 
-/// The database in which the statement must run; empty if any will do.
+/// The database in which the statement must run, or empty if it can run in any.
 std::string_view database_of(Change const& change);
 
 }  // namespace ssbroute::sql

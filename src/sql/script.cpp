@@ -38,7 +38,7 @@ bool is_safe_for_clients(std::string_view text) {
            !may_have_template_parameter(text);
 }
 
-// A string expression for the text that no client can misread.
+// Writes the text as a T-SQL string expression that sqlcmd and SSMS pass through unchanged.
 std::string string_expression(std::string_view text) {
     std::string result = "N'";
     char32_t previous = 0;

@@ -33,7 +33,7 @@ public:
     /// Sets the database for the rest of the batch.
     void use(std::string_view database);
     void add(std::string_view statement);
-    /// An empty condition always holds.
+    /// An empty condition adds the statement unconditionally.
     void add_if(std::string_view condition, std::string_view statement);
     /// Raises an error, which ends the batch.
     void fail_if(std::string_view condition, std::string_view message);
@@ -62,10 +62,10 @@ public:
     /// Begins a batch on this server. Call it for each batch, because SSMS may disconnect at GO.
     /// A name that is not connectable becomes a placeholder.
     void connect(std::string_view server);
-    /// The same for the server that a SQLCMD variable names.
+    /// Like `connect`, but takes the server name from a SQLCMD variable.
     void connect_to_variable(std::string_view variable);
 
-    /// Declares the servers, as @@SERVERNAME names them, that `fail_on_source_server` looks for.
+    /// Sets the @@SERVERNAME values that `fail_on_source_server` rejects.
     void set_source_servers(std::span<std::string const> names);
     void fail_on_source_server();
 
@@ -78,7 +78,7 @@ private:
 
     std::string text_;
     std::string margin_;
-    /// A USE that needs dynamic SQL. It lasts for one EXEC, so each statement repeats it.
+    /// A USE statement that needs dynamic SQL. Its effect ends with the EXEC, so each statement repeats it.
     std::string use_prefix_;
     std::size_t variables_ = 0;
     bool requires_sqlcmd_mode_ = false;

@@ -1,4 +1,4 @@
-// The T-SQL around a change, and other statements that several kinds of script need.
+// Guards and undo statements for changes, and statements that several kinds of script share.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +32,8 @@ std::string qualified_name(std::string_view schema, std::string_view name);
 
 std::string create_endpoint(std::string_view name, EndpointState state, int port,
                             MessageForwarding forwarding);
-/// Without a name, these look the endpoint up. Each can then appear only once in a batch.
+/// Without a name, these statements look up the endpoint. They then declare a variable, so each can appear
+/// only once per batch.
 std::string set_endpoint_state(std::optional<std::string> const& name, EndpointState state);
 std::string set_forwarding(std::optional<std::string> const& name, MessageForwarding forwarding);
 

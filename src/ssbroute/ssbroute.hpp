@@ -1,4 +1,4 @@
-// The whole interface of the library: values in, decisions out.
+// The umbrella header of the C++ library.
 #pragma once
 
 #include "model/address.hpp"

@@ -1,4 +1,4 @@
-// A program that was started, and the pipes to it.
+// A child process and the pipes to it.
 #pragma once
 
 #include <chrono>
@@ -13,34 +13,34 @@
 
 namespace ssbroute::system {
 
-/// A process in a process group of its own, all of which ends with this object. Reading
-/// and writing never wait.
+/// A process in its own process group. The destructor kills the whole group. Reads and writes never block.
 class Child {
 public:
     enum class Stream : std::uint8_t { output, errors };
     enum class Writing : std::uint8_t { no, yes };
 
-    /// Runs a command of the system's shell. An Error if the system has no more processes or pipes.
+    /// Runs a command in the system shell. Fails if the process or its pipes cannot be created.
     static Expected<Child> start(std::string const& command);
     /// Starts a program without a shell. A name without a folder is looked up in PATH.
     static Expected<Child> start(std::string const& program, std::vector<std::string> arguments);
 
-    /// Returns when there is something to read, or room for what is to be written, or after `longest`.
-    void wait(Writing writing, std::chrono::milliseconds longest);
+    /// Blocks until there is data to read, there is room to write (with `Writing::yes`), or `timeout` has
+    /// passed.
+    void wait(Writing writing, std::chrono::milliseconds timeout);
 
-    /// How much of the text was taken. The input is closed once the child reads no more.
+    /// Returns the number of bytes written. Closes the input if the child has stopped reading it.
     std::size_t write(std::string_view text);
     void close_input();
     [[nodiscard]] bool has_input() const;
 
-    /// Appends what has arrived. The stream is closed once nobody can write to it any more.
+    /// Appends the available data to `text`. Closes the stream at end of file.
     void read(Stream stream, std::string& text);
     [[nodiscard]] bool is_open(Stream stream) const;
 
     [[nodiscard]] bool has_ended();
     /// Whether it has exited with status 0. Call this before `end`.
     [[nodiscard]] bool has_succeeded();
-    /// Kills what is left of the group, and says how the child ended.
+    /// Kills any remaining processes of the group, and describes how the child ended.
     std::string end();
 
     Child(Child&& other) noexcept;

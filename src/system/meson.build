@@ -1,4 +1,4 @@
-# What differs between systems.
+# Platform-specific code.
 system_library = static_library(
     'ssbroute-system',
     for_windows ? ['windows.cpp', 'windows_file.cpp'] : ['posix.cpp', 'posix_file.cpp'],
@@ -8,6 +8,6 @@ system_library = static_library(
 )
 system_dep = declare_dependency(
     link_with: system_library,
-    # Sockets are a part of Boost.Asio, which talks to children.
+    # Boost.Asio, which handles the pipes to child processes, links against Winsock.
     dependencies: [ssbroute_dep, for_windows ? [cpp.find_library('ws2_32'), cpp.find_library('mswsock')] : []],
 )

@@ -50,13 +50,13 @@ bool matches(std::string const& glob, std::string const& text) {
 
 namespace {
 
-constexpr std::size_t piece = 1U << 16U;
+constexpr std::size_t chunk_size = 1U << 16U;
 
 Error fault(char const* what, int number) {
     return {"", fmt::format("{}: {}", what, std::generic_category().message(number))};
 }
 
-// An open end of a pipe.
+// Owns one end of a pipe.
 class Pipe {
 public:
     Pipe() = default;
@@ -74,7 +74,7 @@ public:
 
     [[nodiscard]] bool is_open() const { return descriptor_ >= 0; }
     [[nodiscard]] int descriptor() const { return descriptor_; }
-    void do_not_block() const { fcntl(descriptor_, F_SETFL, fcntl(descriptor_, F_GETFL) | O_NONBLOCK); }
+    void set_nonblocking() const { fcntl(descriptor_, F_SETFL, fcntl(descriptor_, F_GETFL) | O_NONBLOCK); }
     void close() {
         if (is_open()) ::close(release());
     }
@@ -85,19 +85,19 @@ private:
     int descriptor_ = -1;
 };
 
-struct Ends {
+struct PipeEnds {
     Pipe reading;
     Pipe writing;
 };
 
-// Both ends are closed in whatever else is started meanwhile, or a pipe would never be seen to end.
-Expected<Ends> open_pipe() {
+// O_CLOEXEC keeps other children from inheriting the pipe, which would prevent end of file.
+Expected<PipeEnds> open_pipe() {
     std::array<int, 2> ends{};
     if (pipe2(ends.data(), O_CLOEXEC) != 0) return tl::unexpected(fault("cannot open a pipe", errno));
-    return Ends{Pipe(ends[0]), Pipe(ends[1])};
+    return PipeEnds{Pipe(ends[0]), Pipe(ends[1])};
 }
 
-// A process group of its own, and the signals as a program expects to find them.
+// Gives the child its own process group, the default signal actions and an empty signal mask.
 class SpawnAttributes {
 public:
     SpawnAttributes() {
@@ -128,14 +128,16 @@ public:
     SpawnActions& operator=(SpawnActions const&) = delete;
     ~SpawnActions() { posix_spawn_file_actions_destroy(&value_); }
 
-    void put(Pipe const& pipe, int as) { posix_spawn_file_actions_adddup2(&value_, pipe.descriptor(), as); }
+    void redirect(Pipe const& pipe, int target) {
+        posix_spawn_file_actions_adddup2(&value_, pipe.descriptor(), target);
+    }
     [[nodiscard]] posix_spawn_file_actions_t const* get() const { return &value_; }
 
 private:
     posix_spawn_file_actions_t value_{};
 };
 
-std::string how_it_ended(int status) {
+std::string exit_description(int status) {
     if (WIFEXITED(status)) return fmt::format("ended with status {}", WEXITSTATUS(status));
     int const number = WTERMSIG(status);
     return fmt::format("was terminated by signal {} ({})", number, strsignal(number));
@@ -151,7 +153,7 @@ struct Child::Parts {
 
     Pipe& of(Stream stream) { return stream == Stream::output ? output : errors; }
 
-    // Until then the child is not reaped, so that nobody else gets the number of its group.
+    // The child is reaped only here, so its process group id cannot be reused before the signal is sent.
     int kill() {
         if (id < 0) return 0;
         ::kill(-id, SIGKILL);
@@ -188,9 +190,9 @@ Expected<Child> Child::start(std::string const& program, std::vector<std::string
     if (!errors) return tl::unexpected(errors.error());
 
     SpawnActions actions;
-    actions.put(input->reading, STDIN_FILENO);
-    actions.put(output->writing, STDOUT_FILENO);
-    actions.put(errors->writing, STDERR_FILENO);
+    actions.redirect(input->reading, STDIN_FILENO);
+    actions.redirect(output->writing, STDOUT_FILENO);
+    actions.redirect(errors->writing, STDERR_FILENO);
     SpawnAttributes const attributes;
     arguments.insert(arguments.begin(), program);
     std::vector<char*> pointers(arguments.size() + 1);
@@ -201,18 +203,18 @@ Expected<Child> Child::start(std::string const& program, std::vector<std::string
         posix_spawnp(&id, program.c_str(), actions.get(), attributes.get(), pointers.data(), environ);
     if (failed != 0) return tl::unexpected(fault("cannot start the program", failed));
 
-    for (auto const* pipe : {&input->writing, &output->reading, &errors->reading}) pipe->do_not_block();
+    for (auto const* pipe : {&input->writing, &output->reading, &errors->reading}) pipe->set_nonblocking();
     return Child(std::make_unique<Parts>(id, std::move(input->writing), std::move(output->reading),
                                          std::move(errors->reading)));
 }
 
-void Child::wait(Writing writing, std::chrono::milliseconds longest) {
-    // Of descriptors below 0 poll says nothing.
+void Child::wait(Writing writing, std::chrono::milliseconds timeout) {
+    // poll ignores negative descriptors.
     int const input = writing == Writing::yes ? parts_->input.descriptor() : -1;
     std::array<pollfd, 3> watched = {{{input, POLLOUT, 0},
                                       {parts_->output.descriptor(), POLLIN, 0},
                                       {parts_->errors.descriptor(), POLLIN, 0}}};
-    poll(watched.data(), watched.size(), static_cast<int>(longest.count()));
+    poll(watched.data(), watched.size(), static_cast<int>(timeout.count()));
 }
 
 std::size_t Child::write(std::string_view text) {
@@ -228,7 +230,7 @@ bool Child::has_input() const { return parts_->input.is_open(); }
 
 void Child::read(Stream stream, std::string& text) {
     auto& pipe = parts_->of(stream);
-    std::array<char, piece> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): filled by read
+    std::array<char, chunk_size> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): filled by read
     auto const count = ::read(pipe.descriptor(), buffer.data(), buffer.size());
     if (count > 0)
         text.append(buffer.data(), static_cast<std::size_t>(count));
@@ -250,6 +252,6 @@ bool Child::has_succeeded() {
     return found == 0 && info.si_code == CLD_EXITED && info.si_status == 0;
 }
 
-std::string Child::end() { return how_it_ended(parts_->kill()); }
+std::string Child::end() { return exit_description(parts_->kill()); }
 
 }  // namespace ssbroute::system

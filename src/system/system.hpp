@@ -1,4 +1,4 @@
-// What differs between systems: posix.cpp and windows.cpp say it, nothing else does.
+// Platform-specific functions, implemented in posix.cpp and windows.cpp.
 #pragma once
 
 #include <cstdio>
@@ -6,8 +6,8 @@
 
 namespace ssbroute::system {
 
-/// Texts go through the standard streams byte by byte. Writing to a reader that is gone fails; it does not
-/// end the program.
+/// Puts the standard streams in binary mode. Writing to a closed pipe then returns an error instead of
+/// terminating the program.
 void prepare_standard_streams();
 
 /// Calls `handler` when the terminal goes away, unless the program was started with nohup. Unlike an
@@ -19,10 +19,10 @@ bool is_terminal(std::FILE* stream);
 /// Sets a variable for this process and the programs that it starts. Not thread-safe.
 void set_environment_variable(std::string const& name, std::string const& value);
 
-/// Name, version and processor: `Linux 6.1.0 x86_64`.
+/// The operating system, its version and the architecture: `Linux 6.1.0 x86_64`.
 std::string description();
 
-/// Whether the glob, with `*`, `?` and `[abc]`, stands for the text.
+/// Whether the text matches the glob, which may contain `*`, `?` and `[abc]`.
 bool matches(std::string const& glob, std::string const& text);
 
 }  // namespace ssbroute::system

@@ -18,7 +18,7 @@
 
 namespace ssbroute::system {
 
-// A console shows what is UTF-8 only while it is told so, and goes on to other programs afterwards.
+// The console needs the UTF-8 code page. That setting outlives the program, so it is restored at exit.
 void prepare_standard_streams() {
     for (auto* stream : {stdin, stdout, stderr}) _setmode(_fileno(stream), _O_BINARY);
     static UINT const code_page = GetConsoleOutputCP();
@@ -72,7 +72,7 @@ namespace {
 namespace asio = boost::asio;
 namespace process = boost::process;
 
-constexpr std::size_t piece = 1U << 16U;
+constexpr std::size_t chunk_size = 1U << 16U;
 
 // The C runtime's rule: backslashes are doubled before a quotation mark, and nowhere else.
 std::string quoted_argument(std::string const& argument) {
@@ -87,20 +87,20 @@ std::string quoted_argument(std::string const& argument) {
     return result.append(backslashes, '\\') + '"';
 }
 
-// What a child says. Until it is closed one read is under way, or its result waits to be taken.
+// An output stream of the child. While it is open, either a read is pending or its data is in the buffer.
 struct Incoming {
     explicit Incoming(asio::io_context& context) : pipe(context) {}
 
-    void expect() {
+    void start_read() {
         pipe.async_read_some(asio::buffer(buffer), [this](auto const& fault, std::size_t count) {
-            arrived = count;
+            bytes_read = count;
             if (fault) is_open = false;
         });
     }
 
     process::async_pipe pipe;
-    std::array<char, piece> buffer{};
-    std::size_t arrived = 0;
+    std::array<char, chunk_size> buffer{};
+    std::size_t bytes_read = 0;
     bool is_open = true;
 };
 
@@ -109,9 +109,9 @@ struct Incoming {
 struct Child::Parts {
     asio::io_context context;
     process::async_pipe input{context};
-    bool input_ends = false;
+    bool is_input_closed = false;
     bool is_writing = false;
-    std::string on_its_way;
+    std::string write_buffer;
     Incoming output{context};
     Incoming errors{context};
     process::group group;
@@ -119,17 +119,17 @@ struct Child::Parts {
 
     Incoming& of(Stream stream) { return stream == Stream::output ? output : errors; }
 
-    // What is on its way arrives first.
+    // If a write is pending, its completion handler closes the pipe.
     void end_input() {
-        input_ends = true;
-        boost::system::error_code no_matter;
-        if (!is_writing) input.close(no_matter);
+        is_input_closed = true;
+        boost::system::error_code ignored;
+        if (!is_writing) input.close(ignored);
     }
 
     void kill() {
-        std::error_code no_matter;
-        group.terminate(no_matter);
-        child.wait(no_matter);
+        std::error_code ignored;
+        group.terminate(ignored);
+        child.wait(ignored);
     }
 
     static Expected<Child> launch(std::string const& command_line);
@@ -139,9 +139,9 @@ struct Child::Parts {
     Parts& operator=(Parts const&) = delete;
     ~Parts() {
         kill();
-        // What is under way ends before the buffers that it uses.
-        boost::system::error_code no_matter;
-        for (auto* pipe : {&input, &output.pipe, &errors.pipe}) pipe->close(no_matter);
+        // Finish the pending operations before their buffers are destroyed.
+        boost::system::error_code ignored;
+        for (auto* pipe : {&input, &output.pipe, &errors.pipe}) pipe->close(ignored);
         context.restart();
         context.run();
     }
@@ -170,57 +170,56 @@ Expected<Child> Child::start(std::string const& program, std::vector<std::string
 }
 
 Expected<Child> Child::Parts::launch(std::string const& command_line) {
-    // A child inherits what is inherited at that moment: also the ends of pipes that are meant for another
-    // one.
-    static std::mutex one_at_a_time;
-    std::lock_guard const lock(one_at_a_time);
+    // A child inherits every inheritable handle, including pipes that are being set up for another child.
+    static std::mutex launch_mutex;
+    std::lock_guard const lock(launch_mutex);
     try {
         auto parts = std::make_unique<Parts>();
         parts->child = process::child(std::string(command_line),
                                       process::std_in<parts->input, process::std_out> parts->output.pipe,
                                       process::std_err > parts->errors.pipe, parts->group);
-        parts->output.expect();
-        parts->errors.expect();
+        parts->output.start_read();
+        parts->errors.start_read();
         return Child(std::move(parts));
     } catch (std::exception const& fault) {
         return tl::unexpected(Error{"", fmt::format("cannot start the program: {}", fault.what())});
     }
 }
 
-void Child::wait(Writing writing, std::chrono::milliseconds longest) {
+void Child::wait(Writing writing, std::chrono::milliseconds timeout) {
     if (writing == Writing::yes && !parts_->is_writing) return;
     parts_->context.restart();
-    parts_->context.run_one_for(longest);
+    parts_->context.run_one_for(timeout);
 }
 
 std::size_t Child::write(std::string_view text) {
     if (parts_->is_writing) return 0;
-    parts_->on_its_way = text.substr(0, piece);
+    parts_->write_buffer = text.substr(0, chunk_size);
     parts_->is_writing = true;
-    asio::async_write(parts_->input, asio::buffer(parts_->on_its_way),
+    asio::async_write(parts_->input, asio::buffer(parts_->write_buffer),
                       [parts = parts_.get()](auto const& fault, std::size_t /*count*/) {
                           parts->is_writing = false;
-                          if (fault || parts->input_ends) parts->end_input();
+                          if (fault || parts->is_input_closed) parts->end_input();
                       });
-    return parts_->on_its_way.size();
+    return parts_->write_buffer.size();
 }
 
 void Child::close_input() { parts_->end_input(); }
 
-bool Child::has_input() const { return !parts_->input_ends; }
+bool Child::has_input() const { return !parts_->is_input_closed; }
 
 void Child::read(Stream stream, std::string& text) {
     auto& incoming = parts_->of(stream);
-    if (incoming.arrived == 0) return;
-    text.append(incoming.buffer.data(), std::exchange(incoming.arrived, 0));
-    if (incoming.is_open) incoming.expect();
+    if (incoming.bytes_read == 0) return;
+    text.append(incoming.buffer.data(), std::exchange(incoming.bytes_read, 0));
+    if (incoming.is_open) incoming.start_read();
 }
 
 bool Child::is_open(Stream stream) const { return parts_->of(stream).is_open; }
 
 bool Child::has_ended() {
-    std::error_code no_matter;
-    return !parts_->child.running(no_matter);
+    std::error_code ignored;
+    return !parts_->child.running(ignored);
 }
 
 bool Child::has_succeeded() { return has_ended() && parts_->child.exit_code() == 0; }

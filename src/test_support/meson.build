@@ -1,12 +1,12 @@
-# What the builds of `./dev check` and `./dev test` add to all targets. Both use clang.
+# Flags that `./dev check` and `./dev test` add to all targets. Both builds use clang.
 sanitizer_args = []
 if get_option('b_sanitize') != 'none'
-    # Otherwise UBSan prints what it finds, and the test passes.
+    # Otherwise UBSan only prints its findings, and the test passes.
     sanitizer_args += '-fno-sanitize-recover=all'
 endif
 test_build_dep = [declare_dependency(compile_args: sanitizer_args)]
 
-# The counts are written only where LLVM_PROFILE_FILE names a file.
+# Coverage counts are written only if LLVM_PROFILE_FILE is set.
 coverage_args = []
 if get_option('rule_coverage')
     coverage_args = ['-fprofile-instr-generate=/dev/null', '-fcoverage-mapping']
@@ -17,8 +17,8 @@ if not get_option('precompile')
     subdir_done()
 endif
 
-# Meson's own precompiled headers are made for each target, which saves nothing where a target is compiled as one file. This one serves
-# all targets, and the functions in it are compiled once, too. It needs the same options as the files that use it.
+# Meson precompiles headers per target, which saves nothing in a unity build. This header is shared by all targets, and
+# its functions are compiled only once. It must be built with the same options as the files that use it.
 shared_args = ['-fPIC', '-pthread', '-DGTEST_HAS_PTHREAD=1']
 compile = [cpp.cmd_array()[-1], '-std=' + get_option('cpp_std'), '-O' + get_option('optimization'), shared_args, sanitizer_args]
 if get_option('b_sanitize') != 'none'
@@ -42,7 +42,7 @@ precompiled_functions = custom_target(
 test_build_dep += declare_dependency(
     sources: precompiled_header,
     compile_args: [shared_args, '-include-pch', precompiled_header.full_path()],
-    # Some inline functions that nobody calls need what their library does not export.
+    # Some unused inline functions refer to symbols that their library does not export.
     link_args: '-Wl,--gc-sections',
     link_with: static_library('precompiled', precompiled_functions, dependencies: [fmt, gtest_without_main, gmock]),
 )

@@ -1,5 +1,5 @@
-// What most targets include and instantiate, compiled once for all of them (see meson.build). It only saves
-// time: no file may rely on it. Nothing of src/routing is here, so that an edit there leaves it as it is.
+// Headers and template instantiations that most targets use, compiled once (see meson.build). No file may
+// rely on this header. It omits src/routing, so that editing a rule does not rebuild it.
 #include <algorithm>
 #include <charconv>
 #include <chrono>
@@ -23,7 +23,7 @@
 #include "model/outcome.hpp"
 #include "model/scenario.hpp"
 
-// Nothing calls these functions. What they use is instantiated.
+// These functions are never called. They exist to instantiate the templates that they use.
 namespace ssbroute::precompiled {
 
 template <typename Value>

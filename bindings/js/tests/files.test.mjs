@@ -1,4 +1,4 @@
-// Lists of named files: the package against the command line.
+// Checks that the package and the command line agree on lists of named files.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -16,7 +16,7 @@ using diagnosis::Verdict;
 
 Labels label_if_any(std::string const& text) { return text.empty() ? Labels{} : Labels{text}; }
 
-// A lone export is the instance "(local)", but it may know its real name.
+// A single export is named "(local)", but it may contain the server's real name.
 std::string shown_name(diagnosis::Server const& server) {
     auto const real_name = server.name == "(local)" ? server.connection_name() : "";
     return real_name.empty() ? server.name : real_name;
@@ -81,9 +81,9 @@ private:
     // A cause such as a disabled queue or a failed login belongs to no hop.
     void add_cause_of_verdict() {
         auto const& all = answer_.diagnostics;
-        auto const gravest = std::max_element(
+        auto const most_severe = std::max_element(
             all.begin(), all.end(), [](auto const& a, auto const& b) { return a.severity < b.severity; });
-        if (gravest != all.end()) add_cause(*gravest);
+        if (most_severe != all.end()) add_cause(*most_severe);
     }
 
     void add_hop(diagnosis::PathHop const& hop) {

@@ -22,7 +22,7 @@ void absorb(MapHop& group, MapHop& other) {
     group.receivers.merge(other.receivers);
 }
 
-// The trips have the same shape.
+// Requires that the trips have the same shape.
 void absorb(MapTrip& group, MapTrip& other) {
     group.messages += other.messages;
     group.services.merge(other.services);
@@ -33,7 +33,7 @@ void absorb(MapTrip& group, MapTrip& other) {
         group.causes[i].messages.merge(other.causes[i].messages);
 }
 
-// Items with the same key become one, in order of first appearance.
+// Merges items that have the same key, keeping the order of first appearance.
 template <typename Item>
 class MergedItems {
 public:

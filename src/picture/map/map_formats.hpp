@@ -7,10 +7,10 @@
 
 namespace ssbroute::picture {
 
-/// A standalone document that a page can also embed. Each hop is a `g.hop` with a `title`, and with
-/// `data-answer` and `data-hop`, its indexes in the diagnosis. A page can set the colors with
-/// `--ssbroute-ink`,
-/// `--ssbroute-paper`, `--ssbroute-arrives`, `--ssbroute-blocked` and `--ssbroute-unknown`.
+/// A standalone SVG document that can also be embedded in a page. Each hop is a `g.hop` element with a
+/// `title`. Its `data-answer` and `data-hop` attributes are indexes into the diagnosis.
+/// The page can override the colors with `--ssbroute-ink`, `--ssbroute-paper`, `--ssbroute-arrives`,
+/// `--ssbroute-blocked` and `--ssbroute-unknown`.
 std::string svg(EstateMap const& map);
 std::string mermaid(EstateMap const& map);
 std::string dot(EstateMap const& map);

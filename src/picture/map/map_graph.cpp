@@ -1,4 +1,4 @@
-// The map for tools that do their own layout: a cluster of nodes and edges for each trip.
+// Maps in Mermaid and Graphviz, which do their own layout. Each trip is a cluster of nodes and edges.
 #include <cstddef>
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -27,7 +27,7 @@ constexpr Font title_font{Face::bold, 13.5};
 constexpr Font cause_font{Face::proportional, 13.5};
 constexpr Font detail_font{Face::proportional, 12};
 
-// Viewers without CSS variables use the first of two values.
+// Colors are declared twice. The first value is a fallback for viewers without CSS variables.
 constexpr std::string_view map_style = R"(<style>
 .ssbroute-map{--i:var(--ssbroute-ink,#1d2227);--p:var(--ssbroute-paper,#fff);--a:var(--ssbroute-arrives,#17703a);--b:var(--ssbroute-blocked,#a8261b);--u:var(--ssbroute-unknown,#7d5a00);color:#1d2227;color:var(--i)}
 @media (prefers-color-scheme:dark){.ssbroute-map{--i:var(--ssbroute-ink,#e6e4df);--p:var(--ssbroute-paper,#1b1f23);--a:var(--ssbroute-arrives,#7cc79a);--b:var(--ssbroute-blocked,#ff9d92);--u:var(--ssbroute-unknown,#e2bd62)}}
@@ -103,7 +103,7 @@ std::vector<HopRow> rows_of(MapTrip const& trip) {
     return rows;
 }
 
-// Relative to the hop. A blocked arrow ends in a cross before it reaches the server.
+// Coordinates are relative to the hop's box. A blocked arrow ends in a cross before it reaches the server.
 std::string hop_arrow(MapHop const& hop) {
     if (!hop.to) return "";
     bool const is_blocked = hop.result == diagnosis::HopResult::blocked;

@@ -10,7 +10,7 @@
 
 namespace ssbroute::picture {
 
-/// Color and the signals that accompany it. The name is also a CSS and Mermaid class.
+/// A color and line style. The name is also a CSS and Mermaid class.
 struct Tone {
     std::string_view name;
     std::string_view color;
@@ -30,7 +30,7 @@ struct Caption {
 
 Caption caption_of(MapTrip const& trip);
 Caption caption_of(MapServer const& server);
-/// Only a hop of a trip that arrives can be green.
+/// A hop is green only if its whole trip arrives.
 Caption caption_of(MapTrip const& trip, MapHop const& hop);
 /// A cause, with the number by which hops refer to it.
 Caption cause_caption(MapTrip const& trip, std::size_t cause);
