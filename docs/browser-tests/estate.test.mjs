@@ -97,7 +97,7 @@ function exportOf(machine, database, service, queue = []) {
     });
 }
 
-test('the page is about 2 MB at most', { skip }, () => assert.ok(statSync(pageFile).size < 2 * 2 ** 20));
+test('the page is smaller than 2 MiB', { skip }, () => assert.ok(statSync(pageFile).size < 2 * 2 ** 20));
 
 estateTest('two exports, one of them UTF-16, are two servers', async ({ choose, row, assertSameAsCommand }) => {
     const names = [
@@ -110,7 +110,7 @@ estateTest('two exports, one of them UTF-16, are two servers', async ({ choose, 
     await assertSameAsCommand(...names);
 });
 
-estateTest("the guide's three scripts, and their fix", async ({ page, choose, row, press, heading, assertSameAsCommand }) => {
+estateTest("three scripts get the same diagnosis as on the command line, and the fix can be previewed", async ({ page, choose, row, press, heading, assertSameAsCommand }) => {
     const servers = { 'sales-by-edge.sql': 'sales.example', 'edge.sql': 'edge.example', 'parts.sql': 'parts.example' };
     await choose(...Object.keys(servers));
     for (const [name, server] of Object.entries(servers)) await row(name).getByLabel('Server').fill(server);
@@ -137,12 +137,12 @@ estateTest('one cause on several servers is one group', async ({ page, choose, h
     assert.match(await page.locator('.group').textContent(), /details below are for Stock from Shop on EAST01/u);
 });
 
-estateTest('a script with a queue export', async ({ choose, assertSameAsCommand }) => {
+estateTest('a script and a queue export are diagnosed together', async ({ choose, assertSameAsCommand }) => {
     await choose('sales.sql', 'queue.txt');
     await assertSameAsCommand('sales.sql', 'queue.txt');
 });
 
-estateTest('a database project, chosen or dropped as a folder', async ({ page, row, press, assertSameAsCommand }) => {
+estateTest('a database project can be chosen or dropped as a folder', async ({ page, row, press, assertSameAsCommand }) => {
     write('Shop/Shop.sqlproj', '<Project><Sdk Name="Microsoft.Build.Sql" /><PropertyGroup><Name>Shop</Name><ServiceBrokerOption>EnableBroker</ServiceBrokerOption></PropertyGroup></Project>');
     write('Shop/Broker/Orders.sql', 'CREATE QUEUE Q;\nGO\nCREATE SERVICE Orders ON QUEUE Q;');
     write('Shop/Broker/Route.sql', "CREATE ROUTE ToStock WITH SERVICE_NAME = 'stock', ADDRESS = 'TCP://depot:4022';");

@@ -1,7 +1,7 @@
-// What keeps a message from arriving and what mends it, asked of the package ssbroute.
+// Asks the ssbroute package why a message does not arrive, and how to fix it.
 import { asImport } from './takeaway.mjs';
 
-/** {causes, assumptions, transmission_status} for the message of a state; null while there is no answer. */
+/** The diagnosis of the state's message, or null if the state is invalid. */
 export function adviceOn(ssbroute, state, now) {
     try {
         return ssbroute.where(asImport(state), { now: state.scenario.now ?? now }).answers[0] ?? null;
@@ -12,7 +12,7 @@ export function adviceOn(ssbroute, state, now) {
 }
 
 /** The scenario with the verified fixes applied. */
-export function repaired(ssbroute, state, now) {
+export function fixedScenario(ssbroute, state, now) {
     const { decision } = ssbroute.where(asImport(state), { now: state.scenario.now ?? now, after_fixes: true, decision: { answer: 0, hop: 0 } });
     return { ...state.scenario, instance: decision.scenario.instance };
 }

@@ -1,4 +1,4 @@
-// Why the message of a decision does not arrive, and what to change.
+// Shows the diagnosis in the decision view.
 import { Caveats, Diagnostic, hasVerifiedFix } from './diagnostic.mjs';
 import { html } from './html.mjs';
 

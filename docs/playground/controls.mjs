@@ -1,8 +1,8 @@
-// Controls that both views use.
+// Controls shared by the decision and estate views.
 import { useEffect, useState } from 'preact/hooks';
 import { html } from './html.mjs';
 
-/** Pages served over plain HTTP have no navigator.clipboard. */
+/** Falls back to execCommand, because pages served over plain HTTP have no navigator.clipboard. */
 async function copy(text) {
     try {
         await navigator.clipboard.writeText(text);
@@ -44,7 +44,7 @@ export function Paged({ items, size, children }) {
         html`<button type="button" class="plain" onClick=${() => setCount(count * 4)}>Show more (${items.length - count} hidden)</button>`}`;
 }
 
-/** A disclosure whose content, a function, is rendered only while it is open. */
+/** A <details> element. `children` is a function, and is called only while the element is open. */
 export function Disclosure({ summary, children }) {
     const [isOpen, setOpen] = useState(false);
     return html`<details onToggle=${(event) => setOpen(event.currentTarget.open)}><summary>${summary}</summary>${isOpen && children()}</details>`;

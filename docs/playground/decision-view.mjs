@@ -1,12 +1,12 @@
 // The decision view: one editable server, one message, and every rule that routes it.
 import { useContext, useState } from 'preact/hooks';
-import { repaired } from './advice.mjs';
+import { fixedScenario } from './advice.mjs';
 import { AnswerView } from './answer.mjs';
 import { answerTo, findingsIn, isInvolved, matters, wayTo } from './answering.mjs';
 import { Causes } from './causes.mjs';
 import { Disclosure } from './controls.mjs';
-import { goToAnswer, goToPlace, goToRoute } from './going.mjs';
-import { useAfterwards, useAnswer } from './hooks.mjs';
+import { goToAnswer, goToPlace, goToRoute } from './focus.mjs';
+import { useBackgroundQuery, useAnswer } from './hooks.mjs';
 import { html } from './html.mjs';
 import { MessageView } from './message.mjs';
 import { Diagram } from './picture.mjs';
@@ -47,8 +47,8 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
     const { texts: ruleTexts } = useContext(Rules);
     const answered = useAnswer(past, (asked) => answerTo(ssbroute, asked, today()));
     const { given, of: settled } = answered;
-    const findings = useAfterwards(answered, ['lint'], (_, { scenario: linted }) => findingsIn(ssbroute, linted, today()));
-    const mattering = useAfterwards(answered, catalogue.readings, (reading, of, { answer }) =>
+    const findings = useBackgroundQuery(answered, ['lint'], (_, { scenario: linted }) => findingsIn(ssbroute, linted, today()));
+    const mattering = useBackgroundQuery(answered, catalogue.readings, (reading, of, { answer }) =>
         matters(ssbroute, of, answer, reading) ? [reading.id] : [],
     );
     const edit = (next, subject) => onChange(withScenario(state, next), subject);
@@ -59,7 +59,7 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
     const onAnswer = (reading, answer) => onChange(withReading(state, reading, answer));
     const onPick = (choice, pick) => onChange(withPick(state, way, choice, pick));
 
-    // The result comes first in the document, so that it leads on a phone. Wide screens show it on the right.
+    // The result comes first in the document, so that phones show it at the top. Wide screens show it on the right.
     return html`<div class="explorer">
         <div class="result-pane">
             <${AnswerView}
@@ -75,7 +75,7 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
                     <${Choices} ...${{ way, onPick }} />
                     <${StepList} ...${{ way, linked, onLink }} />
                 </section>
-                <${Causes} advice=${given.advice} onFix=${() => edit(repaired(ssbroute, state, today()), null)} />`}
+                <${Causes} advice=${given.advice} onFix=${() => edit(fixedScenario(ssbroute, state, today()), null)} />`}
         </div>
         <div class="input-pane">
             <${MessageView} ...${{ scenario, problem, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />

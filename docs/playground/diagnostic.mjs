@@ -1,4 +1,4 @@
-// A diagnostic of the library, with its graded fix.
+// Shows one diagnostic with its graded fix.
 import { html } from './html.mjs';
 
 const grades = {
@@ -30,7 +30,7 @@ export function Diagnostic({ diagnostic: { id, severity, instance, location, mes
     </div>`;
 }
 
-/** What an answer depends on, and what the server itself reported. */
+/** The assumptions behind an answer, the server's own transmission_status, and what was not checked. */
 export function Caveats({ answer: { assumptions, transmission_status: status, not_checked: notChecked } }) {
     return html`${assumptions.map(({ sentence }) => html`<p class="assumed">Assumption: ${sentence}</p>`)}
         ${status && html`<p class="aside"><code>transmission_status</code>: ${status.sentence}</p>`}

@@ -1,35 +1,38 @@
-// What the page keeps in step with its state: the answer, what is found out after it, the address, and what is open on top.
+// Hooks that keep the answer, the background checks, the URL and the dialogs in sync with the state.
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-/** In milliseconds. An answer that takes longer waits until nobody types for as long. */
-const longAnswer = 300;
-/** So long nobody has typed when the page goes on to find out more. */
-const quiet = 150;
+/** In milliseconds. If an answer takes longer than this, the next one waits for an equally long pause in typing. */
+const slowAnswerMs = 300;
+/** In milliseconds. Background checks start after this long without a change. */
+const idleMs = 150;
 
 /**
- * {given, of}: what `answer` gives for the state `of`. It is found right after a change was shown, so that typing is not held up; until then
- * `of` is not the state.
+ * Returns {given, of}, where `given` is `answer(of)`. The answer is computed after the change has been rendered, so
+ * that typing stays responsive. Until then, `of` is the previous state.
  */
 export function useAnswer({ present: state, subject }, answer) {
     const [answered, setAnswered] = useState(() => ({ given: answer(state), of: state }));
-    const taken = useRef(0);
+    const lastDuration = useRef(0);
     useEffect(() => {
         if (answered.of === state) return undefined;
         const find = () => {
-            const begun = performance.now();
+            const start = performance.now();
             const given = answer(state);
-            taken.current = performance.now() - begun;
+            lastDuration.current = performance.now() - start;
             setAnswered({ given, of: state });
         };
         const isTyping = subject !== null;
-        const timer = setTimeout(find, isTyping && taken.current > longAnswer ? taken.current : 0);
+        const timer = setTimeout(find, isTyping && lastDuration.current > slowAnswerMs ? lastDuration.current : 0);
         return () => clearTimeout(timer);
     }, [state]);
     return answered;
 }
 
-/** What the page finds out when it has answered and nobody types: `find` is asked for each of `asked` in turn, and gives a list. */
-export function useAfterwards({ given, of }, asked, find) {
+/**
+ * Once the answer is ready and typing has paused, calls `find` on each item of `asked` and concatenates the lists.
+ * Yields to the browser between calls.
+ */
+export function useBackgroundQuery({ given, of }, asked, find) {
     const [found, setFound] = useState([]);
     useEffect(() => {
         if (given.problem) return undefined;
@@ -43,7 +46,7 @@ export function useAfterwards({ given, of }, asked, find) {
             }
             setFound(all);
         };
-        const timer = setTimeout(ask, quiet);
+        const timer = setTimeout(ask, idleMs);
         return () => {
             clearTimeout(timer);
             isCurrent = false;
@@ -52,7 +55,7 @@ export function useAfterwards({ given, of }, asked, find) {
     return found;
 }
 
-/** The address follows the state, so that a bookmark, a reload and a link bring it back. */
+/** Keeps the state in the URL fragment, so that a bookmark, reload or link restores it. */
 export function useAddress(state, fragmentOf, onNavigate) {
     const written = useRef(null);
     useEffect(() => {
@@ -91,8 +94,8 @@ export function useTheme() {
 }
 
 /**
- * What is open on top: null, or {kind, key, ...}. Each opening is a dialog of its own, for the last one may not have told yet that it
- * was closed.
+ * Tracks the open dialog: null, or {kind, key, ...}. Each opening gets a new key, because the previous dialog's close
+ * event may still be pending.
  */
 export function useOpen() {
     const [open, setOpen] = useState(null);

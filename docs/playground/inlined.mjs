@@ -1,7 +1,7 @@
-// The page is one file: what it would fetch is inside.
+// The page is a single file, so the resources that it would fetch are inlined.
 import files from 'inlined-files';
 
-/** Stands for `fetch` in the whole page. */
+/** Replaces `fetch` throughout the page. */
 export async function fetchInlined(address) {
     const name = new URL(address, 'inlined:/').pathname.slice(1);
     const packed = Uint8Array.from(atob(files[name]), (character) => character.charCodeAt(0));

@@ -1,4 +1,4 @@
-// What is said beside the answer: the open questions of the documents, and what the review of the tables finds.
+// The panels beside the answer: readings (ambiguities in the documentation) and lint findings.
 import { html } from './html.mjs';
 import { RuleName } from './rules.mjs';
 import { countText } from './words.mjs';
@@ -39,7 +39,7 @@ export function OtherReadings({ others, readings, onAnswer }) {
     </details>`;
 }
 
-const most = 100;
+const maxFindings = 100;
 
 export function Findings({ findings, onGoTo }) {
     const errors = findings.filter(({ severity }) => severity === 'error').length;
@@ -51,14 +51,14 @@ export function Findings({ findings, onGoTo }) {
     return html`<details class="findings">
         <summary>${summary}</summary>
         <ul>
-            ${findings.slice(0, most).map(
+            ${findings.slice(0, maxFindings).map(
                 (finding) => html`<li class=${finding.severity}>
                     <p><b>${finding.severity}</b> ${finding.message} <span class="aside">${finding.advice}</span></p>
                     ${finding.routes.slice(0, 6).map((route) => goTo(`${route.database}: ${route.route}`, route))}
                     ${finding.routes.length === 0 && finding.database && goTo(finding.database, { database: finding.database })}
                 </li>`,
             )}
-            ${findings.length > most && html`<li>and ${findings.length - most} more</li>`}
+            ${findings.length > maxFindings && html`<li>and ${findings.length - maxFindings} more</li>`}
         </ul>
     </details>`;
 }

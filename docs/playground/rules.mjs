@@ -1,10 +1,10 @@
-// The rules and readings, whose ids lead to their text wherever they are named.
+// Shows the id of a rule or reading as a button that opens its text.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Dialog } from './fields.mjs';
 import { html, marked } from './html.mjs';
 
-/** {titles, texts, open}: titles and texts by ids, and what shows the text of a rule. */
+/** `titles` and `texts` are keyed by id. `open(id)` shows a rule's text. */
 export const Rules = createContext({ titles: {}, texts: new Map(), open: () => {} });
 
 export function RuleName({ id }) {

@@ -5,7 +5,7 @@ import { RuleName, Rules } from './rules.mjs';
 import { fallenAt, tablesOf } from './way.mjs';
 import { isSkipped, listText, stepResult } from './words.mjs';
 
-const mostEliminated = 4;
+const maxEliminated = 4;
 
 function Choice({ choice, index, onPick }) {
     const id = `choice-${index}`;
@@ -20,7 +20,7 @@ function Choice({ choice, index, onPick }) {
 export const Choices = ({ way, onPick }) => way.choices.map((choice, index) => html`<${Choice} key=${index} ...${{ choice, index, onPick }} />`);
 
 function Eliminated({ routes, table, linked, onLink }) {
-    const rest = routes.slice(mostEliminated).map(({ route }) => route);
+    const rest = routes.slice(maxEliminated).map(({ route }) => route);
     const line = ({ route, because }) => html`<p
         class=${`eliminated ${linked?.table === table && linked.route === route ? 'linked' : ''}`}
         onPointerOver=${() => onLink({ table, route })}
@@ -28,7 +28,7 @@ function Eliminated({ routes, table, linked, onLink }) {
     >
         <b>${route}</b> was eliminated: ${because}
     </p>`;
-    return html`${routes.slice(0, mostEliminated).map(line)}${rest.length > 0 && html`<p class="eliminated">Also eliminated: ${listText(rest)}</p>`}`;
+    return html`${routes.slice(0, maxEliminated).map(line)}${rest.length > 0 && html`<p class="eliminated">Also eliminated: ${listText(rest)}</p>`}`;
 }
 
 /** `linked` is the {table, route} under the pointer, here or in a routing table. */

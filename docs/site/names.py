@@ -1,4 +1,4 @@
-"""Links for what a page names: a rule leads to its text, a golden case to where it runs, a document of Microsoft's to its page."""
+"""Adds links to a page: rule ids to their text, golden case ids to their pages, and titles of Microsoft's documents to their URLs."""
 import json
 import pathlib
 import re
@@ -6,19 +6,19 @@ from dataclasses import asdict, dataclass
 from html import escape, unescape
 from typing import Callable
 
-# An address ("specification/sources/", from the site's root, or elsewhere) and a title.
+# A URL and a title. The URL is absolute or relative to the site's root, as in "specification/sources/".
 Target = tuple[str, str]
 
 TAG = re.compile(r"(<!--.*?-->|<[^>]+>)", re.S)
 RULE_OR_CASE = re.compile(r"(?<![\w/.#-])(?:[A-Z]+-\d+|[a-z0-9-]+(?:/[a-z0-9-]+)+)(?![\w/-])")
 MESSAGE = re.compile(r"\bmessages? (\d{4,5})\b")
-# Within these a link is none, or hides what they are for.
+# Elements in which a link is invalid or would interfere with the element.
 WITHOUT_LINKS = {"a", "button", "h1", "h2", "h3", "h4", "script", "style", "summary", "svg", "textarea"}
 
 
 @dataclass
 class Names:
-    """What there is to link to; messages by their thousands."""
+    """The link targets. `messages` is keyed by the thousands of the error number."""
 
     rules: dict[str, Target]
     cases: dict[str, Target]
@@ -34,29 +34,29 @@ class Names:
 
 
 def _link(text: str, address: str, title: str = "") -> str:
-    told = f' title="{escape(title)}"' if title else ""
-    return f'<a href="{escape(address)}"{told}>{text}</a>'
+    title_attribute = f' title="{escape(title)}"' if title else ""
+    return f'<a href="{escape(address)}"{title_attribute}>{text}</a>'
 
 
 class Linker:
-    """Links in the HTML of one page; `relative` gives the page's way to an address of the site."""
+    """Adds links to the HTML of one page. `relative` makes a site URL relative to that page."""
 
     def __init__(self, names: Names, relative: Callable[[str], str], group: str = ""):
         self._names = names
         self._relative = relative
-        # Within the file of a group of golden cases these have short names.
+        # In the file of a golden group, its cases are referred to by their short names.
         self._group = group
 
     def linked(self, html: str) -> str:
-        closed = 0
+        unlinkable_depth = 0
         parts = TAG.split(html)
         for index, part in enumerate(parts):
             if index % 2 == 0:
-                parts[index] = part if closed else self._text(part, is_title=index > 0 and parts[index - 1] == "<em>")
+                parts[index] = part if unlinkable_depth else self._text(part, is_title=index > 0 and parts[index - 1] == "<em>")
                 continue
             name = re.match(r"</?([\w-]*)", part)
             if name and name[1] in WITHOUT_LINKS:
-                closed += -1 if part.startswith("</") else 1
+                unlinkable_depth += -1 if part.startswith("</") else 1
         return "".join(parts)
 
     def _text(self, text: str, is_title: bool) -> str:

@@ -1,4 +1,4 @@
-"""What the site's search knows: mkdocs' own index would have all code and each text twice, and take a second to load on every page."""
+"""Builds the site's search index. The default MkDocs index includes all code and each text twice, and takes a second to load."""
 import json
 import re
 from itertools import groupby
@@ -6,9 +6,9 @@ from typing import Any
 
 from mkdocs.contrib.search.search_index import SearchIndex
 
-# What is looked up where it is needed, and not searched for.
+# Collapsed reference material, which is not indexed.
 FOLDED = re.compile(r'<details class="(?:cases|code|history|properties|scenario|schema)".*?</details>', re.S)
-# `sys.transmission_queue` is one word; it is to be found by `transmission_queue`, too.
+# `sys.transmission_queue` is indexed as one word, so add `transmission_queue` as well.
 WITHOUT_SCHEMA = re.compile(r"\b[a-z]+\.(\w{3,})")
 
 
@@ -16,8 +16,8 @@ def _searchable(text: str) -> str:
     return " ".join([text, *dict.fromkeys(WITHOUT_SCHEMA.findall(text))])
 
 
-def _of_page(entries: list[dict[str, str]]) -> None:
-    """A page shows its first section's text, and has to be found by the words of all, or the search takes one of these for the page."""
+def _summarize_page(entries: list[dict[str, str]]) -> None:
+    """Gives a page the text of its first section plus the words of the others. Otherwise the search shows a section as the page."""
     page, *sections = entries
     words = dict.fromkeys(" ".join(section["text"] for section in sections[1:]).split())
     if sections:
@@ -25,7 +25,7 @@ def _of_page(entries: list[dict[str, str]]) -> None:
 
 
 def index_of(pages: list[Any], configuration: dict[str, Any]) -> str:
-    """The index as JSON; the pages are not needed afterwards."""
+    """Returns the index as JSON. Modifies the content of the pages."""
     index = SearchIndex(**configuration)
     for page in pages:
         page.content = FOLDED.sub("", page.content)
@@ -34,5 +34,5 @@ def index_of(pages: list[Any], configuration: dict[str, Any]) -> str:
     for entry in written["docs"]:
         entry["text"] = _searchable(entry["text"])
     for _, entries in groupby(written["docs"], lambda entry: entry["location"].partition("#")[0]):
-        _of_page(list(entries))
+        _summarize_page(list(entries))
     return json.dumps(written)

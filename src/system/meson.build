@@ -2,7 +2,7 @@
 system_library = static_library(
     'ssbroute-system',
     for_windows ? ['windows.cpp', 'windows_file.cpp'] : ['posix.cpp', 'posix_file.cpp'],
-    # Boost.Process would need a library for its paths.
+    # Without this define, Boost.Process needs the Boost.Filesystem library.
     cpp_args: for_windows ? '-DBOOST_PROCESS_USE_STD_FS' : [],
     dependencies: ssbroute_dep,
 )

@@ -28,7 +28,10 @@ function ask(ssbroute, estate, defaults) {
     }
 }
 
-/** {result, where, lint}, where the functions ask follow-up questions; or {problem}; or {} without files. */
+/**
+ * Returns {result, where, lint}, {problem} if the input is invalid, or {} if there are no files. `where` and `lint` run
+ * further queries on the same input.
+ */
 export function diagnose(ssbroute, estate, now) {
     if (estate.files.length === 0) return {};
     const asGiven = ask(ssbroute, estate, { now });

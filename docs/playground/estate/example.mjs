@@ -1,4 +1,4 @@
-// The guide's three servers, which the page shows until it has the user's files.
+// The guide's three servers. The page shows them until the user adds files.
 import edge from '../../guide/edge.sql';
 import parts from '../../guide/parts.sql';
 import sales from '../../guide/sales-by-edge.sql';

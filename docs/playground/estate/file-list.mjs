@@ -1,4 +1,4 @@
-// The files, each with what it was read as and the server that it belongs to.
+// The list of files, each with its detected format and its server.
 import { useState } from 'preact/hooks';
 import { Disclosure, Paged } from '../controls.mjs';
 import { html } from '../html.mjs';

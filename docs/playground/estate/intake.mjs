@@ -10,7 +10,7 @@ import { pastedFile } from './state.mjs';
 export function useIntake(onFiles) {
     const [problem, setProblem] = useState('');
     const [isDragging, setDragging] = useState(false);
-    // Reading takes time, and the files must join the state as it is by then.
+    // Reading is asynchronous, so call the latest `onFiles` to avoid updating a stale state.
     const latest = useRef(null);
     latest.current = onFiles;
     const add = (reading) => {

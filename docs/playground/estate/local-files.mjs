@@ -1,12 +1,12 @@
-// Reads the files that the user chooses or drops. They stay bytes: the library detects their encoding.
+// Reads the files that the user chooses or drops. They are kept as bytes, because the library detects their encoding.
 
-const mostBytes = 256 * 2 ** 20;
+const maxBytes = 256 * 2 ** 20;
 const isHidden = (path) => path.includes('/.');
 
 async function readAll(found) {
     const visible = found.filter(({ name }) => !isHidden(name));
     if (visible.length === 0) throw new Error('No files were found.');
-    if (visible.reduce((sum, { file }) => sum + file.size, 0) > mostBytes) {
+    if (visible.reduce((sum, { file }) => sum + file.size, 0) > maxBytes) {
         throw new Error('These files total more than 256 MB. Choose only the scripts and exports, or use the command line.');
     }
     return Promise.all(visible.map(async ({ name, file }) => ({ name, content: new Uint8Array(await file.arrayBuffer()) })));
@@ -38,7 +38,7 @@ async function filesUnderHandle(handle, name = handle.name) {
     return found.flat().sort(byPath);
 }
 
-/** Chromium cannot read entries on a file:// page, and the other browsers have no handles. */
+/** Uses file system handles where they exist (Chromium), because Chromium cannot read entries on a file:// page. */
 const filesOfItem = (item) => item.getAsFileSystemHandle?.().then(filesUnderHandle) ?? filesUnderEntry(item.webkitGetAsEntry());
 
 export async function droppedFiles({ items, files }) {

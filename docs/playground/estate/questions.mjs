@@ -1,4 +1,4 @@
-// What the page asks the user: which message, which server, and how to read the files.
+// Forms that ask for the message, the server of each file, and the import options.
 import { Paged } from '../controls.mjs';
 import { CheckField, TextField } from '../fields.mjs';
 import { html } from '../html.mjs';
@@ -44,7 +44,7 @@ export function WhichServer({ estate, files, onChange }) {
     const separate = () => onChange(names.reduce((changed, name) => withServer(changed, [name], suggested.get(name)), estate));
     const together = (event) => {
         event.preventDefault();
-        // Exports that were read into the same server stay with the scripts.
+        // Also move the exports that were merged into the same server as the scripts.
         const companions = files.filter(({ servers }) => servers.length === 1 && servers[0] === unnamed[0].servers[0]).map(({ name }) => name);
         onChange(withServer(estate, [...names, ...companions], new FormData(event.currentTarget).get('host')));
     };

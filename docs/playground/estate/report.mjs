@@ -84,7 +84,7 @@ export function Report({ ssbroute, estate, diagnosis: { result, where }, onChang
     };
     const { answers, groups, servers, script, unknown_hosts: hosts } = result;
     const diagnostics = answers.flatMap((answer) => answer.diagnostics);
-    // Where messages are waiting, the groups leave out dialogs that only a script begins.
+    // If any messages are waiting, the groups omit conversations that appear only in a script.
     const grouped = new Set(groups.flatMap((group) => group.answers));
     const notWaiting = answers.filter((_, index) => !grouped.has(index));
     const isPreview = variant?.after_fixes;

@@ -21,7 +21,7 @@ export function withFiles(estate, added) {
     return { ...base, files: [...base.files, ...renamed] };
 }
 
-/** Files in a folder refer to each other by name, so the folder gets the number. */
+/** Files in a folder refer to each other by name, so a duplicate is numbered on its folder instead. */
 const numbered = (name, copy) => name.replace(name.includes('/') ? /(?=\/)/u : /(?=\.[^.]*$)|$/u, ` (${copy})`);
 
 /** The folder that a file was added with, if any. */
@@ -35,7 +35,7 @@ export function withChangedFiles(estate, names, change) {
     return { ...estate, files, isExample: false };
 }
 
-/** Assigns files to a server. A database project takes the files in its directory along. */
+/** Assigns files to a server. Assigning a database project also assigns the files in its directory. */
 export function withServer(estate, names, server) {
     const directories = names.flatMap((name) => name.match(/^(.*\/)[^/]*\.sqlproj$/iu)?.[1] ?? []);
     const members = estate.files.map(({ name }) => name).filter((name) => directories.some((directory) => name.startsWith(directory)));
@@ -50,7 +50,7 @@ export const withoutFiles = (estate, names) => ({
 
 export const withOptions = (estate, options) => ({ ...estate, options: { ...estate.options, ...options } });
 
-/** Server names to offer for files: the first part in which their paths differ, without an extension. */
+/** Suggests a server name for each file: the first path segment in which the files differ, without the extension. */
 export function suggestedServers(names) {
     const paths = names.map((name) => name.replace(/\.[^./]*$/u, '').split('/'));
     const depth = paths[0].findIndex((part, index) => paths.some((path) => path[index] !== part));

@@ -1,4 +1,4 @@
-// Moves the focus to where something stands on the page.
+// Moves the focus to an element of the page.
 import { stepsOf } from './pointer.mjs';
 import { databasesOf, routesOf } from './scenario.mjs';
 import { gridId } from './tables.mjs';
@@ -13,7 +13,7 @@ export function goToRoute(scenario, { database, route }) {
     goToCell(index, Math.max(0, row), 'name');
 }
 
-/** The control at a place; a place within a list or an object that has none of its own is its owner's. */
+/** Focuses the control for a JSON pointer, or for its nearest ancestor that has one. */
 export function goToPlace(where) {
     const [, , database, routes, row, column] = stepsOf(where);
     if (routes === 'routes' && row !== undefined) return goToCell(Number(database), Number(row), column);
