@@ -30,11 +30,11 @@ Block paragraph(std::string_view text, std::string_view css, Font font, double m
     return block;
 }
 
-Block stacked(std::vector<Block> const& blocks, double gap) {
+Block stacked(std::vector<Block> const& blocks, double spacing) {
     Block result;
     for (auto const& block : blocks) {
         if (block.height == 0) continue;
-        if (result.height > 0) result.height += gap;
+        if (result.height > 0) result.height += spacing;
         result.svg += at(0, result.height, block.svg);
         result.width = std::max(result.width, block.width);
         result.height += block.height;
@@ -42,18 +42,18 @@ Block stacked(std::vector<Block> const& blocks, double gap) {
     return result;
 }
 
-Block in_rows(std::vector<Block> const& blocks, double max_width, double gap) {
+Block in_rows(std::vector<Block> const& blocks, double max_width, double spacing) {
     Block result;
     double x = 0;
     double y = 0;
     for (auto const& block : blocks) {
         if (x > 0 && x + block.width > max_width) {
             x = 0;
-            y = result.height + gap;
+            y = result.height + spacing;
         }
         result.svg += at(x, y, block.svg);
-        x += block.width + gap;
-        result.width = std::max(result.width, x - gap);
+        x += block.width + spacing;
+        result.width = std::max(result.width, x - spacing);
         result.height = std::max(result.height, y + block.height);
     }
     return result;

@@ -23,8 +23,8 @@ double line_height(Font font);
 /// Escaped text, wrapped at `max_width`.
 Block paragraph(std::string_view text, std::string_view css, Font font, double max_width);
 /// Top to bottom. Empty blocks take no space.
-Block stacked(std::vector<Block> const& blocks, double gap);
+Block stacked(std::vector<Block> const& blocks, double spacing);
 /// Left to right, wrapped at `max_width`.
-Block in_rows(std::vector<Block> const& blocks, double max_width, double gap);
+Block in_rows(std::vector<Block> const& blocks, double max_width, double spacing);
 
 }  // namespace ssbroute::picture
