@@ -9,6 +9,7 @@
 #include "generation/timelines.hpp"
 #include "json/scenario_json.hpp"
 #include "json/timeline_json.hpp"
+#include "model/phrases.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -115,10 +116,7 @@ std::vector<std::string_view> FuzzedTimeline::rules(Judgement const& judgement) 
 }
 
 // The end of the quiet period is not counted.
-std::string FuzzedTimeline::size() const {
-    auto const events = timeline.events().size() - 1;
-    return fmt::format("{} event{}", events, events == 1 ? "" : "s");
-}
+std::string FuzzedTimeline::size() const { return counted(timeline.events().size() - 1, "event"); }
 
 OrderedJson FuzzedTimeline::group(Judgement const& judgement) const {
     auto one = found_case(judgement);

@@ -5,16 +5,13 @@
 #include <string>
 #include <string_view>
 
+#include "model/hashing.hpp"
+
 namespace ssbroute::conformance {
 
 /// The 64-bit FNV-1a hash in hexadecimal. Reports and results files store it, so it must not change.
 inline std::string fingerprint_of(std::string_view text) {
-    std::uint64_t hash = 0xCBF29CE484222325U;
-    for (char const c : text) {
-        hash ^= static_cast<unsigned char>(c);
-        hash *= 0x100000001B3U;
-    }
-    return fmt::format("{:016x}", hash);
+    return fmt::format("{:016x}", fnv_1a<std::uint64_t>(text));
 }
 
 }  // namespace ssbroute::conformance

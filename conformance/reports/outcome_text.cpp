@@ -5,6 +5,7 @@
 
 #include "model/match.hpp"
 #include "model/outcome_words.hpp"
+#include "model/phrases.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::conformance {
@@ -26,10 +27,6 @@ std::string_view missing_member(Outcome const& outcome, Outcome const& permitted
     return lacks() ? "mirror_address" : "";
 }
 
-std::string counted(std::size_t count, std::string_view one, std::string_view several) {
-    return fmt::format("{} {}", count, count == 1 ? one : several);
-}
-
 }  // namespace
 
 std::string text(std::span<Outcome const> outcomes) {
@@ -47,7 +44,7 @@ std::string text(Response const& response) {
               [](WholeSet const& set) {
                   return fmt::format("permitted: {}", text(std::span<Outcome const>(set.outcomes)));
               },
-              [](OneHistory const& one) { return counted(one.history.size(), "step", "steps"); },
+              [](OneHistory const& one) { return counted(one.history.size(), "step"); },
               [](AllHistories const& all) { return counted(all.histories.size(), "history", "histories"); },
               [](Unsupported const& one) { return "unsupported: " + shortened(one.why); },
               [](Refused const& one) { return "error: " + shortened(one.why); }},

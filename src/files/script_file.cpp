@@ -4,17 +4,16 @@
 #include <cstdint>
 #include <fmt/format.h>
 
+#include "model/hashing.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
 constexpr std::string_view checksum_label =
     "-- Checksum (ssbroute backs up an edited script before replacing it): ";
 
-// FNV-1a. Unlike std::hash, it is the same on every platform and in every release.
 std::string checksum_line(std::string_view text) {
-    std::uint32_t hash = 2166136261U;
-    for (char const c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 16777619U;
-    return fmt::format("{}{:08x}\n", checksum_label, hash);
+    return fmt::format("{}{:08x}\n", checksum_label, fnv_1a<std::uint32_t>(text));
 }
 
 }  // namespace

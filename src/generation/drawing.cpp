@@ -245,13 +245,9 @@ void point_to_itself(Dice& dice, ScenarioParts& parts) {
                 route.address = respelled(dice, parts.addresses[dice.below(parts.addresses.size())]);
 }
 
-// SplitMix64; that some numbers are drawn a little more often than others does not matter here.
+// The slight modulo bias does not matter here.
 std::size_t SeededDice::below(std::size_t count) {
-    state_ += 0x9E3779B97F4A7C15U;
-    std::uint64_t z = state_;
-    z = (z ^ (z >> 30U)) * 0xBF58476D1CE4E5B9U;
-    z = (z ^ (z >> 27U)) * 0x94D049BB133111EBU;
-    return static_cast<std::size_t>((z ^ (z >> 31U)) % count);
+    return static_cast<std::size_t>(generator_.next() % count);
 }
 
 UtcTime seconds_after_noon(int seconds) {

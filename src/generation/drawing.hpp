@@ -7,6 +7,7 @@
 #include <string>
 
 #include "generation/scenario_parts.hpp"
+#include "model/hashing.hpp"
 
 namespace ssbroute::generation {
 
@@ -30,11 +31,11 @@ public:
 /// Dice that fall the same for the same seed, on every platform.
 class SeededDice final : public Dice {
 public:
-    explicit SeededDice(std::uint64_t seed) : state_(seed) {}
+    explicit SeededDice(std::uint64_t seed) : generator_(seed) {}
     std::size_t below(std::size_t count) override;
 
 private:
-    std::uint64_t state_;
+    SplitMix64 generator_;
 };
 
 /// Where a drawn scenario's message comes from.

@@ -19,6 +19,7 @@
 #include "import/tsql/interpreter.hpp"
 #include "json/scenario_json.hpp"
 #include "model/ascii.hpp"
+#include "model/phrases.hpp"
 #include "sql/fix_script.hpp"
 
 namespace ssbroute::formats {
@@ -249,8 +250,8 @@ ScriptResult Importer::read_project(Project const& project, std::string const& s
     auto const database =
         scoped_database(options_, projects_ == 1 ? server : "", project.file)
             .value_or(projects_ == 1 && renamed != variables.end() ? renamed->second : project.database);
-    current().read_as = fmt::format("a database project (database {}, {} file{})", database,
-                                    project.members.size(), project.members.size() == 1 ? "" : "s");
+    current().read_as = fmt::format("a database project (database {}, {})", database,
+                                    counted(project.members.size(), "file"));
     return publish(project, {server, database, options_.now, files_.as_project()}, servers_);
 }
 

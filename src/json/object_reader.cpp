@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "model/utf_8.hpp"
+#include "model/phrases.hpp"
 
 namespace ssbroute::formats {
 
@@ -12,7 +12,7 @@ std::string expected_but_found(std::string_view expected, Json const& value) {
     auto const found = [&]() -> std::string {
         if (value.is_object()) return "an object";
         if (value.is_array()) return "an array";
-        if (value.is_string()) return fmt::format("'{}'", shortened(value.get_ref<std::string const&>()));
+        if (value.is_string()) return in_quotes(value.get_ref<std::string const&>());
         return value.dump();
     };
     return fmt::format("expected {}, found {}", expected, found());

@@ -8,6 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "model/hashing.hpp"
+
 namespace ssbroute::ascii {
 
 constexpr char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
@@ -31,12 +33,7 @@ inline std::strong_ordering compare_without_case(std::string_view a, std::string
 
 /// The same for texts that are equal after folding (FNV-1a).
 inline std::size_t hash_without_case(std::string_view text) {
-    std::uint64_t hash = 0xCBF29CE484222325U;
-    for (char const c : text) {
-        hash ^= static_cast<unsigned char>(lower(c));
-        hash *= 0x100000001B3U;
-    }
-    return static_cast<std::size_t>(hash);
+    return static_cast<std::size_t>(fnv_1a<std::uint64_t>(text, [](char c) { return lower(c); }));
 }
 
 inline bool equal_without_case(std::string_view a, std::string_view b) {

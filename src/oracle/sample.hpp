@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "model/hashing.hpp"
 #include "model/outcome.hpp"
 #include "oracle/picks.hpp"
 #include "oracle/profile.hpp"
@@ -16,15 +17,13 @@ namespace ssbroute {
 class SamplingArbiter final : public Arbiter {
 public:
     explicit SamplingArbiter(std::uint64_t seed, Profile const& profile = {})
-        : state_(seed), profile_(profile) {}
+        : generator_(seed), profile_(profile) {}
 
     std::size_t pick(Rule rule, std::size_t alternatives) override;
     AnswerNumber answer(Reading reading) override { return profile_.preferred(reading); }
 
 private:
-    std::uint64_t draw();
-
-    std::uint64_t state_;
+    SplitMix64 generator_;
     Profile profile_;
 };
 

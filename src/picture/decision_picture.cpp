@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/match.hpp"
+#include "model/phrases.hpp"
 #include "picture/decision_words.hpp"
 
 namespace ssbroute::picture {
@@ -24,8 +25,6 @@ Addresses addresses_of(Database const& database) {
     return result;
 }
 
-std::string counted(std::size_t number) { return fmt::format("{} route{}", number, number == 1 ? "" : "s"); }
-
 NamedList cut(std::vector<Named> all) {
     auto const shown = std::min(all.size(), most_shown);
     NamedList result{{}, all.size() - shown};
@@ -40,16 +39,16 @@ bool is_choice_of_a_route(TraceStep const& step) { return step.chosen.has_value(
 std::string finding(Scenario const& scenario, TraceStep const& step) {
     if (step.table) {
         auto const size = scenario.instance().database(*step.table)->routes.size();
-        return fmt::format("sys.routes of {}: {}", *step.table, counted(size));
+        return fmt::format("sys.routes of {}: {}", *step.table, counted(size, "route"));
     }
     if (step.passing == Passing::handed_on) return step.reason ? "No: " + *step.reason : "No";
     if (is_choice_of_a_route(step))
-        return step.routes->size() == 1 ? "Yes" : "Yes, " + counted(step.routes->size());
+        return step.routes->size() == 1 ? "Yes" : "Yes, " + counted(step.routes->size(), "route");
     if (step.address)
         return addresses_in_words(*step.address, step.mirror_address ? &*step.mirror_address : nullptr);
     if (step.reason) return *step.reason;
     if (step.database) return "database " + *step.database;
-    if (step.routes && !step.routes->empty()) return counted(step.routes->size());
+    if (step.routes && !step.routes->empty()) return counted(step.routes->size(), "route");
     return "";
 }
 

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 #include <utility>
 
+#include "model/phrases.hpp"
 #include "model/service_name.hpp"
 #include "model/utf_8.hpp"
 
@@ -26,9 +27,6 @@ std::array<Option, 4> text_options(RouteDefinition const& definition) {
             Option{"ADDRESS", definition.address, 256},
             Option{"MIRROR_ADDRESS", definition.mirror_address, 256}};
 }
-
-// A value as a message quotes it; the beginning of an overlong one.
-std::string in_quotes(std::string_view text) { return fmt::format("'{}'", shortened(text, 80)); }
 
 std::string verb(std::size_t subjects) { return subjects == 1 ? "is" : "are"; }
 

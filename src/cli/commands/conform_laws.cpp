@@ -7,6 +7,7 @@
 #include "conformance/laws/law_check.hpp"
 #include "conformance/reports/outcome_text.hpp"
 #include "json/scenario_json.hpp"
+#include "model/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -26,8 +27,8 @@ void print_counterexample(conformance::Law const& law, conformance::Counterexamp
     output.line(
         fmt::format("{}: {}. Counterexample:\n{}", law.name, law.sentence, scenario_line(example.scenario)));
     output.line("  answer: " + outcome_list(example.answer));
-    output.line(fmt::format("  predicted from {} related scenario{}: {}", example.related.size(),
-                            example.related.size() == 1 ? "" : "s", outcome_list(example.predicted)));
+    output.line(fmt::format("  predicted from {}: {}", counted(example.related.size(), "related scenario"),
+                            outcome_list(example.predicted)));
     if (example.related.size() <= most_shown)
         for (auto const& related : example.related) output.line("  " + scenario_line(related));
 }

@@ -11,13 +11,10 @@
 #include "cli/text/diagnostic_text.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
+#include "model/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
-
-std::string counted(std::size_t count, std::string_view noun) {
-    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
 
 // Problems in the input files, such as a statement that the server would reject, fail the check like
 // findings. Notes on the input only record assumptions.

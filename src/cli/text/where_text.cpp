@@ -15,6 +15,7 @@
 #include "diagnosis/causes/expected_route.hpp"
 #include "diagnosis/groups.hpp"
 #include "model/ascii.hpp"
+#include "model/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -183,7 +184,7 @@ std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGrou
     auto const* first = answer.diagnostics.empty() ? nullptr : &answer.diagnostics.front();
     bool const leads_with_cause =
         first != nullptr && first->severity == Severity::error && first->server == answer.server;
-    auto const line = fmt::format("{} message{}{}: {}", group.messages, group.messages == 1 ? "" : "s",
+    auto const line = fmt::format("{}{}: {}", counted(group.messages, "message"),
                                   estate.size() > 1 ? " on " + servers_text(found, group) : "",
                                   leads_with_cause ? first->message : outcomes_text(answer));
     auto text = styled(visible(line), Style::bold) + "\n" + example_line(found, group);

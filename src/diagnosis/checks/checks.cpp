@@ -158,8 +158,6 @@ Database const* disabled_database_with(Instance const& instance, BrokerIdentifie
     return nullptr;
 }
 
-std::string in_quotes(std::string_view text) { return fmt::format("'{}'", shortened(text, 80)); }
-
 std::string listed(std::vector<std::string_view> const& names) {
     // One name more is as short as its count.
     auto const shown = names.size() <= most_names + 1 ? names.size() : most_names;
@@ -181,7 +179,7 @@ std::string listed(std::vector<Route const*> const& routes) {
 }
 
 std::string routes_listed(std::vector<Route const*> const& routes) {
-    return fmt::format("{} {}", routes.size() == 1 ? "route" : "routes", listed(routes));
+    return fmt::format("{} {}", inflected(routes.size(), "route"), listed(routes));
 }
 
 std::string routes_with_verb(std::vector<Route const*> const& routes, std::string_view singular,

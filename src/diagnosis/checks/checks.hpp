@@ -18,6 +18,7 @@
 #include "model/instance.hpp"
 #include "model/message.hpp"
 #include "model/outcome_words.hpp"
+#include "model/phrases.hpp"
 #include "model/utc_time.hpp"
 
 namespace ssbroute::diagnosis {
@@ -97,8 +98,6 @@ bool may_identify_host(Server const& server, BrokerIdentifier const& identifier,
 /// The database that would have this identifier if its broker were enabled; nullptr: there is none.
 Database const* disabled_database_with(Instance const& instance, BrokerIdentifier const& identifier);
 
-/// `'name'`, shortened where it is overlong.
-std::string in_quotes(std::string_view text);
 /// `'A', 'B' and 3 more`.
 std::string listed(std::vector<std::string_view> const& names);
 std::string listed(std::vector<Route const*> const& routes);

@@ -42,10 +42,10 @@ void check_dynamic_routing(Table const& table, Findings& findings) {
     auto const what_is_hidden =
         hidden.empty() ? std::string("A broker identifier alone no longer reaches a local service.")
                        : routes_with_verb(hidden, "is", "are") + " tried only while a request is pending.";
-    auto const services_hidden =
-        services.empty() ? std::string()
-                         : fmt::format(" Messages to the local {} {} wait for a response.",
-                                       services.size() == 1 ? "service" : "services", listed(services));
+    auto const services_hidden = services.empty()
+                                     ? std::string()
+                                     : fmt::format(" Messages to the local {} {} wait for a response.",
+                                                   inflected(services.size(), "service"), listed(services));
     findings.add(
         Kind::hidden_by_dynamic_routing, table, joined(hidden, pointers(asking)),
         fmt::format("{} a dynamic routing request for every service without a route of its own. {}{}",

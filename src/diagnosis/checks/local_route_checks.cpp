@@ -23,7 +23,7 @@ std::string databases_listed(std::vector<Database const*> const& databases) {
     std::vector<std::string_view> names;
     names.reserve(databases.size());
     for (auto const* database : databases) names.emplace_back(database->name);
-    return fmt::format("{} {}", names.size() == 1 ? "database" : "databases", listed(names));
+    return fmt::format("{} {}", inflected(names.size(), "database"), listed(names));
 }
 
 // Without standby replicas, which receive no messages.

@@ -10,7 +10,7 @@
 #include "json/json_text.hpp"
 #include "model/ascii.hpp"
 #include "model/built_in_services.hpp"
-#include "model/utf_8.hpp"
+#include "model/phrases.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -28,8 +28,6 @@ Route auto_created_local() {
 }
 
 // A name as a message quotes it.
-std::string in_quotes(std::string_view name) { return fmt::format("'{}'", shortened(name)); }
-
 // A server as a sentence about it calls it.
 std::string called(std::string_view server) {
     return server.empty() || is_this_computer(server) ? "this server" : in_quotes(server);

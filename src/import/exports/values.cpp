@@ -9,6 +9,7 @@
 #include "import/exports/times.hpp"
 #include "json/json_text.hpp"
 #include "model/ascii.hpp"
+#include "model/phrases.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -91,7 +92,7 @@ Read<std::optional<Value>> RowValues::parsed(Column column, std::string_view exp
     if (!written) return std::nullopt;
     auto const word = trimmed(*written);
     if (std::optional<Value> value = parse(word)) return value;
-    return tl::unexpected(fault(column, fmt::format("expected {}, found '{}'", expected, shortened(word))));
+    return tl::unexpected(fault(column, fmt::format("expected {}, found {}", expected, in_quotes(word))));
 }
 
 Read<std::optional<bool>> RowValues::bit(Column column) const {
@@ -134,8 +135,7 @@ Read<std::optional<UtcTime>> RowValues::time(Column column) const {
     auto const written = text(column);
     if (!written) return std::nullopt;
     auto const time = read_time(trimmed(*written));
-    if (!time)
-        return tl::unexpected(fault(column, fmt::format("'{}' {}", shortened(*written), time.error())));
+    if (!time) return tl::unexpected(fault(column, fmt::format("{} {}", in_quotes(*written), time.error())));
     constexpr std::string_view behind_year_1 = "0002";
     return time->text() < behind_year_1 ? std::nullopt : std::optional(*time);
 }

@@ -11,6 +11,7 @@
 #include "import/sets/folders.hpp"
 #include "import/sets/paths.hpp"
 #include "import/tsql/text_encoding.hpp"
+#include "model/phrases.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -155,8 +156,8 @@ std::string some_file_names(std::vector<std::string> const& paths) {
 }
 
 Reported skip_summary(std::string const& folder, Skipped::Kind kind, std::vector<std::string> const& paths) {
-    auto message = fmt::format("skipped {} file{} {}: {}", paths.size(), paths.size() == 1 ? "" : "s",
-                               why_skipped(kind), some_file_names(paths));
+    auto message = fmt::format("skipped {} {}: {}", counted(paths.size(), "file"), why_skipped(kind),
+                               some_file_names(paths));
     if (kind == Skipped::Kind::generated) message += "; to preview a script, name it after the folder";
     if (kind == Skipped::Kind::unreadable) message += "; name a file to see why";
     return {

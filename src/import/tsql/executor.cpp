@@ -8,6 +8,7 @@
 #include "import/tsql/classifier.hpp"
 #include "import/tsql/fact_recorder.hpp"
 #include "model/ascii.hpp"
+#include "model/phrases.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -79,7 +80,7 @@ public:
         if (one.absent == Absent::is_passed_over && !server_.has_database(name)) return;
         if (ascii::equal_without_case(name, database_))
             return refuse(
-                fmt::format("message 3702: database '{}' is in use and cannot be dropped", shortened(name)));
+                fmt::format("message 3702: database {} is in use and cannot be dropped", in_quotes(name)));
         succeeds(server_.drop_database(name, statement_.place));
     }
 
@@ -172,7 +173,7 @@ private:
         }
         auto const problem =
             fmt::format("'{}' is not the Service Broker endpoint; {}", name,
-                        endpoint.name ? fmt::format("that is '{}'", shortened(endpoint.name->value))
+                        endpoint.name ? fmt::format("that is {}", in_quotes(endpoint.name->value))
                                       : "this server has none");
         // Without FOR SERVICE_BROKER, the statement may be meant for another kind of endpoint.
         bool const needs_start = endpoint.state && endpoint.state->value != EndpointState::started;
@@ -213,7 +214,7 @@ Complaints note_on_assumed(std::string const& database) {
 Complaints require_database(Server& server, std::string const& database) {
     if (server.is_dropped(database))
         return {{Severity::error,
-                 fmt::format("message 911: database '{}' was dropped earlier", shortened(database))}};
+                 fmt::format("message 911: database {} was dropped earlier", in_quotes(database))}};
     return server.assume_database(database) ? note_on_assumed(database) : Complaints();
 }
 

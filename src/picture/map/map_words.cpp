@@ -5,6 +5,8 @@
 #include <fmt/ranges.h>
 #include <iterator>
 
+#include "model/phrases.hpp"
+
 namespace ssbroute::picture {
 namespace {
 
@@ -15,7 +17,7 @@ std::string abridged(Labels const& labels) {
 
 void add_detail(Caption& caption, std::string_view noun, Labels const& labels) {
     if (labels.empty()) return;
-    caption.details.push_back(fmt::format("{}{} {}", noun, labels.size() == 1 ? "" : "s", abridged(labels)));
+    caption.details.push_back(fmt::format("{} {}", inflected(labels.size(), noun), abridged(labels)));
 }
 
 Caption verdict_caption(diagnosis::Verdict verdict) {
