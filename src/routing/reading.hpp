@@ -49,11 +49,31 @@ enum class ForwardingInactive : std::uint8_t { drop, delay };
 /// An answer as its place in the list of a reading's answers; 0 is the documents' preferred one.
 using AnswerNumber = std::uint8_t;
 
-struct ReadingEntry {
-    Reading reading;
+/// A row of a table of readings. `Key` is `Reading`, or its counterpart for the rules that span time.
+template <typename Key>
+struct BasicReadingEntry {
+    Key reading;
     std::string_view id;
     std::array<std::string_view, 2> answers;
+
+    [[nodiscard]] constexpr std::optional<AnswerNumber> find_answer(std::string_view wanted) const {
+        AnswerNumber number = 0;
+        for (auto const& answer : answers) {
+            if (answer == wanted) return number;
+            ++number;
+        }
+        return std::nullopt;
+    }
 };
+
+template <typename Key, std::size_t size>
+constexpr std::optional<Key> find_reading(std::array<BasicReadingEntry<Key>, size> const& table, std::string_view wanted) {
+    for (auto const& row : table)
+        if (row.id == wanted) return row.reading;
+    return std::nullopt;
+}
+
+using ReadingEntry = BasicReadingEntry<Reading>;
 
 inline constexpr std::array readings = {
     ReadingEntry{Reading::expiry_instant, "expiry-instant", {"expired", "live"}},
@@ -83,23 +103,16 @@ constexpr ReadingEntry const& entry(Reading reading) { return readings[static_ca
 constexpr std::string_view id(Reading reading) { return entry(reading).id; }
 
 constexpr std::optional<Reading> reading_with_id(std::string_view wanted) {
-    for (auto const& entry : readings)
-        if (entry.id == wanted) return entry.reading;
-    return std::nullopt;
+    return find_reading(readings, wanted);
 }
 
 constexpr std::optional<AnswerNumber> answer_with_id(Reading reading, std::string_view wanted) {
-    AnswerNumber number = 0;
-    for (auto const& answer : entry(reading).answers) {
-        if (answer == wanted) return number;
-        ++number;
-    }
-    return std::nullopt;
+    return entry(reading).find_answer(wanted);
 }
 
 /// Which reading an enumeration of answers belongs to.
 template <typename Answer>
-inline constexpr Reading reading_of = [] {
+inline constexpr auto reading_of = [] {
     static_assert(sizeof(Answer) == 0, "no reading has these answers");
     return Reading{};
 }();

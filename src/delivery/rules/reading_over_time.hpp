@@ -39,11 +39,7 @@ enum class RoleGivenUp : std::uint8_t { neither, last_principal };
 enum class ForwardLimit : std::uint8_t { discards, only_lifetime };
 enum class UnroutableForward : std::uint8_t { silent, error };
 
-struct ReadingOverTimeEntry {
-    ReadingOverTime reading;
-    std::string_view id;
-    std::array<std::string_view, 2> answers;
-};
+using ReadingOverTimeEntry = BasicReadingEntry<ReadingOverTime>;
 
 inline constexpr std::array readings_over_time = {
     ReadingOverTimeEntry{
@@ -68,46 +64,41 @@ constexpr ReadingOverTimeEntry const& entry(ReadingOverTime reading) {
 constexpr std::string_view id(ReadingOverTime reading) { return entry(reading).id; }
 
 constexpr std::optional<ReadingOverTime> reading_over_time_with_id(std::string_view wanted) {
-    for (auto const& entry : readings_over_time)
-        if (entry.id == wanted) return entry.reading;
-    return std::nullopt;
+    return find_reading(readings_over_time, wanted);
 }
 
 constexpr std::optional<AnswerNumber> answer_with_id(ReadingOverTime reading, std::string_view wanted) {
-    AnswerNumber number = 0;
-    for (auto const& answer : entry(reading).answers) {
-        if (answer == wanted) return number;
-        ++number;
-    }
-    return std::nullopt;
+    return entry(reading).find_answer(wanted);
 }
 
-/// Which reading over time an enumeration of answers belongs to.
-template <typename Answer>
-inline constexpr ReadingOverTime reading_over_time_of = [] {
-    static_assert(sizeof(Answer) == 0, "no reading over time has these answers");
-    return ReadingOverTime{};
-}();
+}  // namespace ssbroute::delivery
+
+namespace ssbroute {
+
 template <>
-inline constexpr auto reading_over_time_of<DelayedConversation> = ReadingOverTime::delayed_conversation;
+inline constexpr auto reading_of<delivery::DelayedConversation> = delivery::ReadingOverTime::delayed_conversation;
 template <>
-inline constexpr auto reading_over_time_of<RouteIdentifier> = ReadingOverTime::route_identifier;
+inline constexpr auto reading_of<delivery::RouteIdentifier> = delivery::ReadingOverTime::route_identifier;
 template <>
-inline constexpr auto reading_over_time_of<PickedIdentifier> = ReadingOverTime::picked_identifier;
+inline constexpr auto reading_of<delivery::PickedIdentifier> = delivery::ReadingOverTime::picked_identifier;
 template <>
-inline constexpr auto reading_over_time_of<SecondAcknowledgement> = ReadingOverTime::second_acknowledgement;
+inline constexpr auto reading_of<delivery::SecondAcknowledgement> = delivery::ReadingOverTime::second_acknowledgement;
 template <>
-inline constexpr auto reading_over_time_of<WaitingForARequest> = ReadingOverTime::waiting_for_a_request;
+inline constexpr auto reading_of<delivery::WaitingForARequest> = delivery::ReadingOverTime::waiting_for_a_request;
 template <>
-inline constexpr auto reading_over_time_of<FruitlessRequest> = ReadingOverTime::fruitless_request;
+inline constexpr auto reading_of<delivery::FruitlessRequest> = delivery::ReadingOverTime::fruitless_request;
 template <>
-inline constexpr auto reading_over_time_of<BothClaim> = ReadingOverTime::both_claim;
+inline constexpr auto reading_of<delivery::BothClaim> = delivery::ReadingOverTime::both_claim;
 template <>
-inline constexpr auto reading_over_time_of<RoleGivenUp> = ReadingOverTime::role_given_up;
+inline constexpr auto reading_of<delivery::RoleGivenUp> = delivery::ReadingOverTime::role_given_up;
 template <>
-inline constexpr auto reading_over_time_of<ForwardLimit> = ReadingOverTime::forward_limit;
+inline constexpr auto reading_of<delivery::ForwardLimit> = delivery::ReadingOverTime::forward_limit;
 template <>
-inline constexpr auto reading_over_time_of<UnroutableForward> = ReadingOverTime::unroutable_forward;
+inline constexpr auto reading_of<delivery::UnroutableForward> = delivery::ReadingOverTime::unroutable_forward;
+
+}  // namespace ssbroute
+
+namespace ssbroute::delivery {
 
 /// One bit for each reading: first those of a decision, then those over time.
 using ReadingSet = std::uint32_t;
@@ -140,7 +131,7 @@ struct ProfileOverTime {
     /// By type: `profile.answer<BothClaim>() == BothClaim::either`.
     template <typename Answer>
     [[nodiscard]] Answer answer() const {
-        return static_cast<Answer>(answer(reading_over_time_of<Answer>));
+        return static_cast<Answer>(answer(reading_of<Answer>));
     }
 };
 
