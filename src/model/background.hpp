@@ -1,4 +1,4 @@
-// What was read of an instance beside what routing looks at, and what had to be assumed.
+// Imported facts about an instance that routing does not use, and the assumptions made about missing input.
 #pragma once
 
 #include <array>
@@ -12,11 +12,11 @@
 
 namespace ssbroute {
 
-/// What no source said.
+/// A kind of fact that the input did not give.
 enum class Unknown : std::uint8_t {
     routes,     ///< the routes of a database
     services,   ///< which services the server has
-    port,       ///< where its Service Broker endpoint listens
+    port,       ///< the port of its Service Broker endpoint
     statement,  ///< whether a statement was executed, or what it did
 };
 
@@ -40,18 +40,17 @@ constexpr std::optional<Unknown> unknown_with_id(std::string_view wanted) {
     return std::nullopt;
 }
 
-/// Something that was assumed because no source said it.
+/// An assumption made in place of a fact that the input did not give.
 struct Assumption {
     Unknown unknown;
-    /// Empty: it is about the server as a whole.
+    /// Empty if the assumption is about the whole server.
     std::string database;
-    /// "the routes of Sales were not given; assumed: AutoCreatedLocal alone".
+    /// For example, "the routes of Sales were not given; assumed: AutoCreatedLocal alone".
     std::string sentence;
 
     friend bool operator==(Assumption const&, Assumption const&) = default;
 };
 
-/// A service of a database, by its names.
 struct ServiceOfDatabase {
     std::string database;
     std::string service;
@@ -61,7 +60,7 @@ struct ServiceOfDatabase {
 
 struct Background {
     std::vector<Assumption> assumptions = {};
-    /// They can begin conversations; messages reach them, and are refused there (CREATE SERVICE).
+    /// These can only begin conversations. A message is routed to them and then rejected (CREATE SERVICE).
     std::vector<ServiceOfDatabase> services_without_contract = {};
     ServerFacts facts = {};
 

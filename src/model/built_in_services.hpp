@@ -1,4 +1,4 @@
-// The services that every database has from its start. No script creates them.
+// The services that SQL Server creates in every database.
 #pragma once
 
 #include <algorithm>

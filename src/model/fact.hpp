@@ -28,7 +28,7 @@ struct Doubt {
     friend bool operator==(Doubt const&, Doubt const&) = default;
 };
 
-/// Reads like an optional Known. A fact that is not given and a fact in doubt both lack a value.
+/// Behaves like `std::optional<Known<T>>`. A fact that is not given and a fact in doubt both lack a value.
 template <typename T>
 class Fact {
 public:
@@ -73,7 +73,7 @@ inline std::string file_and_line(Place const& place) {
     return (place.file.empty() ? "line " : place.file + ":") + std::to_string(place.line);
 }
 
-/// What ignoring the statement assumes. Imports from earlier releases have only this sentence, and no place.
+/// The assumption made by ignoring the statement. Imports from earlier releases store it without a place.
 inline std::string assumption_about(Doubt const& doubt) {
     if (doubt.place == Place()) return doubt.statement;
     return file_and_line(doubt.place) + " does not affect routing (not evaluated: " + doubt.statement + ")";

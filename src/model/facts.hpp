@@ -25,7 +25,7 @@ using ByName = std::map<std::string, T, std::less<>>;
 
 /// The user database in which a script runs until its first USE, unless the caller names one.
 inline constexpr std::string_view unnamed_database = "(unnamed)";
-/// The reason for doubting which database a statement runs in.
+/// The reason given when the database that a statement runs in is unknown.
 inline constexpr std::string_view missing_use = "no USE names its database";
 
 inline bool is_system_database(std::string_view database) {
@@ -33,9 +33,9 @@ inline bool is_system_database(std::string_view database) {
            ascii::equal_without_case(database, "model") || ascii::equal_without_case(database, "tempdb");
 }
 
-/// As a key: every name. No object has an empty name.
+/// A wildcard key. No object has an empty name.
 inline constexpr std::string_view any_name;
-/// As a service that routes are for: the routes without a service name.
+/// In a map keyed by service, the key of the routes that have no service name.
 inline constexpr std::string_view catch_all;
 
 enum class EndpointState : std::uint8_t { started, stopped, disabled };
@@ -91,14 +91,14 @@ struct DatabaseFacts {
     // The Instance holds routes, services and identifiers. These members say which of them are in doubt.
 
     std::optional<Doubt> doubted_identifier = {};
-    /// Services that may or may not exist. `any_name` covers those that the database lacks.
+    /// Services that may or may not exist. `any_name` means that the database may have unlisted services.
     ByName<Doubt> doubted_services = {};
     /// Routes by lowercase name. With `any_name`, a route for any service may have changed.
     ByName<Doubt> doubted_routes = {};
-    /// The same routes by the services that they may be for, or `catch_all`.
+    /// The same routes, keyed by each service name that they may have, or by `catch_all`.
     ByName<Doubt> doubted_routing = {};
 
-    /// Where scripts dropped services, by name, and routes, by their service.
+    /// The locations of DROP SERVICE and DROP ROUTE statements. Both are keyed by service name.
     ByName<Place> dropped_services = {};
     ByName<Place> dropped_routing = {};
 
@@ -108,7 +108,7 @@ struct DatabaseFacts {
 struct ServerFacts {
     /// The name that the server reports for itself: `HOST` or `HOST\INSTANCE`.
     Fact<std::string> server_name = {};
-    /// Names of its computer: from the server's own name first, then from exports.
+    /// Its host names. The one in `server_name` comes first, followed by those from exports.
     std::vector<std::string> hosts = {};
     /// DNS names and IP addresses of the availability group listeners that can lead to it.
     std::vector<std::string> listeners = {};
@@ -154,10 +154,10 @@ inline std::vector<DoubtAbout> doubts_in(ServerFacts const& server) {
     return found;
 }
 
-/// How a message came to be known.
+/// The kind of input that a message comes from.
 enum class MessageSource : std::uint8_t { question, dialog, event_notification, transmission_queue };
 
-/// What the input says about a message, apart from what routing looks at.
+/// What the input says about a message, other than the fields that routing uses.
 struct DialogFacts {
     MessageSource source = MessageSource::question;
     /// The number of waiting messages that a row of an export represents.

@@ -1,4 +1,4 @@
-// An outcome in words, in each of the forms that users read.
+// Descriptions of an outcome for users.
 #pragma once
 
 #include <string>
@@ -7,13 +7,13 @@
 
 namespace ssbroute {
 
-/// What is to be done: `send to TCP://a:1 or TCP://b:1, whichever is the principal`.
+/// As an instruction: `send to TCP://a:1 or TCP://b:1, whichever is the principal`.
 std::string in_words(Outcome const& outcome);
 
-/// What became of the message: `sent to TCP://a:1 or TCP://b:1`.
+/// In the past tense: `sent to TCP://a:1 or TCP://b:1`.
 std::string as_done(Outcome const& outcome);
 
-/// The members of an answer in JSON: `send to TCP://a:1 with mirror_address TCP://b:1`.
+/// Using the JSON member names: `send to TCP://a:1 with mirror_address TCP://b:1`.
 std::string by_members(Outcome const& outcome);
 
 /// `TCP://a:1`, or both addresses of a mirrored pair.

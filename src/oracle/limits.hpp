@@ -1,4 +1,4 @@
-// How much work a question may be.
+// Limits on the work that the oracle does for one question.
 #pragma once
 
 #include <cstdint>
@@ -6,12 +6,12 @@
 
 namespace ssbroute {
 
-/// Where a question stops with an Error, before it takes more than seconds or some hundred megabytes.
+/// Exceeding a limit returns an Error. The defaults allow a few seconds and a few hundred megabytes.
 struct Limits {
-    /// The ways of the process that are explored: the product of the alternatives that meet in one decision.
-    /// A way with ten picks or more counts several times.
+    /// The number of execution paths explored, which is the product of the alternatives in one decision.
+    /// A path with ten picks or more counts several times.
     std::uint64_t ways = 1'000'000;
-    /// The routes that are explained, counted anew for each outcome.
+    /// The number of routes explained, summed over all outcomes.
     std::uint64_t explanations = 250'000;
 };
 

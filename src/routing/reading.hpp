@@ -67,7 +67,8 @@ struct BasicReadingEntry {
 };
 
 template <typename Key, std::size_t size>
-constexpr std::optional<Key> find_reading(std::array<BasicReadingEntry<Key>, size> const& table, std::string_view wanted) {
+constexpr std::optional<Key> find_reading(std::array<BasicReadingEntry<Key>, size> const& table,
+                                          std::string_view wanted) {
     for (auto const& row : table)
         if (row.id == wanted) return row.reading;
     return std::nullopt;

@@ -76,15 +76,18 @@ constexpr std::optional<AnswerNumber> answer_with_id(ReadingOverTime reading, st
 namespace ssbroute {
 
 template <>
-inline constexpr auto reading_of<delivery::DelayedConversation> = delivery::ReadingOverTime::delayed_conversation;
+inline constexpr auto reading_of<delivery::DelayedConversation> =
+    delivery::ReadingOverTime::delayed_conversation;
 template <>
 inline constexpr auto reading_of<delivery::RouteIdentifier> = delivery::ReadingOverTime::route_identifier;
 template <>
 inline constexpr auto reading_of<delivery::PickedIdentifier> = delivery::ReadingOverTime::picked_identifier;
 template <>
-inline constexpr auto reading_of<delivery::SecondAcknowledgement> = delivery::ReadingOverTime::second_acknowledgement;
+inline constexpr auto reading_of<delivery::SecondAcknowledgement> =
+    delivery::ReadingOverTime::second_acknowledgement;
 template <>
-inline constexpr auto reading_of<delivery::WaitingForARequest> = delivery::ReadingOverTime::waiting_for_a_request;
+inline constexpr auto reading_of<delivery::WaitingForARequest> =
+    delivery::ReadingOverTime::waiting_for_a_request;
 template <>
 inline constexpr auto reading_of<delivery::FruitlessRequest> = delivery::ReadingOverTime::fruitless_request;
 template <>
