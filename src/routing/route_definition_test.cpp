@@ -127,13 +127,13 @@ std::string quoted(std::string const& mirror_address) {
 }
 
 TEST(RouteDefinition, OfAnOverlongValueAMessageQuotesTheBeginningUpToACharacter) {
-    auto const eighty = "TCP://" + std::string(69, 'a') + ":4022";
-    EXPECT_EQ(quoted(eighty), "MIRROR_ADDRESS '" + eighty + "'");
-    EXPECT_EQ(quoted(eighty + "0"), "MIRROR_ADDRESS '" + eighty + "...'");
-    // The 80th byte is in the middle of a character.
-    EXPECT_EQ(quoted(std::string(79, 'a') + "\u00E9"), "MIRROR_ADDRESS '" + std::string(79, 'a') + "...'");
+    auto const longest = "TCP://" + std::string(149, 'a') + ":4022";
+    EXPECT_EQ(quoted(longest), "MIRROR_ADDRESS '" + longest + "'");
+    EXPECT_EQ(quoted(longest + "0"), "MIRROR_ADDRESS '" + longest + "...'");
+    // The 160th byte is in the middle of a character.
+    EXPECT_EQ(quoted(std::string(159, 'a') + "\u00E9"), "MIRROR_ADDRESS '" + std::string(159, 'a') + "...'");
     // These bytes are no text at all.
-    EXPECT_EQ(quoted(std::string(81, '\x80')), "MIRROR_ADDRESS '...'");
+    EXPECT_EQ(quoted(std::string(161, '\x80')), "MIRROR_ADDRESS '...'");
 }
 
 TEST(RouteDefinition, Define4AnIdentifierNeedsAServiceName) {
@@ -247,11 +247,11 @@ TEST(RouteDefinition, RefusalsHaveTheNumbersOfTheServersMessages) {
 }
 
 TEST(RouteDefinition, AMessageQuotesOnlyTheBeginningOfAnOverlongValue) {
-    RouteDefinition const definition{.broker_instance = std::string(100, 'x'), .address = here};
-    EXPECT_THAT(message_of_the_only(definition), HasSubstr("'" + std::string(80, 'x') + "...'"));
+    RouteDefinition const definition{.broker_instance = std::string(200, 'x'), .address = here};
+    EXPECT_THAT(refusals(definition).back().message, HasSubstr("'" + std::string(160, 'x') + "...'"));
     // Not within a character.
-    RouteDefinition const wide{.broker_instance = std::string(79, 'x') + "\u8DEF\u8DEF", .address = here};
-    EXPECT_THAT(message_of_the_only(wide), HasSubstr("'" + std::string(79, 'x') + "...'"));
+    RouteDefinition const wide{.broker_instance = std::string(159, 'x') + "\u8DEF\u8DEF", .address = here};
+    EXPECT_THAT(refusals(wide).back().message, HasSubstr("'" + std::string(159, 'x') + "...'"));
 }
 
 TEST(RouteDefinition, OfARouteHasItsColumnsButNoLifetime) {
