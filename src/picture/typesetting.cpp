@@ -49,13 +49,17 @@ Letters::const_iterator end_of_what_fits(Letters::const_iterator begin, Letters:
     });
 }
 
-// Service names are often URLs, which read best when broken after a slash. A leading `//` stays with its
-// host.
-Letters::const_iterator after_last_slash(Letters::const_iterator begin, Letters::const_iterator end) {
+// Where to break a word that is too long for a line. Service names are often URLs, which read best when
+// broken after a slash. Host names are broken after a dot or a hyphen. A leading `//` stays with its host.
+Letters::const_iterator break_in_word(Letters::const_iterator begin, Letters::const_iterator end) {
     auto const start =
         std::make_reverse_iterator(std::find_if(begin, end, [](char32_t c) { return c != U'/'; }));
-    auto const slash = std::find(std::make_reverse_iterator(end), start, U'/');
-    return slash == start ? end : slash.base();
+    for (std::u32string_view const separators : {U"/\\", U".", U"-_:"}) {
+        auto const last =
+            std::find_first_of(std::make_reverse_iterator(end), start, separators.begin(), separators.end());
+        if (last != start) return last.base();
+    }
+    return end;
 }
 
 }  // namespace
@@ -82,7 +86,7 @@ std::vector<std::string> wrap(std::string_view text, Font font, double most) {
                 next = blank.base();
                 end = std::prev(next);
             } else {
-                end = next = after_last_slash(begin, end);
+                end = next = break_in_word(begin, end);
             }
         }
         lines.push_back(text_of(begin, end));

@@ -46,6 +46,11 @@ TEST(Wrap, BreaksLongNamesAfterASlash) {
     EXPECT_THAT(wrap("//abcdefghijk", ten_letters, ten), ElementsAre("//abcdefgh", "ijk"));
 }
 
+TEST(Wrap, BreaksLongHostNamesAfterADotOrHyphen) {
+    EXPECT_THAT(wrap("sql.eu-west.example", ten_letters, ten), ElementsAre("sql.", "eu-west.", "example"));
+    EXPECT_THAT(wrap("orders-primary", ten_letters, ten), ElementsAre("orders-", "primary"));
+}
+
 TEST(Wrap, DoesNotBreakLetters) {
     EXPECT_THAT(wrap("\xC3\xA9\xC3\xA9", {Face::monospaced, 1}, 0.7), ElementsAre("\xC3\xA9", "\xC3\xA9"));
 }
