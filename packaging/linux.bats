@@ -18,4 +18,7 @@ load packages
     COMP_WORDS=(./ssbroute where --expe) COMP_CWORD=2
     _ssbroute
     [ "${COMPREPLY[*]}" = --expected ]
+    COMP_WORDS=(./ssbroute help tra)
+    _ssbroute
+    [ "${COMPREPLY[*]}" = trace-route ]
 }

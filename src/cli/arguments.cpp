@@ -1,12 +1,14 @@
 #include "cli/arguments.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iostream>
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "cli/text/output.hpp"
@@ -47,19 +49,37 @@ std::string help_command(CLI::App const& command) {
     return parent == nullptr ? "ssbroute help" : help_command(*parent) + " " + command.get_name();
 }
 
+std::vector<std::string> option_names(CLI::App const& command) {
+    std::vector<std::string> names;
+    for (auto const* option : command.get_options())
+        for (auto const& name : option->get_lnames()) names.push_back("--" + name);
+    return names;
+}
+
+std::string option_advice(CLI::App const& command, std::string const& typed) {
+    for (auto const* nested : command.get_subcommands())
+        if (nested->get_option_no_throw(typed) != nullptr)
+            return fmt::format("; put it after `{}`", nested->get_name());
+    if (typed == "--format" && command.get_option_no_throw("--json") != nullptr)
+        return "; did you mean `--json`?";
+    // PowerShell users write long options with one hyphen.
+    return suggestion(typed.starts_with("--") ? typed : "-" + typed, option_names(command));
+}
+
+std::string command_advice(CLI::App const& command, std::string const& typed) {
+    std::vector<std::string> names;
+    for (auto const* nested : command.get_subcommands({})) names.push_back(nested->get_name());
+    if (command.get_parent() == nullptr) names.insert(names.end(), {"help", "--version"});
+    return suggestion(typed, std::move(names));
+}
+
 Error unknown_argument(CLI::App const& command, std::string const& argument) {
     bool const is_option = argument.starts_with('-');
-    std::vector<std::string> names;
-    if (is_option) {
-        for (auto const* option : command.get_options())
-            for (auto const& name : option->get_lnames()) names.push_back("--" + name);
-    } else {
-        for (auto const* nested : command.get_subcommands({})) names.push_back(nested->get_name());
-    }
     auto const name = is_option ? argument.substr(0, argument.find('=')) : argument;
-    std::string_view problem = names.empty() ? "unexpected argument" : "unknown command";
+    std::string_view problem =
+        command.get_subcommands({}).empty() ? "unexpected argument" : "unknown command";
     if (is_option) problem = "unknown option";
-    auto advice = suggestion(name, names);
+    auto advice = is_option ? option_advice(command, name) : command_advice(command, name);
     if (advice.empty()) advice = fmt::format("; see `{}`", help_command(command));
     return {"", fmt::format("{} '{}'{}", problem, name, advice)};
 }
@@ -72,6 +92,31 @@ std::optional<Error> first_unknown_argument(CLI::App const& program) {
     return std::nullopt;
 }
 
+// `help COMMAND` is `COMMAND --help`.
+void rewrite_help_command(std::vector<std::string>& arguments) {
+    auto const topic = std::find_if(arguments.begin(), arguments.end(),
+                                    [](std::string const& word) { return word != "help"; });
+    if (topic == arguments.begin()) return;
+    arguments.erase(arguments.begin(), topic);
+    arguments.emplace_back("--help");
+}
+
+// `decide --reading` and `report merge --report` accept several KEY=VALUE words in a row, so CLI11 would also
+// take the file names that follow as values. A `--` after the last KEY=VALUE ends the list.
+void end_value_lists(std::vector<std::string>& arguments) {
+    if (arguments.empty() || (arguments.front() != "decide" && arguments.front() != "report")) return;
+    bool is_in_list = false;
+    for (std::size_t i = 1; i < arguments.size(); ++i) {
+        auto const has_value = [&](std::size_t at) { return arguments[at].find('=') != std::string::npos; };
+        if (arguments[i].starts_with('-') && arguments[i] != "-") {
+            is_in_list = arguments[i].starts_with("--reading") || arguments[i].starts_with("--report");
+        } else if (is_in_list && has_value(i - 1) && !has_value(i)) {
+            arguments.insert(arguments.begin() + static_cast<std::ptrdiff_t>(i), "--");
+            is_in_list = false;
+        }
+    }
+}
+
 ExitStatus print_result(std::string_view text) {
     Output output;
     output.write(text);
@@ -82,11 +127,8 @@ ExitStatus print_result(std::string_view text) {
 
 std::optional<ExitStatus> parse_arguments(CLI::App& program, int argc, char const* const* argv) {
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
-    // `help COMMAND` is `COMMAND --help`.
-    if (!arguments.empty() && arguments.front() == "help") {
-        arguments.erase(arguments.begin());
-        arguments.emplace_back("--help");
-    }
+    rewrite_help_command(arguments);
+    end_value_lists(arguments);
     // CLI11 takes the arguments in reverse.
     std::reverse(arguments.begin(), arguments.end());
     try {

@@ -25,4 +25,9 @@ conformance::Stop& stop_on_interrupt() {
     return stop;
 }
 
+void exit_on_interrupt() {
+    for (int const number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);
+    system::on_hangup(SIG_DFL);
+}
+
 }  // namespace ssbroute::cli

@@ -8,4 +8,7 @@ namespace ssbroute::cli {
 /// From now on SIGINT, SIGTERM and SIGHUP request this stop. A second SIGINT or SIGTERM ends the program.
 conformance::Stop& stop_on_interrupt();
 
+/// Undoes `stop_on_interrupt`: these signals end the program again.
+void exit_on_interrupt();
+
 }  // namespace ssbroute::cli

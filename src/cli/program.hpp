@@ -38,7 +38,10 @@ ExitStatus run_chosen(int argc, char const* const* argv) {
     CommandSet<Commands...> const commands(program);
     auto const version = version_and_commit();
     program.set_version_flag("--version", version);
-    for (auto* command : program.get_subcommands({})) command->set_version_flag("--version", version);
+    for (auto* command : program.get_subcommands({})) {
+        command->set_version_flag("--version", version);
+        for (auto* nested : command->get_subcommands({})) nested->set_version_flag("--version", version);
+    }
     add_help(program);
     if (auto const status = parse_arguments(program, argc, argv)) return *status;
     return commands.run();

@@ -319,9 +319,7 @@ ExitStatus Conform::conclude_known(Report report, conformance::CaseIds existing)
 }
 
 ExitStatus Conform::compare(std::vector<Report> const& reports) const {
-    auto const written = reports_.write_comparison(reports);
-    if (!written) return complain(written.error());
-    if (!*written) return ExitStatus::unusable;
+    if (auto const status = reports_.write_comparison(reports); status != ExitStatus::done) return status;
     Output output;
     if (!reports_.use_standard_output()) output.write(conformance::comparison_text(reports));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;

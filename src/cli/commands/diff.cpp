@@ -24,8 +24,9 @@ diagnosis::EstateComparison compare_with_progress(formats::Import const& first, 
 Diff::Diff(CLI::App& program)
     : command_(program.add_subcommand("diff", "Show which messages two configurations route differently")) {
     command_
-        ->add_option("A", first_,
-                     "The old configuration: a T-SQL script, an export or JSON (- for standard input)")
+        ->add_option(
+            "A", first_,
+            "The old configuration: a script, export, database project or folder; - is standard input")
         ->required();
     command_->add_option("B", second_, "The new configuration")->required();
     command_->add_flag("--json", json_, "Print JSON, with one entry per broker identifier");

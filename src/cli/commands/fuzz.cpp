@@ -123,7 +123,8 @@ ExitStatus Fuzz::run() const {
         output.write(found_text(found, path.value_or("(not written)"), arguments));
         output.flush();
     };
-    auto const result = conformance::fuzz(options, stop_on_interrupt(), {show, tell});
+    auto& interrupt = stop_on_interrupt();
+    auto const result = conformance::fuzz(options, interrupt, {show, tell});
     if (is_terminal) std::fputs("\r\x1b[K", stderr);
     if (!result) return complain_of(implementation_, result.error());
 
@@ -135,6 +136,7 @@ ExitStatus Fuzz::run() const {
     if (!passed) output.line(result_line(passed, result->profile, result->unsupported, result->asked));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
+    if (result->asked == 0 && interrupt.requested()) return complain({"", "interrupted"});
     if (result->asked == 0)
         return complain({"", fmt::format("no {} was run; increase --cases or --time", id(options.subject))});
     return passed ? ExitStatus::done : ExitStatus::failure;

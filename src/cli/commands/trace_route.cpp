@@ -125,7 +125,7 @@ TraceRoute::TraceRoute(CLI::App& program)
         ->type_name("SERVICE")
         ->needs(from);
     command_->add_option("--to", to_, "The target service")->type_name("SERVICE")->excludes(conversation);
-    command_->add_option("--identifier", identifier_, "The broker instance that BEGIN DIALOG names")
+    command_->add_option("--identifier", identifier_, "The broker identifier that the dialog specifies")
         ->type_name("GUID")
         ->needs(from);
     command_->add_option("--at", at_, "When the message is sent; by default after the last event")
@@ -225,7 +225,7 @@ ExitStatus TraceRoute::run() const {
     if (status != ExitStatus::done) return status;
     if (found->end != delivery::Histories::End::complete) {
         complain({"", "too many paths; not all are shown"});
-        return ExitStatus::failure;
+        if (all_arrive) return ExitStatus::undecided;
     }
     return all_arrive ? ExitStatus::done : ExitStatus::failure;
 }

@@ -1,6 +1,5 @@
 #include "cli/live/live_servers.hpp"
 
-#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
@@ -39,7 +38,7 @@ public:
         running_.clear();
         std::error_code ignored;
         if (!folder_.empty()) std::filesystem::remove_all(folder_, ignored);
-        for (int const number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);
+        exit_on_interrupt();
     }
 
     Expected<std::vector<formats::InstanceSources>> run() {

@@ -33,7 +33,7 @@ Expected<EstateInput> EstateOptions::read(std::vector<formats::InstanceSources> 
     if (!reading) return tl::unexpected(reading.error());
     std::vector<diagnosis::Alias> parsed;
     for (auto const& text : aliases) {
-        auto const alias = name_and_value("--alias", text);
+        auto const alias = name_and_value("--alias", text, "HOST=NAME");
         if (!alias) return tl::unexpected(alias.error());
         parsed.push_back({alias->name, alias->value});
     }

@@ -9,6 +9,7 @@
 
 #include "cli/text/output.hpp"
 #include "files/output_file.hpp"
+#include "files/script_file.hpp"
 #include "import/recogniser.hpp"
 #include "model/ascii.hpp"
 #include "sql/script.hpp"
@@ -37,6 +38,7 @@ bool is_replaceable(std::string const& path) {
 }  // namespace
 
 ExitStatus write_fix_file(std::string const& path, std::string_view script) {
+    if (path == "-") return replace_file(path, formats::script_file_content(script));
     if (auto const writable = formats::check_output(path); !writable) return complain(writable.error());
     if (!is_replaceable(path))
         return complain({"--fix", fmt::format("refusing to replace {}, which is not a .sql script; name the "

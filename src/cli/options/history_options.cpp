@@ -11,7 +11,7 @@ namespace ssbroute::cli {
 void HistoryOptions::add_to(CLI::App& command) {
     command
         .add_option("--reading", fixed_readings,
-                    "Answer the open question ID with ANSWER; `ssbroute rules` lists them")
+                    "Choose how to read an ambiguity in the documentation; see `ssbroute rules`")
         ->type_name("ID=ANSWER")
         ->take_all()
         ->expected(1)

@@ -124,10 +124,11 @@ void ImportOptions::add_reading_to(CLI::App& command) {
                      "Accept statements that SQL Server would reject, and skip unreadable rows");
 }
 
-Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text) {
+Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text,
+                                      std::string_view form) {
     auto const equals = text.find('=');
     if (equals == std::string::npos || equals == 0)
-        return tl::unexpected(Error{fmt::format("{} {}", option, text), "expected NAME=VALUE"});
+        return tl::unexpected(Error{fmt::format("{} {}", option, text), fmt::format("expected {}", form)});
     return NameAndValue{text.substr(0, equals), text.substr(equals + 1)};
 }
 
@@ -164,7 +165,7 @@ Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
         if (auto fault = groups.add(std::string(local_instance), path))
             return tl::unexpected(std::move(*fault));
     for (auto const& text : files_of_instances) {
-        auto const named = name_and_value("--instance", text);
+        auto const named = name_and_value("--instance", text, "NAME=FILE");
         if (!named) return tl::unexpected(named.error());
         if (auto fault = groups.add(named->name, named->value)) return tl::unexpected(std::move(*fault));
     }

@@ -47,7 +47,8 @@ struct NameAndValue {
     std::string name;
     std::string value;
 };
-Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text);
+Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text,
+                                      std::string_view form = "NAME=VALUE");
 
 /// Prints every remark about the input on standard error.
 void tell(std::vector<formats::Reported> const& reported);

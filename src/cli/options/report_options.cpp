@@ -49,14 +49,6 @@ Wanted wanted_from(std::string const& text) {
 
 constexpr std::string_view standard_output = "-";
 
-// False if standard output takes no more, which is told.
-Expected<bool> write_text(std::string const& file, std::string const& text) {
-    if (file != standard_output) return formats::write_output(file, text).map([] { return true; });
-    Output output;
-    output.write(text);
-    return output.finish() == ExitStatus::done;
-}
-
 }  // namespace
 
 void ReportOptions::add_to(CLI::App& command) {
@@ -100,28 +92,26 @@ bool ReportOptions::only_html() const {
                        [](std::string const& text) { return text.rfind("html=", 0) == 0; });
 }
 
-Expected<bool> ReportOptions::write_comparison(std::vector<Report> const& reports) const {
-    for (auto const& text : wanted)
-        if (auto written = write_text(wanted_from(text).file, conformance::comparison_html(reports));
-            !written || !*written)
-            return written;
-    return true;
+ExitStatus ReportOptions::write_comparison(std::vector<Report> const& reports) const {
+    for (auto const& text : wanted) {
+        auto const status = replace_file(wanted_from(text).file, conformance::comparison_html(reports));
+        if (status != ExitStatus::done) return status;
+    }
+    return ExitStatus::done;
 }
 
-Expected<bool> ReportOptions::write(Report const& report, Summary const& summary) const {
+ExitStatus ReportOptions::write(Report const& report, Summary const& summary) const {
     for (auto const& text : wanted) {
         auto const one = wanted_from(text);
-        if (auto written = write_text(one.file, one.kind->write(report, summary)); !written || !*written)
-            return written;
+        auto const status = replace_file(one.file, one.kind->write(report, summary));
+        if (status != ExitStatus::done) return status;
     }
-    return true;
+    return ExitStatus::done;
 }
 
 ExitStatus conclude(Report const& report, ReportOptions const& options) {
     auto const summary = summarize(report);
-    auto const written = options.write(report, summary);
-    if (!written) return complain(written.error());
-    if (!*written) return ExitStatus::unusable;
+    if (auto const status = options.write(report, summary); status != ExitStatus::done) return status;
     if (!options.use_standard_output()) {
         Output output;
         output.write(report_text(report, summary));

@@ -26,10 +26,10 @@ struct ReportOptions {
     /// Whether all of them are pages.
     [[nodiscard]] bool only_html() const;
     /// Writes a comparison of several implementations instead.
-    [[nodiscard]] Expected<bool> write_comparison(std::vector<conformance::Report> const& reports) const;
-    /// Writes them all; the Error of the first that cannot be written.
-    [[nodiscard]] Expected<bool> write(conformance::Report const& report,
-                                       conformance::Summary const& summary) const;
+    [[nodiscard]] ExitStatus write_comparison(std::vector<conformance::Report> const& reports) const;
+    /// Writes all reports, and stops at the first that cannot be written.
+    [[nodiscard]] ExitStatus write(conformance::Report const& report,
+                                   conformance::Summary const& summary) const;
 };
 
 /// Writes the reports and, for people, what failed, the profile and the counts. `failure` if the run does not

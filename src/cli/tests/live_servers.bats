@@ -111,6 +111,19 @@ start_stand_ins() {
     done
 }
 
+@test "a hangup after the export ends the program" {
+    scripted 'cp "$server.json" "$out"'
+    mkfifo fix.sql map.svg
+    # Once the script is written, the export is over and the program waits for a reader of the map.
+    env --default-signal=HUP "$SSBROUTE" where --sqlcmd ./sqlcmd --server sales01 --fix fix.sql --diagram map.svg 3>&- &
+    local program=$! ended=0
+    timeout 60 cat fix.sql
+    kill -HUP "$program"
+    exec 9<>map.svg
+    wait "$program" || ended=$?
+    [ "$ended" -eq 129 ]
+}
+
 @test "go-sqlcmd: two servers are diagnosed with one command" {
     start_stand_ins
     run ssbroute lint "${real[@]}" --trust-server-certificate --server "$sales" --server "$parts"

@@ -90,6 +90,50 @@ misused() {
     misused "unknown option '--zzz'; see \`ssbroute help lint\`" ssbroute lint --zzz
 }
 
+@test "habits from other tools get advice" {
+    misused 'did you mean `--to`?' ssbroute where -To Orders send.json
+    misused 'did you mean `--json`?' ssbroute where --format json send.json
+    misused 'put it after `decide`' ssbroute --json decide send.json
+    misused 'did you mean `--version`?' ssbroute version
+    misused 'did you mean `help`?' ssbroute hepl
+    prints "$(ssbroute --help)" ssbroute help help
+    prints "$(ssbroute --version)" ssbroute report merge --version
+}
+
+@test "a malformed option value is answered with the form in the help" {
+    refused "--instance send.json: expected NAME=FILE" ssbroute where --instance send.json
+    refused "--alias listener: expected HOST=NAME" ssbroute where --alias listener send.json
+}
+
+@test "several files can follow --reading and --report" {
+    local both
+    both=$(ssbroute decide send.json deliver.json --json)
+    prints "$both" ssbroute decide --json --reading expiry-instant=live send.json deliver.json
+    prints "$both" ssbroute decide --reading=expiry-instant=live self-address=address-or-mirror send.json deliver.json --json
+    for shard in 1 2; do
+        ssbroute conform --cases group.json --impl "$SSBROUTE serve" --shard "$shard/2" --report "json=$shard.json"
+    done
+    ssbroute report merge --report tap=all.tap junit=all.xml 1.json 2.json
+    [ "$(grep -c '^ok ' all.tap)" -eq 2 ]
+    [ -s all.xml ]
+}
+
+@test "a script, diagram or report on a closed pipe ends the program quietly" {
+    local guide=$BATS_TEST_DIRNAME/../../../docs/guide
+    mkfifo pipe
+    # shellcheck disable=SC2094  # descriptor 9 is a pipe whose reader is gone
+    exec 8<>pipe 9>pipe 8<&-
+    into_closed_pipe() { "$SSBROUTE" "$@" >&9; }
+    ends_quietly() {
+        run -141 into_closed_pipe "$@"
+        [ -z "$output" ]
+    }
+    ends_quietly where --fix - "$guide/sales.sql"
+    ends_quietly where --diagram - "$guide/sales.sql"
+    ends_quietly simulate --diagram - "$guide/failover.json"
+    ends_quietly conform --cases group.json --impl "$SSBROUTE serve" --report json=-
+}
+
 @test "an unknown command is refused" {
     misused "route" ssbroute route
     misused "decid" ssbroute decid send.json

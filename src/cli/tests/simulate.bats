@@ -233,6 +233,25 @@ PYTHON
     contains "message: looping, because of middle" "reply: not sent"
 }
 
+@test "trace-route gives status 3 if there are too many paths, unless one of them fails" {
+    # many_paths DATABASE: 40 routes from Shop to the target, and a return route in DATABASE.
+    many_paths() {
+        local n
+        echo "CREATE DATABASE Shop USE Shop CREATE SERVICE Orders ON QUEUE Q" >shop.sql
+        echo "CREATE DATABASE Parts USE Parts CREATE SERVICE Stock ON QUEUE Q" >depot.sql
+        local options=(--instance shop=shop.sql --instance depot=depot.sql --from Shop --to Stock)
+        for n in {1..40}; do
+            echo "USE Shop CREATE ROUTE R$n WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://depot$n:4022'" >>shop.sql
+            echo "USE $1 CREATE ROUTE R$n WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://shop$n:4022'" >>depot.sql
+            options+=(--alias "depot$n=depot" --alias "shop$n=shop")
+        done
+        ssbroute trace-route "${options[@]}"
+    }
+    run -3 many_paths Parts
+    [[ $output == *"too many paths"* ]]
+    run -1 many_paths msdb
+}
+
 @test "trace-route follows a conversation that is described" {
     timeline "" >timeline.json
     run ssbroute trace-route timeline.json --from there/Parts --to Orders --from-service OrderParts

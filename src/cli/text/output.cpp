@@ -82,6 +82,11 @@ std::string visible(std::string_view text) {
 }
 
 ExitStatus replace_file(std::string const& name, std::string_view text) {
+    if (name == "-") {
+        Output output;
+        output.write(text);
+        return output.finish();
+    }
     auto const written = formats::write_output(name, text);
     return written ? ExitStatus::done : complain(written.error());
 }

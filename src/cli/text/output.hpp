@@ -30,7 +30,8 @@ private:
     bool is_pipe_closed_ = false;
 };
 
-/// Writes a file with formats::write_output and reports any error.
+/// Writes a file with formats::write_output and reports any error. `-` is written like any other result, so a
+/// closed pipe is not reported.
 ExitStatus replace_file(std::string const& name, std::string_view text);
 
 /// `ssbroute: PLACE: MESSAGE` on standard error.
