@@ -76,6 +76,10 @@ Lint::Lint(CLI::App& program)
         ->type_name("FORMAT")
         ->check(CLI::IsMember({"text", "json", "sarif"}));
     command_
+        ->add_flag_callback(
+            "--json", [this] { format_ = "json"; }, "Same as --format json")
+        ->excludes("--format");
+    command_
         ->add_option("--fail-on", fail_on_,
                      "Lowest severity that gives exit status 1: note, warning or error (default)")
         ->type_name("SEVERITY")

@@ -100,6 +100,12 @@ misused() {
     prints "$(ssbroute --version)" ssbroute report merge --version
 }
 
+@test "lint accepts --json, like the other commands" {
+    prints "$(ssbroute lint --format json send.json)" ssbroute lint --json send.json
+    [[ $output == '{'*'"findings"'* ]]
+    misused --json ssbroute lint --json --format sarif send.json
+}
+
 @test "a malformed option value is answered with the form in the help" {
     refused "--instance send.json: expected NAME=FILE" ssbroute where --instance send.json
     refused "--alias listener: expected HOST=NAME" ssbroute where --alias listener send.json
@@ -114,7 +120,7 @@ misused() {
         ssbroute conform --cases group.json --impl "$SSBROUTE serve" --shard "$shard/2" --report "json=$shard.json"
     done
     ssbroute report merge --report tap=all.tap junit=all.xml 1.json 2.json
-    [ "$(grep -c '^ok ' all.tap)" -eq 2 ]
+    [ "$(grep -c '^ok [0-9]* - rules/matching/' all.tap)" -eq 2 ]
     [ -s all.xml ]
 }
 
