@@ -165,3 +165,8 @@ misused() {
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" --version >&-'
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" decide --help >/dev/full'
 }
+
+@test "fuzz reports an interrupt that arrives before its first case" {
+    run -2 --separate-stderr ssbroute fuzz --impl 'kill -TERM $PPID; exec sleep 60'
+    [ "$stderr" = "ssbroute: interrupted" ]
+}
