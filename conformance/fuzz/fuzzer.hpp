@@ -21,7 +21,7 @@ struct FuzzOptions {
     std::string command;
     Subject subject = Subject::scenario;
     /// Crashes are looked for: none is one too many.
-    Implementation::Limits limits{.crashes_at_first = std::numeric_limits<std::size_t>::max()};
+    Implementation::Limits limits{.faults_at_first = std::numeric_limits<std::size_t>::max()};
     PartialProfile declared;
     std::size_t cases = 10'000;
     /// The first case is that of the seed itself; the others have seeds drawn from it. Each is repeated with

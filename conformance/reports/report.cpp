@@ -137,6 +137,8 @@ Summary summarize(Report const& report) {
         auto const verdict = static_cast<std::size_t>(one.verdict);
         ++summary.by_verdict[verdict];
         if (fails(report, one)) ++summary.new_failures;
+        // Otherwise no list of known failures could accept an answer that the declared profile excludes.
+        if (one.known == Known::yes && one.verdict == Verdict::violates) continue;
         for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
     }
     summary.by_rule = scores_of(report);

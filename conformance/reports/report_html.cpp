@@ -18,13 +18,15 @@ namespace {
 using formats::OrderedJson;
 
 std::string heading(Report const& report, Summary const& summary) {
-    auto const passed = passes(report, summary);
+    auto result = badge("bad", "failed");
+    if (passes(report, summary))
+        result = summary.count(Verdict::unsupported) == report.cases.size() ? badge("open", "nothing tested")
+                                                                            : badge("good", "passed");
     auto const level = report.suite == Suite::timelines
                            ? fmt::format("<p>Level: {}</p>\n", level_in_words(report.implementation.level))
                            : "";
     return fmt::format("<h1>{} {} {}</h1>\n{}", escaped(report.implementation.name),
-                       escaped(report.implementation.version),
-                       badge(passed ? "good" : "bad", passed ? "passed" : "failed"), level);
+                       escaped(report.implementation.version), result, level);
 }
 
 std::string about(Report const& report) {

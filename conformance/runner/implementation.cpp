@@ -165,8 +165,9 @@ Fault Implementation::fail(Lost kind, std::string why) {
 bool Implementation::was_one_too_many(Lost kind) {
     if (kind == Lost::timeout)
         return ++timeouts_in_a_row_ == (has_ever_answered_ ? most_timeouts : most_timeouts_at_first);
-    // A crash takes no time: one that answers at all is asked every question.
-    return kind == Lost::crash && !has_ever_answered_ && ++crashes_ == limits_.crashes_at_first;
+    // A crash or a protocol mistake costs only a restart, so an implementation that has answered once is
+    // asked every question.
+    return !has_ever_answered_ && ++faults_ == limits_.faults_at_first;
 }
 
 Fault Implementation::fail(Waited waited, std::string_view instead_of) {

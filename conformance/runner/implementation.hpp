@@ -47,8 +47,8 @@ public:
     struct Limits {
         /// How long it may write nothing while a question is open.
         std::chrono::milliseconds timeout{10'000};
-        /// How often one that has never answered may crash.
-        std::size_t crashes_at_first = 20;
+        /// How many crashes and protocol mistakes are tolerated before the first valid answer.
+        std::size_t faults_at_first = 20;
     };
     enum class IdForm : std::uint8_t { integer, string };
 
@@ -62,8 +62,8 @@ public:
     /// then the process is ended.
     std::optional<Fault> try_unknown_request();
     /// Asks one question, in a fresh process if the last one failed. Nothing: the run was stopped. One that
-    /// cannot be started again, crashes at every question or runs out of time again and again is given up: it
-    /// is not asked any more.
+    /// cannot be started again, crashes or breaks the protocol at every question, or runs out of time again
+    /// and again is given up: it is not asked any more.
     OrFault<std::optional<Response>> ask(std::string_view question, IdForm form = IdForm::integer);
     /// Ends its input and the process. What it still writes is a fault of the last question.
     std::optional<Fault> finish();
@@ -90,7 +90,7 @@ private:
     Id first_id_of_process_ = 1;
     std::size_t failed_starts_in_a_row_ = 0;
     std::size_t timeouts_in_a_row_ = 0;
-    std::size_t crashes_ = 0;
+    std::size_t faults_ = 0;
     bool has_ever_answered_ = false;
     std::optional<Fault> given_up_after_;
     std::string line_;

@@ -40,11 +40,12 @@ load conform
     shows 'absent-service-incoming: delay, not the preferred answer \(one/absent\)'
 }
 
-@test "unsupported is no failure" {
-    judged 0 "$(always '{"unsupported": "everything"}')"
+@test "a run with only unsupported cases neither fails nor is reported as passed" {
+    judged 0 "$(always '{"unsupported": "everything"}')" --report html=report.html
+    grep -q '<h1>.*>nothing tested<' report.html
     shows '^unsupported 20 cases: everything$'
     shows ' 20 cases, 20 unsupported$'
-    shows '^passed; 20 of 20 cases were not answered$'
+    shows '^nothing tested; 20 of 20 cases were not answered$'
     judged 1 "$(always '{"unsupported": "everything"}')" --strict
     shows '^failed; 20 of 20 cases were not answered$'
 }
@@ -78,6 +79,23 @@ load conform
     run conform --impl "$(always '{"permitted": [{"outcome": "delay"}]}')" --cases corpus
     [ "$status" -eq 0 ]
     shows '^contested one/absent'
+}
+
+@test "a run with some unsupported cases passes and counts them" {
+    judged 0 "$(alternating 4 "'$SSBROUTE' serve" "$(always '{"unsupported": "this"}')")"
+    shows '^passed; 5 of 20 cases were not answered$'
+}
+
+@test "a filter that matches nothing is reported even if another one matches" {
+    judged 0 "'$SSBROUTE' serve" --filter 'exmaples/2-*'
+    [ "$stderr" = 'ssbroute: --filter exmaples/2-*: warning: no case matches this filter' ]
+}
+
+@test "case files of the other suite are rejected with the option to change" {
+    run -2 conform --impl "$drops" --cases "$golden/timelines"
+    shows 'no decisions found; add --timelines'
+    run -2 conform --impl "$drops" --cases "$examples" --timelines
+    shows 'no timelines found; omit --timelines'
 }
 
 @test "zero cases are an error" {

@@ -43,6 +43,21 @@ PYTHON
     [ "${lines[-1]}" = 'failed; inconsistent readings: absent-service-incoming' ]
 }
 
+@test "an inconsistency can be recorded as known failures once a profile declares an answer" {
+    absent
+    sed 's/"one"/"other"/; s/"S"/"T"/' corpus/one.json >corpus/other.json
+    fickle '{"outcome": "drop"}' '{"outcome": "delay"}'
+    local arguments=(--impl 'python3 fickle.py' --cases corpus)
+    run -1 conform "${arguments[@]}" --update-known known.txt
+    shows 'declare one answer with --profile'
+    echo '{"readings": {"absent-service-incoming": "drop"}}' >profile.json
+    run -1 conform "${arguments[@]}" --profile profile.json --known known.txt
+    run -0 conform "${arguments[@]}" --profile profile.json --update-known known.txt
+    run -0 conform "${arguments[@]}" --profile profile.json --known known.txt --report json=report.json
+    [ "${lines[-1]}" = 'passed; 1 of 2 cases are known failures' ]
+    run -0 "$SSBROUTE" report merge report.json
+}
+
 @test "inconsistency between repetitions of one case" {
     absent
     fickle '{"outcome": "drop"}' '{"outcome": "delay"}'

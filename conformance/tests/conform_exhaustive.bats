@@ -31,6 +31,7 @@ slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
 
 @test "exhaustive: unsupported fails only with --strict" {
     run -0 slice --impl "$(always '{"unsupported": "all"}')"
+    [ "${lines[-1]}" = 'nothing tested; 200 of 200 cases were not answered' ]
     run -1 slice --impl "$(always '{"unsupported": "all"}')" --strict
     [ "${lines[-1]}" = 'failed; 200 of 200 cases were not answered' ]
 }

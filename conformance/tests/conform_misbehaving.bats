@@ -84,6 +84,12 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     [ "$(grep -c '"verdict": "crash"' r.json)" -gt 400 ]
 }
 
+@test "an implementation that breaks the protocol in every reply is abandoned" {
+    run -1 conform --no-derived --impl "$(always '{"outcome": "drop"}')"
+    shows '^19 more replies violate the protocol'
+    shows '^garbage [0-9]+ cases: the implementation was abandoned after it wrote an invalid answer'
+}
+
 @test "one that cannot be started again is given up" {
     judged 1 "[ ! -e gone ] || { echo no licence >&2; exit 4; }; $misbehaving crash || touch gone" --report tap=r.tap
     [ "$(grep -c '^crash examples/' <<<"$output")" -eq 4 ]

@@ -61,6 +61,7 @@ fuzz() {
     fuzz --impl "$(always '{"unsupported": "everything"}')" --cases 30 --seed 1
     [ "$status" -eq 0 ]
     shows '30 scenarios asked, .*; 30 not answered \(unsupported\)$'
+    shows '^nothing tested; '
 }
 
 @test "each seed of fuzz asks other scenarios" {

@@ -229,9 +229,17 @@ std::optional<Error> Conform::contradiction() const {
 Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
     auto const shard = conformance::shard_from(shard_);
     if (!shard) return tl::unexpected(Error{"--shard " + shard_, "expected K/N with K from 1 to N"});
+    if (ids.empty())
+        return tl::unexpected(Error{"--cases", timelines_
+                                                   ? "no timelines found; omit --timelines to run decisions"
+                                                   : "no decisions found; add --timelines to run timelines"});
     auto places = conformance::select(ids, globs_, *shard);
     if (places.empty())
         return tl::unexpected(Error{"", "no cases selected; check --cases, --filter and --shard"});
+    // Otherwise a mistyped filter would be hidden by the others.
+    for (auto const& glob : globs_)
+        if (conformance::select(ids, {glob}, {}).empty())
+            complain({"--filter " + glob, "warning: no case matches this filter"});
     return places;
 }
 

@@ -133,7 +133,9 @@ ExitStatus Fuzz::run() const {
     output.line(totals_text(*result, options.subject));
     bool const passed =
         result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
-    if (!passed) output.line(result_line(passed, result->profile, result->unsupported, result->asked));
+    bool const is_untested = result->asked > 0 && result->unsupported == result->asked;
+    if (!passed || is_untested)
+        output.line(result_line(passed, result->profile, result->unsupported, result->asked));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
     if (result->asked == 0 && interrupt.requested()) return complain({"", "interrupted"});

@@ -142,7 +142,14 @@ std::string frequencies_text(Report const& report) {
     return text;
 }
 
-std::string known_failures_text(Report const& report) {
+std::size_t count_known_failures(Report const& report) {
+    return static_cast<std::size_t>(
+        std::count_if(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
+            return one.known == conformance::Known::yes && conformance::is_failure(one.verdict);
+        }));
+}
+
+std::string known_failures_text(Report const& report, Summary const& summary) {
     constexpr std::size_t most_shown = 20;
     auto const& lines = report.ratchet;
     std::string text;
@@ -156,6 +163,10 @@ std::string known_failures_text(Report const& report) {
             "\n{} unsupported cases are newer than the list of known failures; --update-known FILE adds "
             "them\n",
             report.newer_than_known);
+    if (!summary.profile.is_consistent())
+        text +=
+            "\nTo list the cases behind an inconsistent reading as failures, declare one answer with "
+            "--profile\n";
     return text;
 }
 
@@ -204,6 +215,7 @@ std::string counts_text(conformance::Identity const& implementation, conformance
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
                         std::size_t cases) {
     auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
+    if (passed && unsupported == cases) text = styled("nothing tested", Style::open);
     std::vector<std::string_view> inconsistent;
     for (auto const& reading : conformance::all_readings)
         if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading)))
@@ -222,14 +234,15 @@ std::string report_text(Report const& report, Summary const& summary) {
                                 printable(check.text));
     text += cases_text(report) + not_asked_text(report) + unsupported_text(summary) +
             frequencies_text(report) + readings_text(readings_of(report), summary.profile) +
-            known_failures_text(report);
+            known_failures_text(report, summary);
     text += counts_text(report.implementation, summary.by_verdict, report.selected);
     if (report.suite == conformance::Suite::timelines)
         text += fmt::format("level: {}\n", conformance::level_in_words(report.implementation.level));
-    return text +
-           result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
-                       report.cases.size()) +
-           "\n";
+    text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
+                        report.cases.size());
+    if (auto const known = count_known_failures(report); known > 0)
+        text += fmt::format("; {} of {} cases are known failures", known, report.cases.size());
+    return text + "\n";
 }
 
 std::function<void(conformance::Progress const&)> progress_line() {

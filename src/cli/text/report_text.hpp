@@ -24,7 +24,8 @@ std::string readings_text(std::span<conformance::AnyReading const> listed,
                           conformance::ReadingProfile const& profile);
 std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
                         std::size_t selected);
-/// `passed` or `failed`, followed by inconsistent readings and the number of unsupported cases.
+/// `passed` or `failed`, followed by inconsistent readings and the number of unsupported cases. If every case
+/// was unsupported, `nothing tested` replaces `passed`.
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
                         std::size_t cases);
 
