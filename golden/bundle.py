@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""Collects what the program carries with it: bundle.py GOLDEN SRC CORPUS CODE DEPFILE.
+"""Generates the data that is embedded in the program: bundle.py GOLDEN SRC CORPUS CODE DEPFILE.
 
-CORPUS gets the golden corpus, two lines a file: its path, and its JSON without white space. CODE gets, as JSON, where the code of each
-rule is: the places of the comments that begin with its id.
+CORPUS gets two lines for each golden file: its path and its minified JSON. CODE gets a JSON object that maps each rule id to the source
+locations of the comments that begin with it.
 """
 import json
 import pathlib
 import re
 import sys
 
-ABOVE_A_RULE = re.compile(r"^\s*///? ([A-Z]+-\d+)\. ")
+RULE_COMMENT = re.compile(r"^\s*///? ([A-Z]+-\d+)\. ")
 
 
 def corpus_lines(golden: pathlib.Path) -> list[str]:
@@ -20,20 +20,20 @@ def corpus_lines(golden: pathlib.Path) -> list[str]:
     return lines
 
 
-def places_of_rules(sources: pathlib.Path) -> dict[str, list[str]]:
-    places: dict[str, list[str]] = {}
+def rule_locations(sources: pathlib.Path) -> dict[str, list[str]]:
+    locations: dict[str, list[str]] = {}
     for path in sorted(path for path in sources.rglob("*") if path.suffix in (".cpp", ".hpp")):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
-            if found := ABOVE_A_RULE.match(line):
-                places.setdefault(found[1], []).append(f"src/{path.relative_to(sources).as_posix()}:{number}")
-    return places
+            if found := RULE_COMMENT.match(line):
+                locations.setdefault(found[1], []).append(f"src/{path.relative_to(sources).as_posix()}:{number}")
+    return locations
 
 
 def main() -> None:
     golden, sources, corpus, code, depfile = map(pathlib.Path, sys.argv[1:])
     corpus.write_text("\n".join(corpus_lines(golden)) + "\n", encoding="utf-8")
-    code.write_text(json.dumps(places_of_rules(sources)), encoding="utf-8")
-    # Folders, too: files may appear in them.
+    code.write_text(json.dumps(rule_locations(sources)), encoding="utf-8")
+    # Directories are dependencies too, so that a new file triggers a rebuild.
     read = [golden, *golden.rglob("*"), sources, *sources.rglob("*")]
     depfile.write_text(f"{corpus}: {' '.join(map(str, read))}\n", encoding="utf-8")
 

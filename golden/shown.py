@@ -1,4 +1,4 @@
-"""Which golden cases show a rule or a reading."""
+"""Finds the golden cases that demonstrate each rule and reading."""
 import json
 import pathlib
 from typing import Any, Iterable
@@ -11,7 +11,7 @@ def _shown_by(case: dict[str, Any]) -> Iterable[str]:
 
 
 def cases_that_show(golden: pathlib.Path) -> dict[str, list[str]]:
-    """For each id the cases, `group/case`, that pass the rule, or whose outcomes hang on the reading."""
+    """Maps each rule or reading id to the cases (`group/case`) that apply the rule or depend on the reading."""
     cases: dict[str, list[str]] = {}
     for path in sorted(golden.rglob("*.json")):
         group = json.loads(path.read_text(encoding="utf-8"))

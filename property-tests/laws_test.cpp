@@ -1,4 +1,4 @@
-// spec/two-routes.md: what holds of tables with many routes and instances with many databases.
+// The laws of spec/two-routes.md, on tables with many routes and instances with many databases.
 #include "conformance/laws/laws.hpp"
 
 #include "conformance/laws/law_scenarios.hpp"
@@ -9,7 +9,7 @@
 namespace ssbroute::testing {
 namespace {
 
-// Under the preferred readings, or under any where the law holds under all.
+// Half of the runs use random readings, and avoid the laws' exceptions for them.
 void expect_law(Interest& interest, conformance::Law const& law, From from = From::anywhere) {
     auto parts = *scenario_parts({.from = from});
     SeededDice dice(*seeds());
@@ -17,7 +17,7 @@ void expect_law(Interest& interest, conformance::Law const& law, From from = Fro
     Profile profile;
     if (dice.percent(50)) {
         profile = any_profile(dice);
-        conformance::leave_out_exceptions(parts, profile);
+        conformance::avoid_exceptions(parts, profile);
     }
     auto const ask = [&](ScenarioParts const& asked) -> Expected<conformance::Outcomes> {
         return conformance::outcomes_of(answer_of(asked, profile, OtherReadings::left_out).permitted);
@@ -27,30 +27,28 @@ void expect_law(Interest& interest, conformance::Law const& law, From from = Fro
     RC_ASSERT(holds);
 }
 
-PROPERTY(OneRouteGivesTheOutcomeAndNoneTakesItAway,
+PROPERTY(PairsOfRoutesDetermineTheOutcomes,
          "EXPIRY-1, MATCH-1, MATCH-2, MATCH-3, MATCH-4, MATCH-5, CHOOSE-0, CHOOSE-1, CHOOSE-2, CHOOSE-3, "
          "CHOOSE-4, CHOOSE-5, LOCATE-4",
          at_least(30)) {
     expect_law(interest, conformance::law_named("PAIR"));
 }
 
-PROPERTY(WhatComesBackIsRoutedAsIfItHadArrived, "LOOP-1, REPLY-1, SCOPE-2, ENABLED-3, FORWARD-2, CHOOSE-5",
+PROPERTY(ALoopedMessageIsRoutedAsIncoming, "LOOP-1, REPLY-1, SCOPE-2, ENABLED-3, FORWARD-2, CHOOSE-5",
          at_least(30)) {
     expect_law(interest, conformance::law_named("ARRIVAL"), From::a_database);
 }
 
-PROPERTY(DatabasesThatMerelyHaveTheServiceCountOneAtATime, "LOCATE-3, CHOOSE-2, MATCH-6, ENABLED-1",
-         at_least(30)) {
+PROPERTY(BystanderDatabasesContributeIndependently, "LOCATE-3, CHOOSE-2, MATCH-6, ENABLED-1", at_least(30)) {
     expect_law(interest, conformance::law_named("BYSTANDER"));
 }
 
-PROPERTY(OtherNamesIdentifiersPortsAndDatesChangeNothingElse, "NAME-1, MATCH-1, LOCATE-1, EXPIRY-1",
-         at_least(30)) {
+PROPERTY(RenamingValuesOnlyRenamesTheOutcomes, "NAME-1, MATCH-1, LOCATE-1, EXPIRY-1", at_least(30)) {
     expect_law(interest, conformance::law_named("RENAMING"));
 }
 
-PROPERTY(AnIdentifierThatRoutesShareDoesNotChooseAmongThem,
-         "MATCH-1, MATCH-2, CHOOSE-1, CHOOSE-2, CHOOSE-3, CHOOSE-4", at_least(30)) {
+PROPERTY(ASharedIdentifierDoesNotAffectTheChoice, "MATCH-1, MATCH-2, CHOOSE-1, CHOOSE-2, CHOOSE-3, CHOOSE-4",
+         at_least(30)) {
     expect_law(interest, conformance::law_named("IDENTIFIER"));
 }
 

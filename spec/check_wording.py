@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Checks that the code states each rule in the words of the specification: check_wording.py SPECIFICATION FOLDER...
 
-A rule is stated by a comment that begins with its id, `// MATCH-2. The routes match ...`, and ends at an empty line of the comment.
-Prints TAP, a line for each rule.
+A rule is stated by a comment that begins with its id, `// MATCH-2. The routes match ...`, and ends at a blank comment line.
+Prints TAP, with one test for each rule.
 """
 import collections
 import pathlib
@@ -14,14 +14,14 @@ IN_CODE = re.compile(r"^ *//+ ([A-Z]+-\d+)\. (.+(?:\n *//+ (?![A-Z]+-\d+\. ).+)*
 
 
 def words(text: str) -> str:
-    """The text without line breaks, marks of comments and Markdown."""
+    """The text without line breaks, comment markers or Markdown."""
     without_marks = re.sub(r"\n *//+", " ", text)
     without_links = re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", without_marks)
     return " ".join(without_links.replace("`", "").split())
 
 
 def stated_in(folders: list[pathlib.Path]) -> dict[str, list[tuple[str, str]]]:
-    """For each rule the places where the code states it, with the words."""
+    """Maps each rule id to the location and text of every comment that states it."""
     found: dict[str, list[tuple[str, str]]] = collections.defaultdict(list)
     for folder in folders:
         for path in sorted(folder.rglob("*.[ch]pp")):

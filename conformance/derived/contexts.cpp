@@ -29,7 +29,7 @@ bool has_route_anywhere(Draft const& draft, bool (*predicate)(Route const&)) {
 
 bool is_transport(Route const& route) { return route.address.is_transport(); }
 
-// Whether MATCH-6 is out of reach under every reading.
+// Whether the decision ends before MATCH-6 under every reading.
 bool ends_before_match_6(Draft const& draft) {
     return !draft.candidates().empty() || draft.has(Rule::enabled_2) || draft.has(Rule::enabled_3);
 }
@@ -56,7 +56,7 @@ Transformation routes_name_the_service() {
             }};
 }
 
-// As above. LOCATE-1 already uses the conversation's identifier.
+// The CHOOSE rules do not depend on the step, and LOCATE-1 already uses the conversation's identifier.
 Transformation routes_have_the_identifier() {
     return {"identified", "the matching routes have the conversation's identifier", std::nullopt,
             [](Draft const& draft) {

@@ -11,7 +11,7 @@ namespace ssbroute::conformance::derivation {
 /// Alternative transformations of one aspect of a case.
 using Dimension = std::vector<Transformation>;
 
-/// The dimensions that can change the rules that a case passes, in the order in which they are applied.
+/// The dimensions that can change a case's path through the rules, in the order of application.
 std::vector<Dimension> const& main_dimensions();
 
 /// The dimensions that must make no difference to the path through the rules.

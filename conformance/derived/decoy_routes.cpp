@@ -12,7 +12,8 @@ namespace {
 using generation::DatabaseParts;
 using Routes = std::vector<Route>;
 
-// Without an identifier in the conversation, that of a database with the service lets a LOCAL decoy deliver.
+// The conversation's identifier, or else that of a database with the service, so that a LOCAL decoy can
+// deliver.
 BrokerIdentifier decoy_identifier(Draft const& draft) {
     if (draft.identifier()) return *draft.identifier();
     for (auto const& database : draft.scenario.databases)
@@ -85,7 +86,7 @@ void add_flawed_routes(Draft& draft, Flaw const& flaw, Placement placement) {
     }
 }
 
-// Keeps only the flawed version whose name starts with `flaw_id`.
+// Gives an empty table one decoy: the flawed version whose name starts with `flaw_id`.
 Transformation lone_decoy(RouteKind const& kind, std::string const& flaw_id, Rule rule, Flaw const& flaw) {
     auto const decoys = [=](Draft& draft) {
         auto routes = flaw(draft, decoy_route(draft, kind, "decoy"));
@@ -110,7 +111,7 @@ Transformation lone_decoy(RouteKind const& kind, std::string const& flaw_id, Rul
 // The step that ended matching, for a case that is matched by name.
 Rule matching_step(Draft const& draft) { return draft.step_of(draft.candidates().front()).value(); }
 
-// The destinations that lose to the one that the case chooses, and that no candidate has yet.
+// The destinations that rank below the chosen one and that no candidate has yet.
 std::vector<RouteDestination> outranked_destinations(Draft const& draft) {
     auto const candidates = draft.candidates();
     // A loser could be chosen after going back, or under another reading of identical routes.

@@ -24,7 +24,7 @@ Route decoy_route(Draft const& draft, RouteKind const& kind, std::string_view la
 /// Adds routes to a table, renaming those whose name is taken.
 void add_routes(generation::DatabaseParts& database, std::vector<Route> routes, Placement placement);
 
-// Each of these adds routes of every kind that it can.
+// Each of these adds decoys of every applicable kind.
 
 /// Routes that have just expired.
 Transformation expired_routes(Placement placement);
@@ -40,7 +40,7 @@ Transformation outranked_routes(Placement placement);
 /// Routes in the tables that are not searched.
 Transformation routes_out_of_scope(Placement placement);
 
-/// For a case with an empty table: each adds a single decoy.
+/// Transformations that each add a single decoy to an empty table.
 std::vector<Transformation> lone_decoys();
 
 }  // namespace ssbroute::conformance::derivation

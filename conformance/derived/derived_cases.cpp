@@ -57,7 +57,7 @@ auto rank_of(Host const& host) {
                       size_of(draft) + host.history.size());
 }
 
-// The best come first.
+// Returns the hosts sorted by rank.
 std::vector<Host> hosts_of(std::span<GoldenCase const> originals) {
     constexpr std::size_t largest_host = 16;
     std::vector<Host> hosts;
@@ -100,7 +100,7 @@ enum Feature : std::uint8_t {
     all_rules,
     // The kinds of the routes that MATCH-4 or the CHOOSE rules can use.
     route_kind_set,
-    // The same if there is only one kind, and otherwise the CHOOSE rules.
+    // The kind of those routes if they all have one kind, and otherwise the CHOOSE rules that apply.
     deciding_route,
     feature_count,
 };
@@ -156,7 +156,7 @@ Features features_of(Host const& host, std::span<GoldenCase const> originals) {
 using Grouping = std::vector<Feature>;
 
 struct Probe {
-    /// The transformation for the first and the second case of a host. Without any, the host is the test.
+    /// The transformation for the first and the second case of a host. If empty, the host is tested as it is.
     std::vector<Transformation> variants;
     /// A host is used if it is the first of its group under any of these.
     std::vector<Grouping> groupings;
@@ -188,11 +188,11 @@ std::vector<Probe> make_probes() {
     auto const placed = [](Transformation (*make)(Placement)) {
         return std::vector{make(Placement::first), make(Placement::last)};
     };
-    // Whether a decoy shows depends on the step and outcome that it has to beat.
+    // Whether a decoy can change the answer depends on the step and outcome that it has to beat.
     Grouping const to_beat = {match_step, outcome_types};
     Grouping const winner = {match_step, deciding_route, outcome_types};
 
-    // If a change wrongly makes the winner lose, a route of a later step takes over and shows it.
+    // If a change wrongly makes the winner lose, a route of a later step takes over and exposes the bug.
     auto const with_fallback = [](Transformation change, std::vector<Grouping> groupings,
                                   Placement placement = Placement::last) {
         return Probe{
@@ -298,8 +298,8 @@ GoldenCase case_of(Host host) {
     return result;
 }
 
-// The two cases of a host. Between them, each neutral dimension has both its values. A hash of the ids splits
-// the dimensions, so that their combinations vary from host to host but not from run to run.
+// Returns the two cases of a host. Each neutral dimension is changed in exactly one of them. A hash of the
+// ids splits the dimensions, so that their combinations vary from host to host but not from run to run.
 std::vector<Host> probed(Host const& host, Probe const& probe) {
     auto const hash = fingerprint_of(host.id() + (probe.variants.empty() ? "" : probe.variants.front().id));
     std::bitset<32> const split(std::stoul(hash.substr(4, 8), nullptr, 16));

@@ -27,7 +27,7 @@ std::vector<GoldenCase> const& derived_cases() {
     return cases;
 }
 
-// The outcomes and readings with their spelling and order, and the rules that report a step.
+// Serializes the outcomes, readings and step rules, so that spelling and order are compared too.
 std::string expectation_of(GoldenCase golden, std::set<Rule> const& ignored) {
     std::erase_if(golden.rules, [&](Rule rule) {
         return ignored.contains(rule) || rules[static_cast<std::size_t>(rule)].kind != RuleKind::step;

@@ -8,7 +8,7 @@ namespace ssbroute::conformance {
 
 inline constexpr std::string_view derived_prefix = "derived/";
 
-/// Counting the parts keeps a user's group named `derived` apart.
+/// The slashes are counted so that a user's own group named `derived` does not match.
 constexpr bool is_derived(std::string_view case_id) {
     return case_id.starts_with(derived_prefix) && std::count(case_id.begin(), case_id.end(), '/') >= 3;
 }

@@ -8,11 +8,11 @@
 namespace ssbroute::conformance::derivation {
 
 enum class Expires : std::uint8_t { soon, late };
-/// Gives every route without a lifetime one that has not passed.
+/// Gives a future lifetime to every route that has none.
 Transformation future_lifetimes(Expires expires);
 
 enum class WhichRoutes : std::uint8_t { added, all };
-/// The transformation, followed by giving routes a lifetime that has not passed.
+/// Applies the transformation, then gives routes a future lifetime.
 Transformation with_lifetimes(Transformation transformation, WhichRoutes which);
 
 enum class Respelled : std::uint8_t { message, instance };

@@ -1,4 +1,4 @@
-// A case that is being transformed, and the facts that side conditions ask about it.
+// A case that is being transformed, and the queries that side conditions use.
 //
 // Nothing here runs the routing process. The facts come from the scenario and from the rules and outcomes
 // that the golden case lists.
@@ -23,8 +23,8 @@ struct Draft {
     std::vector<Outcome> permitted;
     std::vector<formats::ContestedOutcomeRead> contested;
 
-    /// Nothing for a case that the side conditions are not written for: one with an invalid route, an
-    /// unusual service name or identifier, or a time that a reading depends on.
+    /// Returns nullopt if the side conditions do not cover the case: it has an invalid route, an unusual
+    /// service name or identifier, or a time that a reading depends on.
     static std::optional<Draft> of(formats::GoldenCase const& golden);
 
     [[nodiscard]] bool has(Rule rule) const { return rules.contains(rule); }
@@ -71,7 +71,7 @@ struct Draft {
     void change_routes(std::function<void(Route&)> const& change);
     /// Renames every service except the dynamic routing service.
     void prefix_service_names(std::string const& prefix);
-    /// `now`, which is set first if the scenario has no lifetimes.
+    /// Returns `now`. If nothing in the scenario depends on the time, sets it to a fixed time first.
     UtcTime fix_now();
 };
 

@@ -19,7 +19,7 @@ struct NearMiss {
     Value value;
 };
 
-/// Each differs from `name`, which has at least two bytes.
+/// Names that differ slightly from `name`, which must have at least two bytes.
 std::vector<NearMiss<ServiceName>> near_misses(ServiceName const& name);
 /// GUIDs that differ from `guid` in one digit.
 std::vector<NearMiss<BrokerIdentifier>> near_misses(BrokerIdentifier const& guid);

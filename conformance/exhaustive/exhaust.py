@@ -42,7 +42,7 @@ def ask(command: list[str], lines: list[str]) -> list[Json]:
 
 
 def compare(commands: list[list[str]], lines: Iterable[str]) -> Iterator[tuple[str, Json | None]]:
-    """Each request with the answer that all commands give; None if they disagree or report an error."""
+    """Yields each request with the commands' common answer, or with None if they disagree or report an error."""
     remaining = iter(lines)
     batches = iter(lambda: list(itertools.islice(remaining, BATCH)), [])
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:

@@ -51,7 +51,7 @@ public:
         return {done_, failures_, numbers_.size()};
     }
 
-    // Call it after all jobs have ended.
+    // Must be called after all jobs have ended.
     ExhaustiveResult result() {
         ExhaustiveResult totals;
         totals.progress = progress();
@@ -71,14 +71,14 @@ private:
     }
 
     void keep_example(std::size_t index, Judgement judgement, std::string error_tail) {
-        constexpr std::size_t most_examples = 5;
+        constexpr std::size_t max_examples = 5;
         auto& example = examples_[index];
         example.id = scope_.id(numbers_[index]);
         example.question = formats::write_scenario(scenario(index));
         example.verdict = judgement.verdict;
         example.explanation = std::move(judgement.explanation);
         example.error_tail = std::move(error_tail);
-        if (examples_.size() > most_examples) examples_.erase(std::prev(examples_.end()));
+        if (examples_.size() > max_examples) examples_.erase(std::prev(examples_.end()));
     }
 
     Scope const& scope_;
@@ -87,7 +87,7 @@ private:
     std::mutex mutex_;
     std::vector<std::optional<Verdict>> verdicts_;
     std::map<std::size_t, CaseReport> examples_;
-    std::map<Evidence, std::size_t> evidence_;  // each with the first question that gave it
+    std::map<Evidence, std::size_t> evidence_;  // maps to the first question that produced it
     std::size_t next_ = 0;
     std::size_t done_ = 0;
     std::size_t failures_ = 0;

@@ -1,4 +1,4 @@
-// The link between the laws and the scope: whatever the laws leave of a scenario must be in the scope.
+// Checks that the laws reduce random scenarios to scenarios of the scope.
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -111,7 +111,7 @@ public:
 private:
     static Description describe(ScenarioParts const& parts) { return {parts, parts.searched().routes}; }
 
-    // Consumes the block until the scenario has been seen.
+    // Builds scenarios from the block until it finds the wanted one. Later calls resume there.
     bool is_in(Scope::Range& block, Description const& wanted) {
         auto const text = wanted.whole();
         while (!seen_.contains(text) && block.first != block.end)
@@ -131,7 +131,7 @@ Outcomes permitted_for(ScenarioParts const& parts) {
     return outcomes_of(answer(process, {}, OtherReadings::left_out).permitted);
 }
 
-// Applies one law after another, and leaves the resulting scenarios to `ask`.
+// Applies the laws in order, and passes the resulting scenarios to `ask`.
 Ask through(std::span<Law const> reductions, Ask ask) {
     for (auto one = reductions.rbegin(); one != reductions.rend(); ++one)
         ask = [predict = one->predict, next = ask](ScenarioParts const& parts) {

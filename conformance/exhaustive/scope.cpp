@@ -193,7 +193,8 @@ private:
     }
 };
 
-// Scenarios that differ only by a renaming count once: `names` must make their first appearance in order.
+// Whether `names` are first mentioned in order. This excludes scenarios that differ from another only by
+// renaming.
 bool appear_in_order(std::span<Value const> names, std::initializer_list<Value> mentioned) {
     auto next = names.begin();
     for (auto const value : mentioned) {
@@ -238,7 +239,7 @@ std::vector<Value> names_of_target(Table const& table) {
     return names;
 }
 
-// These decide whether a route is live. The law LIFETIME extends that to every other kind of route.
+// Tests expiry on network routes. The law LIFETIME extends the result to every other kind of route.
 void add_lookups_with_lifetimes(std::vector<Lookup>& lookups) {
     std::vector<Row> rows;
     for (auto const service : {target, null})
@@ -267,7 +268,7 @@ std::vector<Lookup> all_lookups() {
 
 // ---- front
 
-// The product of the choices below, in their order.
+// One factor for each choice in `front_scenario`.
 constexpr auto front_size = std::size_t{3} * 2 * 2 * 2 * 4 * 4 * 4 * 4 * 2 * 4;
 
 ScenarioParts front_scenario(std::size_t number) {
@@ -321,7 +322,7 @@ Scope::Scope() {
     for (std::string_view const host : {"", "Beside", "Holder"})
         add("sets", scope::nonempty_sets,
             [host](std::size_t number) { return scope::set_scenario(host, number); });
-    // Numbers are ids, so additions go last.
+    // A scenario's number is part of its id, so new scenarios go last.
     for (auto const& lookup : lookups)
         if (auto const count = lookup.two_holders_size(); count > 0)
             add("pairs", count, [lookup](std::size_t number) { return lookup.with_two_holders(number); });

@@ -12,7 +12,7 @@
 namespace ssbroute::conformance {
 
 /// Scenarios are numbered from 0 and built on demand. There are three groups:
-/// - `pairs`: every table of up to two routes, in the instance states that the laws leave
+/// - `pairs`: every table of up to two routes, in every instance state that the laws do not eliminate
 /// - `front`: disabled brokers and replies, which are decided before a table is searched
 /// - `sets`: every set of 15 kinds of matching routes
 class Scope {
@@ -28,7 +28,7 @@ public:
     [[nodiscard]] generation::ScenarioParts scenario(std::size_t number) const;
     /// The group and the number: `pairs/4711`.
     [[nodiscard]] std::string id(std::size_t number) const;
-    /// One number out of each `every` consecutive ones, the same in every run.
+    /// A deterministic sample: one number from each run of `every` consecutive numbers.
     [[nodiscard]] std::vector<std::size_t> slice(std::size_t every) const;
     /// The scope in consecutive parts. In `pairs`, each part has one table and one message.
     [[nodiscard]] std::vector<Range> ranges() const;

@@ -34,7 +34,7 @@ class Comparison(unittest.TestCase):
     def test_missing_answers(self):
         self.assertRaises(ValueError, agreements, ["true"])
 
-    def test_what_pairs_say(self):
+    def test_prediction_by_pairs(self):
         permitted = {"1": "a", "2": "b", "3": "c", "12": "ab", "13": "a", "23": "b"}
         self.assertEqual(exhaust.by_pairs(list("123"), lambda pair: frozenset(permitted["".join(sorted(pair))])), {"a", "b"})
 

@@ -18,9 +18,9 @@ std::string question_of(generation::ScenarioParts const& parts) {
     return formats::to_line(formats::write_scenario(parts.built()));
 }
 
-// Removes elements for as long as the fault remains: half of them at first, then ever smaller groups.
+// Delta debugging: removes ever smaller runs of elements, as long as the fault remains.
 template <typename T, typename ShowsFault>
-void leave_out(std::vector<T>& elements, ShowsFault const& shows_fault) {
+void minimize(std::vector<T>& elements, ShowsFault const& shows_fault) {
     for (auto size = (elements.size() + 1) / 2; size > 0; size /= 2)
         for (std::size_t at = 0; at < elements.size();) {
             auto const all = elements;
@@ -40,7 +40,7 @@ public:
 
     // Adds the result to `tally`, unless the law says nothing about the scenario.
     Expected<void> test(generation::ScenarioParts parts, LawResult& tally) const {
-        leave_out_exceptions(parts, profile_);
+        avoid_exceptions(parts, profile_);
         auto prediction = law_.predict(parts, profile_);
         if (prediction.scenarios.size() == 1 &&
             question_of(prediction.scenarios.front()) == question_of(parts))
@@ -75,12 +75,12 @@ public:
             return true;
         };
         for (auto& database : parts.databases) {
-            leave_out(database.routes, is_broken);
-            leave_out(database.services, is_broken);
+            minimize(database.routes, is_broken);
+            minimize(database.services, is_broken);
         }
-        leave_out(parts.databases, is_broken);
-        leave_out(parts.pending_route_requests, is_broken);
-        leave_out(parts.addresses, is_broken);
+        minimize(parts.databases, is_broken);
+        minimize(parts.pending_route_requests, is_broken);
+        minimize(parts.addresses, is_broken);
     }
 
 private:
@@ -89,7 +89,7 @@ private:
     std::reference_wrapper<AskIfSupported const> ask_;
 };
 
-// `Parts` has the target service, and the searched table has one route.
+// The database Parts has the target service, and the searched table has one route.
 generation::ScenarioParts with_one_route(std::optional<std::string> origin, Address const& address) {
     ServiceName const service("OrderParts");
     generation::ScenarioParts parts{

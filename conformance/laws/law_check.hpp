@@ -14,7 +14,7 @@ namespace ssbroute::conformance {
 /// Like Ask, but returns nothing for an unsupported scenario.
 using AskIfSupported = std::function<Expected<std::optional<Outcomes>>(generation::ScenarioParts const&)>;
 
-/// An answer that is neither a whole set nor `unsupported` is an Error.
+/// Queries an implementation. An answer other than a `permitted` set or `unsupported` is an Error.
 AskIfSupported asking(Implementation& implementation);
 
 /// A scenario that has the same single outcome under all readings.
@@ -39,10 +39,10 @@ struct Counterexample {
 
 struct LawResult {
     Law law;
-    /// Scenarios in which the law held, and those that were skipped because of an `unsupported` answer.
+    /// The number of scenarios in which the law held, and the number skipped as unsupported.
     std::size_t held = 0;
     std::size_t skipped = 0;
-    /// Shrunk to as few routes, databases and services as still break the law.
+    /// Shrunk by removing routes, databases and services.
     std::optional<Counterexample> counterexample = std::nullopt;
 };
 

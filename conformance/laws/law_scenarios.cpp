@@ -115,16 +115,17 @@ void add_routes(Dice& dice, ScenarioParts& parts, std::size_t count, Change cons
     }
 }
 
-// Adds routes that `spoil` keeps from matching. One decoy keeps the table short. Many decoys try all kinds of
-// routes at once, and have the most effect when no route for the service can beat them.
-template <typename Spoil>
-void add_decoys(Dice& dice, ScenarioParts& parts, Spoil const& spoil) {
+// Adds decoys, which `add_flaw` changes so that they must not match. One decoy keeps the table short. Many
+// decoys try all kinds of routes at once, and have the most effect when no route for the service can beat
+// them.
+template <typename AddFlaw>
+void add_decoys(Dice& dice, ScenarioParts& parts, AddFlaw const& add_flaw) {
     auto const count = one_of<std::size_t>(dice, {0, 1, 2, 20, 20});
     if (count > 2 && dice.percent(70))
         std::erase_if(parts.searched().routes,
                       [&](Route const& route) { return route.remote_service_name || dice.percent(50); });
-    add_routes(dice, parts, count, spoil);
-    // A LOCAL decoy shows only if it can deliver.
+    add_routes(dice, parts, count, add_flaw);
+    // A LOCAL decoy changes the outcome only if it can deliver.
     if (dice.percent(40))
         for (auto& database : parts.databases) database.services.push_back(parts.message.to_service_name);
 }
@@ -169,8 +170,8 @@ ScenarioParts with_short_tables(Dice& dice) {
     return parts;
 }
 
-// No identifier singles out one of the databases that have the service.
-void let_databases_be_alike(Dice& dice, ScenarioParts& parts) {
+// Puts the service in several databases, and removes the identifiers that would select one of them.
+void make_databases_interchangeable(Dice& dice, ScenarioParts& parts) {
     parts.message.to_broker_instance.reset();
     for (auto& route : parts.searched().routes) {
         route.broker_instance.reset();
@@ -180,8 +181,8 @@ void let_databases_be_alike(Dice& dice, ScenarioParts& parts) {
     if (parts.is_outgoing()) parts.searched().services.clear();
 }
 
-// The message goes on to another server, by routes with its identifier.
-void let_identifiers_be_alike(Dice& dice, ScenarioParts& parts) {
+// Turns most routes into network routes with the message's service and identifier.
+void give_routes_one_identifier(Dice& dice, ScenarioParts& parts) {
     BrokerIdentifier const identifier("aaaaaaaa-0000-0000-0000-00000000000a");
     parts.message.to_broker_instance = identifier;
     parts.message_forwarding = MessageForwarding::enabled;
@@ -202,16 +203,16 @@ void number_routes(std::vector<Route>& routes) {
 }
 
 void enlarge(generation::Dice& dice, generation::ScenarioParts& parts) {
-    constexpr std::size_t most_kinds = 12;
+    constexpr std::size_t max_kinds = 12;
     for (auto* database : {&parts.searched(), &parts.database("msdb")}) {
         auto& routes = database->routes;
-        while (routes.size() < most_kinds) routes.push_back(generation::draw_route(dice, parts.message));
+        while (routes.size() < max_kinds) routes.push_back(generation::draw_route(dice, parts.message));
     }
     if (dice.percent(70)) generation::let_routes_meet(dice, parts);
     for (auto* database : {&parts.searched(), &parts.database("msdb")}) {
         auto& routes = database->routes;
         for (auto left = 4 + dice.below(30); left > 0; --left)
-            routes.push_back(routes[dice.below(most_kinds)]);
+            routes.push_back(routes[dice.below(max_kinds)]);
         generation::shuffle(dice, routes);
         number_routes(routes);
     }
@@ -221,8 +222,8 @@ void enlarge(generation::Dice& dice, generation::ScenarioParts& parts) {
         parts.databases.push_back(std::move(database));
     }
     switch (dice.below(4)) {
-        case 0: drawn::let_databases_be_alike(dice, parts); break;
-        case 1: drawn::let_identifiers_be_alike(dice, parts); break;
+        case 0: drawn::make_databases_interchangeable(dice, parts); break;
+        case 1: drawn::give_routes_one_identifier(dice, parts); break;
         default: break;
     }
     if (!parts.now) generation::clear_lifetimes(parts);
@@ -318,7 +319,7 @@ void bystanders(Dice& dice, ScenarioParts& parts) {
         auto& database = parts.database(fmt::format("Bystander{}", left));
         if (dice.percent(50)) database.services.push_back(parts.message.to_service_name);
     }
-    if (dice.percent(40)) drawn::let_databases_be_alike(dice, parts);
+    if (dice.percent(40)) drawn::make_databases_interchangeable(dice, parts);
     generation::shuffle(dice, parts.databases);
 }
 

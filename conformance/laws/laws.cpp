@@ -112,15 +112,15 @@ Prediction by_arrival(ScenarioParts const& parts, Profile const& profile) {
     auto departing = with_one_table(parts, parts.message.origin_database);
     departing.message_forwarding = MessageForwarding::disabled;
     departing.message.sent_by = SentBy::initiator;
-    auto const comes_back = [parts, profile](Outcome const& outcome) {
+    auto const loops_back = [parts, profile](Outcome const& outcome) {
         auto const* send = std::get_if<Send>(&outcome);
         bool const counts_mirror = answer_in<SelfAddress>(profile) == SelfAddress::address_or_mirror;
         return send != nullptr &&
                (is_own(parts, send->address) || (counts_mirror && is_own(parts, send->mirror_address)));
     };
-    return {{std::move(departing), std::move(arriving)}, [comes_back](std::vector<Outcomes> const& answers) {
+    return {{std::move(departing), std::move(arriving)}, [loops_back](std::vector<Outcomes> const& answers) {
                 auto permitted = answers[0];
-                if (std::erase_if(permitted, comes_back) != 0)
+                if (std::erase_if(permitted, loops_back) != 0)
                     permitted.insert(answers[1].begin(), answers[1].end());
                 return permitted;
             }};
@@ -142,7 +142,7 @@ Prediction by_disabled_brokers(ScenarioParts const& parts, Profile const& /*prof
     if (parts.searched().broker == Broker::disabled) return same_as(stopped(parts.is_outgoing()));
     auto enabled = parts;
     std::erase_if(enabled.databases, [](DatabaseParts const& one) { return one.broker == Broker::disabled; });
-    // A message that comes back is stopped by a disabled msdb.
+    // A disabled msdb stays disabled, because it drops a message that loops back (LOOP-1).
     auto& msdb = enabled.database("msdb");
     if (!parts.addresses.empty()) msdb.broker = parts.database("msdb").broker;
     return same_as(std::move(enabled));
@@ -188,7 +188,7 @@ bool are_alike(Route const& a, Route const& b) {
            a.lifetime == b.lifetime && a.address == b.address && a.mirror_address == b.mirror_address;
 }
 
-std::vector<Route> without_repetitions(std::vector<Route> const& routes) {
+std::vector<Route> without_duplicates(std::vector<Route> const& routes) {
     std::vector<Route> kept;
     for (auto const& route : routes)
         if (std::none_of(kept.begin(), kept.end(), [&](Route const& one) { return are_alike(one, route); }))
@@ -196,7 +196,7 @@ std::vector<Route> without_repetitions(std::vector<Route> const& routes) {
     return kept;
 }
 
-Outcomes in_both(Outcomes const& a, Outcomes const& b) {
+Outcomes intersection_of(Outcomes const& a, Outcomes const& b) {
     Outcomes both;
     std::set_intersection(a.begin(), a.end(), b.begin(), b.end(), std::inserter(both, both.end()),
                           CanonicalOrder());
@@ -206,7 +206,7 @@ Outcomes in_both(Outcomes const& a, Outcomes const& b) {
 Prediction by_pairs(ScenarioParts const& parts, Profile const& /*profile*/) {
     auto apart = parts;
     auto const originals = separate_sender(apart);
-    auto const routes = without_repetitions(std::exchange(apart.searched().routes, {}));
+    auto const routes = without_duplicates(std::exchange(apart.searched().routes, {}));
     if (routes.empty()) return same_as(parts);
 
     // Each route is paired with every earlier one, and then taken alone.
@@ -226,7 +226,7 @@ Prediction by_pairs(ScenarioParts const& parts, Profile const& /*profile*/) {
                 for (std::size_t one = 0; one < count; ++one) {
                     auto beside_all = beside(one, one);
                     for (std::size_t other = 0; other < count; ++other)
-                        beside_all = in_both(beside_all, beside(one, other));
+                        beside_all = intersection_of(beside_all, beside(one, other));
                     permitted.merge(beside_all);
                 }
                 return restored(permitted, originals);
@@ -395,7 +395,7 @@ Expected<Outcomes> evaluate(Prediction const& prediction, Ask const& ask) {
     return prediction.conclude(answers);
 }
 
-void leave_out_exceptions(generation::ScenarioParts& parts, Profile const& profile) {
+void avoid_exceptions(generation::ScenarioParts& parts, Profile const& profile) {
     using law::answer_in;
     auto const& target = parts.message.to_service_name;
     if (answer_in<TransportSelfAddress>(profile) == TransportSelfAddress::send)

@@ -37,7 +37,7 @@ struct Law {
     std::string_view sentence;
     /// The profile holds the readings that the implementation follows.
     Prediction (*predict)(generation::ScenarioParts const&, Profile const&);
-    /// Adds to a random scenario what the law removes.
+    /// Adds the feature that the law is about to a random scenario.
     void (*provoke)(generation::Dice&, generation::ScenarioParts&);
     /// How many scenarios `--laws` draws. Laws that cover many kinds of routes need more.
     std::size_t scenarios = 400;
@@ -54,7 +54,7 @@ using Ask = std::function<Expected<Outcomes>(generation::ScenarioParts const&)>;
 /// Asks the related scenarios and combines the answers.
 Expected<Outcomes> evaluate(Prediction const& prediction, Ask const& ask);
 
-/// Removes what makes PAIR or ARRIVAL fail under the non-preferred readings of this profile.
-void leave_out_exceptions(generation::ScenarioParts& parts, Profile const& profile);
+/// Changes the scenario so that PAIR and ARRIVAL hold even under the profile's non-preferred readings.
+void avoid_exceptions(generation::ScenarioParts& parts, Profile const& profile);
 
 }  // namespace ssbroute::conformance

@@ -93,7 +93,7 @@ TEST(Laws, CatchAnIgnoredLifetimeOnEveryPath) {
                                 [](Route& route, Message const& /*message*/) { route.lifetime.reset(); });
 }
 
-TEST(Laws, CatchALiveRouteThatCountsAsExpiredOnEveryPath) {
+TEST(Laws, CatchALiveRouteTreatedAsExpiredOnEveryPath) {
     expect_caught_on_every_path("LIFETIME", [](Route& route, Message const& /*message*/) {
         if (route.lifetime) route.lifetime = UtcTime::from_unix_seconds(0);
     });
@@ -122,7 +122,7 @@ TEST(Laws, ArrivalCatchesAnIgnoredSecondOwnAddress) {
     }));
 }
 
-TEST(Laws, DisabledCatchesADisabledBystanderThatIsSeen) {
+TEST(Laws, DisabledCatchesADisabledBrokerTreatedAsEnabled) {
     EXPECT_TRUE(
         breaks("DISABLED", [](ScenarioParts& parts) { parts.database("C").broker = Broker::enabled; }));
 }

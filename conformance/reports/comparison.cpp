@@ -18,7 +18,7 @@ namespace {
 
 using formats::OrderedJson;
 
-constexpr std::size_t widest_column = 60;
+constexpr std::size_t max_column_width = 60;
 
 std::string name_of(Report const& report) {
     bool const has_only_deliveries =
@@ -35,7 +35,7 @@ std::string outcomes_text(OrderedJson const& values) {
     return text(std::span<Outcome const>(outcomes));
 }
 
-// `violates: drop`.
+// A table cell, such as `violates: drop`.
 std::string entry(CaseReport const* one) {
     if (one == nullptr) return "not asked";
     auto const answer = printable(answer_text(*one));
@@ -81,7 +81,8 @@ std::vector<ComparedCase> differing_cases(std::span<Report const> reports) {
             compared.reports.resize(reports.size());
             compared.reports[i] = &one;
         }
-    // Of the derived cases, each implementation contributes its first new failure for each transformation.
+    // A derived case is listed only if it is the first informative failure of its transformation in some
+    // report.
     std::set<std::string_view> derived;
     for (auto const& report : reports) {
         std::set<std::string_view> transformations;
@@ -101,7 +102,8 @@ std::string comparison_text(std::span<Report const> reports) {
     for (auto const& report : reports) lines.front().push_back(name_of(report));
     for (auto const& compared : differing_cases(reports)) {
         lines.push_back({printable(compared.id)});
-        for (auto const* one : compared.reports) lines.back().push_back(shortened(entry(one), widest_column));
+        for (auto const* one : compared.reports)
+            lines.back().push_back(shortened(entry(one), max_column_width));
     }
     lines.push_back({""});
     for (auto const& report : reports) lines.back().push_back(counts(report));

@@ -19,7 +19,7 @@ namespace {
 using formats::Json;
 using formats::OrderedJson;
 
-constexpr std::size_t most_steps_drawn = 100;
+constexpr std::size_t max_steps_drawn = 100;
 
 std::string code_html(OrderedJson const& value) {
     return fmt::format("<p><code>{}</code></p>\n", escaped(formats::to_line(value)));
@@ -37,7 +37,8 @@ std::string steps_html(delivery::History const& history, std::optional<std::size
     return table(rows);
 }
 
-// Ends at the wrong step, if the history has one. A report that was read from a file can have any content.
+// Draws the history up to its wrong step, if any. The input is validated, because a report can come from a
+// file.
 std::string diagram_html(OrderedJson const& question, delivery::History history, std::size_t wrong) {
     auto const whole = formats::read_timeline(Json(question));
     if (!whole) return "";
@@ -52,7 +53,7 @@ std::string diagram_html(OrderedJson const& question, delivery::History history,
         return std::none_of(parts.instances.begin(), parts.instances.end(),
                             [&](delivery::InstanceSetup const& one) { return one.name == step.instance; });
     });
-    auto const omitted = history.size() - std::min(history.size(), most_steps_drawn);
+    auto const omitted = history.size() - std::min(history.size(), max_steps_drawn);
     history.erase(history.begin(), history.begin() + static_cast<std::ptrdiff_t>(omitted));
     // A recording does not say which events came before a step.
     for (auto& step : history)

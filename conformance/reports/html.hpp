@@ -13,10 +13,10 @@ namespace ssbroute::conformance {
 /// All untrusted text must go through this.
 std::string escaped(std::string_view text);
 
-/// `good`, `open` or `bad`.
+/// The CSS class of a verdict: `good`, `open` or `bad`.
 std::string_view class_of(Verdict verdict);
 std::string badge(std::string_view style_class, std::string_view words);
-/// A row of headings, a cell, and rows as a table that scrolls by itself.
+/// Table parts. `table` scrolls horizontally if it is too wide.
 std::string header(std::vector<std::string_view> const& names);
 std::string cell(std::optional<std::string> const& value);
 std::string table(std::string const& rows);

@@ -61,7 +61,7 @@ std::string scenario(OrderedJson const& value) {
     return text + "</dl>\n<h4>Instance</h4>\n" + instance_section(object(value, "instance"));
 }
 
-// A list of objects that have not all the same members: what is in each column, and the rest as JSON.
+// A table with a row for each object. Members that are not in `columns` go in a last column, as JSON.
 std::string rows_of(OrderedJson const& objects, std::vector<std::string_view> const& columns) {
     auto names = columns;
     names.emplace_back("");

@@ -12,11 +12,11 @@ namespace ssbroute::conformance {
 /// The scenario or timeline of a case, or the text of an invalid scenario.
 std::string question_html(CaseReport const& one, Suite suite);
 
-/// A member as text; nothing where there is none.
+/// A member as text, or nullopt if it is missing or null.
 std::optional<std::string> member(formats::OrderedJson const& value, char const* name);
-/// An array that is a member; an empty one where there is none.
+/// An array member, or an empty array if it is missing or has another type.
 formats::OrderedJson list(formats::OrderedJson const& value, char const* name);
-/// Its elements with commas.
+/// An array's elements, separated by commas.
 std::string joined(formats::OrderedJson const& values);
 
 }  // namespace ssbroute::conformance

@@ -19,7 +19,7 @@ struct ErrorCase {
     bool is_control = false;
 };
 
-/// From `{"cases": [{"id": "errors/no-msdb", "title": ..., "scenario": "{...}"}, ...]}`.
+/// Reads `{"cases": [{"id": "errors/no-msdb", "title": ..., "scenario": "{...}"}, ...]}`.
 Expected<std::vector<ErrorCase>> read_error_cases(formats::Json const& value);
 
 }  // namespace ssbroute::conformance

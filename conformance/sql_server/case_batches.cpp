@@ -123,7 +123,8 @@ private:
         script_.add(sql::set_forwarding(std::string(endpoint_name), forwarding));
     }
 
-    // The variable with the server's value of this identifier, if it belongs to a staged database.
+    // The T-SQL variable that holds the server-assigned identifier, if this is a staged database's
+    // placeholder.
     [[nodiscard]] std::optional<std::string> variable_for(
         std::optional<BrokerIdentifier> const& identifier) const {
         for (std::size_t i = 0; identifier && i < staged_.databases.size(); ++i)

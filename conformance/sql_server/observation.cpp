@@ -18,8 +18,8 @@
 namespace ssbroute::conformance::sql_server {
 namespace {
 
-// Messages that mean routing found no destination. Any other delay, such as 9797 while the routing table is
-// being updated, says nothing about the outcome.
+// Engine message numbers that mean routing found no destination. Any other delay, such as 9797 while the
+// routing table is being updated, says nothing about the outcome.
 constexpr std::array routing_delays = {9750, 9785, 9791, 9793, 9795, 9796};
 
 Response not_observed(std::string const& reason) { return Unsupported{"not observed: " + reason}; }
@@ -147,7 +147,7 @@ Response observed_delivery(std::set<std::string> const& databases) {
     return OneOutcome{Deliver{databases.begin()->substr(reserved_prefix.size())}};
 }
 
-// The message took one of these routes. That settles the case if they all have the same verdict.
+// The message took one of these routes. The case can be judged if they all lead to the same verdict.
 Response one_of(formats::GoldenCase const& golden, std::vector<Destination> const& candidates) {
     auto const all_are = [&](auto const& test) {
         return std::all_of(candidates.begin(), candidates.end(),
@@ -166,7 +166,8 @@ Response observed_hop(formats::GoldenCase const& golden, StagedCase const& stage
     std::erase_if(candidates, [&](Destination const& one) {
         return one.on_server.address != *hop && one.on_server.mirror_address != hop;
     });
-    // The suffix keeps the address from equaling one that the case has before its hosts are renamed.
+    // Staging renames hosts, so this hop could equal an address in the original case. The suffix prevents a
+    // false match.
     if (candidates.empty()) return OneOutcome{Send{Address(hop->text() + " (no route has this address)")}};
     return one_of(golden, candidates);
 }
@@ -191,7 +192,7 @@ Response observed_in_queue(formats::GoldenCase const& golden, StagedCase const& 
     if (is_remote && is_delayed) return not_observed("the evidence is contradictory");
     if (is_remote) return observed_send(golden, staged, clues);
     if (clues.has_route_request) return OneOutcome{Delay{RouteRequest::made}};
-    // The same service is asked for remote service bindings, which also holds the message back.
+    // The configuration service is also asked for remote service bindings, which delays the message too.
     if (clues.has_configuration_dialog) return not_observed("no route request is visible");
     if (is_delayed) return OneOutcome{Delay{}};
     // Without events, this status still shows that the message was routed to the network.

@@ -24,7 +24,7 @@ struct Transcript {
 
 tl::unexpected<Error> unusable(std::string message) { return tl::unexpected(Error{"", std::move(message)}); }
 
-std::string without_margins(std::string const& line) {
+std::string trim_whitespace(std::string const& line) {
     auto const first = line.find_first_not_of(" \t\r");
     return first == std::string::npos ? "" : line.substr(first, line.find_last_not_of(" \t\r") - first + 1);
 }
@@ -38,7 +38,7 @@ Expected<Transcript> read_transcript(formats::DecodedText const& decoded) {
     std::size_t chunks = 0;
     std::size_t number = 1;
     for (std::string line, previous; std::getline(lines, line); previous = line, ++number) {
-        line = without_margins(line);
+        line = trim_whitespace(line);
         if (previous.starts_with("Msg ") && transcript.server_error.empty()) transcript.server_error = line;
         if (line.starts_with(chunk_mark) && line.ends_with('|')) {
             json += line.substr(chunk_mark.size(), line.size() - chunk_mark.size() - 1);

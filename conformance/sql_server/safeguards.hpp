@@ -12,7 +12,7 @@ namespace ssbroute::conformance::sql_server {
 
 /// The teardown drops only databases that have this service.
 inline constexpr std::string_view marker_service = "ssbroute_case_marker";
-/// It exists for as long as msdb is modified, which tells the teardown to restore msdb.
+/// The endpoint exists while msdb is modified, so it tells the teardown to restore msdb.
 inline constexpr std::string_view endpoint_name = "ssbroute_case_endpoint";
 inline constexpr std::string_view event_session = "ssbroute_case_events";
 
@@ -37,9 +37,11 @@ void write_preflight(sql::Script& script, Footprint const& footprint);
 /// later cases could deliver to it.
 void write_teardown(sql::Script& script, Footprint const& footprint);
 
-/// Jumps to the CATCH block. THROW would keep the version check from compiling on an old server.
+/// A statement that jumps to the CATCH block. THROW would keep the version check from compiling on an old
+/// server.
 std::string raise_error(std::string_view message);
-/// Drops a route if it exists. Executed in another database, as a selection in SSMS can be, it does nothing.
+/// Drops a route if it exists. The statement does nothing in another database, in case it is run as a
+/// selection in SSMS.
 void write_drop_route(sql::Script& script, std::string const& database, std::string const& name);
 
 }  // namespace ssbroute::conformance::sql_server

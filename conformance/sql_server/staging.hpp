@@ -19,7 +19,7 @@ inline constexpr std::string_view sender_service = "ssbroute_case_sender";
 /// Not 4022, which another instance on the same computer is likely to use.
 inline constexpr int loopback_port = 14022;
 
-/// A staged case keeps the order of the scenario's times, not their distances. These are its times, in
+/// A staged case keeps the order of the scenario's times, not the intervals. These are its times, in
 /// seconds after the routes are created.
 namespace schedule {
 inline constexpr std::int64_t early_expiry = 1;
@@ -53,7 +53,7 @@ struct StagedCase {
     std::vector<Destination> destinations = {};
 };
 
-/// The Error's message is the reason to skip the case.
+/// If the case must be skipped, returns an Error with the reason.
 Expected<StagedCase> stage(Scenario const& scenario);
 
 /// The address of a message that was routed to the network, if the evidence does not say where.

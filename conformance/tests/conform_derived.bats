@@ -10,7 +10,7 @@ ids() { python3 -c 'import json, sys; print(*(json.loads(line)["id"] for line in
     shows ': ([0-9]{4}) cases, \1 conforms$'
 }
 
-@test "a router that follows every other reading passes, with single answers" {
+@test "a router that follows all non-preferred readings passes, with single answers" {
     local readings
     readings=$(python3 -c 'import json, sys
 for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"].items():

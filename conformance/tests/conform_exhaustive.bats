@@ -11,7 +11,7 @@ slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
     [ "$(slice --impl "$router --answer permitted" --jobs 3)" = "$output" ]
 }
 
-@test "exhaustive: a fault comes with a scenario that decide reads" {
+@test "exhaustive: a failure prints a scenario that decide accepts" {
     run -1 slice --impl "$router --deviate choose-1-left-out" --max-failures 1
     shows '^violates pairs/[0-9]+$'
     shows '^ended after [0-9]+ of 200 cases$'
@@ -36,7 +36,7 @@ slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
     [ "${lines[-1]}" = 'failed; 200 of 200 cases were not answered' ]
 }
 
-@test "exhaustive: the list is protocol requests, and shards divide it" {
+@test "exhaustive: --list prints protocol requests, and shards partition them" {
     slice --list >all
     [ "$("$SSBROUTE" serve <all | grep -c '"permitted"')" -eq 200 ]
     diff <(sort all) <({ slice --list --shard 1/2; slice --list --shard 2/2; } | sort)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# ssbroute conform --laws, and faults that small instances do not show.
+# ssbroute conform --laws, and faults that occur only in large instances.
 
 load conform
 
@@ -30,7 +30,7 @@ load conform
     done
 }
 
-@test "an option that has no effect on the laws is refused" {
+@test "an option that has no effect on the laws is rejected" {
     local option
     for option in --timelines --list --exhaustive --report=junit=laws.xml; do
         run conform --laws --impl "$SSBROUTE serve" "$option"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The same verdicts for all readings, on decisions and on timelines.
+# How readings are judged, in both decisions and timelines.
 
 load conform
 
@@ -10,8 +10,8 @@ for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"]
     print(name, reading["enum"][1], sep="=")' <"$root/spec/schema/profile.schema.json"
 }
 
-# judged_fairly OPTIONS ID=ANSWER...: our server passes both suites with these answers, and is credited with no others.
-judged_fairly() {
+# passes_with_readings OPTIONS ID=ANSWER...: `serve` passes both suites with these answers, and no others are inferred.
+passes_with_readings() {
     local options=$1 suite
     shift
     for suite in --no-derived --timelines; do
@@ -26,7 +26,7 @@ judged_fairly() {
     [ "$(other_answers | wc -l)" -eq 25 ]
     for answer in $(other_answers); do
         echo "$answer"
-        judged_fairly '' "$answer"
+        passes_with_readings '' "$answer"
         case $answer in
             only-route=taken) ;;                  # shows only together with another reading
             waiting-for-a-request=request-end) ;; # looks like a long time-out, which is permitted anyway
@@ -40,9 +40,9 @@ judged_fairly() {
     for seed in 1 2 3; do
         mapfile -t answers < <(other_answers | python3 -c "import random, sys; print(*random.Random($seed).sample(list(sys.stdin), 25), sep='', end='')")
         # Between them, the two halves have every answer.
-        judged_fairly "--sample $seed" "${answers[@]:0:12}"
-        judged_fairly "--sample $seed" "${answers[@]:12}"
-        judged_fairly '' "${answers[@]:6:12}"
+        passes_with_readings "--sample $seed" "${answers[@]:0:12}"
+        passes_with_readings "--sample $seed" "${answers[@]:12}"
+        passes_with_readings '' "${answers[@]:6:12}"
     done
 }
 

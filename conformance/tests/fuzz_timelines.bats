@@ -74,7 +74,7 @@ exits() {
     [[ $stderr == *'the level differs'* ]]
 }
 
-@test "an unknown level is refused" {
+@test "an unknown level is rejected" {
     exits 2 conform --timelines --impl "$(edited everything none)"
     [[ $stderr == *'/level: expected steps or deliveries'* ]]
 }
@@ -90,7 +90,7 @@ exits() {
     grep -q '(wrong).*delivered to database' r.html
 }
 
-@test "a step at an unknown instance stays text in the report" {
+@test "an unknown instance name is escaped in the HTML report" {
     exits 1 conform --timelines --filter '*/example-3-mirroring/*' --impl "$(edited steps misplaced)" --report html=r.html
     grep -q '&lt;b&gt;elsewhere' r.html
     run -1 grep '<b>elsewhere' r.html

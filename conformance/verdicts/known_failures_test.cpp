@@ -24,7 +24,7 @@ std::size_t test_edition(std::string const& case_id) {
     return case_id.starts_with("new/") || case_id.starts_with("derived/") ? 2 : 1;
 }
 
-// The lines to change.
+// Applies the list to the report, and returns the lines that the user must change.
 std::vector<std::string> applied(std::vector<KnownFailure> failures, CaseIds const& existing,
                                  Report& report) {
     apply({"k", std::move(failures)}, existing, test_edition, report);
@@ -33,17 +33,17 @@ std::vector<std::string> applied(std::vector<KnownFailure> failures, CaseIds con
 
 TEST(KnownFailures, AreMarkedAndRatchetBothWays) {
     auto report = report_of_verdicts({{"a/same", Verdict::violates},
-                                      {"a/mended", Verdict::conforms},
+                                      {"a/fixed", Verdict::conforms},
                                       {"a/other", Verdict::crash},
                                       {"a/new", Verdict::error}});
     auto const lines = applied({{1, Verdict::violates, "a/same"},
-                                {2, Verdict::violates, "a/mended"},
+                                {2, Verdict::violates, "a/fixed"},
                                 {3, Verdict::violates, "a/other"},
                                 {4, Verdict::violates, "a/gone"},
                                 {5, Verdict::violates, "a/not-run"}},
-                               {"a/same", "a/mended", "a/other", "a/new", "a/not-run"}, report);
+                               {"a/same", "a/fixed", "a/other", "a/new", "a/not-run"}, report);
     EXPECT_EQ(report.cases[0].known, Known::yes);
-    EXPECT_THAT(lines, ElementsAre("k:2: remove `violates a/mended`: the verdict is conforms now",
+    EXPECT_THAT(lines, ElementsAre("k:2: remove `violates a/fixed`: the verdict is conforms now",
                                    "k:3: change `violates a/other` to `crash a/other`",
                                    "k:4: remove `violates a/gone`: there is no such case",
                                    "k: add `error a/new`, or fix the failure"));
@@ -75,16 +75,16 @@ TEST(KnownFailures, MustListAllUnsupportedCasesIfOneIsListed) {
 
 TEST(KnownFailures, AreUpdated) {
     auto report = report_of_verdicts({{"a/same", Verdict::violates},
-                                      {"a/mended", Verdict::conforms},
+                                      {"a/fixed", Verdict::conforms},
                                       {"a/new", Verdict::crash},
                                       {"a/x", Verdict::unsupported}});
     report.is_strict = true;
-    CaseIds const existing = {"a/same", "a/mended", "a/new", "a/x", "a/not-run"};
+    CaseIds const existing = {"a/same", "a/fixed", "a/new", "a/x", "a/not-run"};
     auto const update = [&](std::string const& text) {
         return updated(parse_known_failures("k", text).value(), existing, test_edition, report);
     };
     auto const text =
-        update("# why\nviolates a/same # a reason\nviolates a/mended\nviolates a/gone\n\nerror a/not-run\n");
+        update("# why\nviolates a/same # a reason\nviolates a/fixed\nviolates a/gone\n\nerror a/not-run\n");
     EXPECT_EQ(text,
               "# why\nviolates a/same # a reason\n\nerror a/not-run\ncomplete decisions\ncrash "
               "a/new\nunsupported a/x\n");

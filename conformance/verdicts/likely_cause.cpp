@@ -17,12 +17,12 @@ namespace {
 
 using formats::Json;
 
-constexpr std::ptrdiff_t most_causes = 3;
+constexpr std::ptrdiff_t max_causes = 3;
 // Causes weaker than this share of the strongest one are omitted.
-constexpr double least_share = 0.5;
+constexpr double min_relative_strength = 0.5;
 
-constexpr double most_of_all = 0.9;
-// With this many, the derived cases would only repeat what the golden cases show, at ten times the cost.
+constexpr double max_rule_coverage = 0.9;
+// With this many golden failures, the derived cases are skipped: they add little and take ten times as long.
 constexpr std::size_t enough_golden_failures = 30;
 
 double ochiai(std::size_t failing, std::size_t all_failing, std::size_t covered) {
@@ -32,7 +32,7 @@ double ochiai(std::size_t failing, std::size_t all_failing, std::size_t covered)
 
 using CaseList = std::vector<CaseReport const*>;
 
-// A golden case if there is one, because it was written for a reader.
+// The shortest case. Golden cases come first, because they were written to be read.
 CaseReport const* simplest(CaseList const& cases) {
     std::vector<std::pair<bool, std::size_t>> sizes;
     for (auto const* one : cases)
@@ -40,8 +40,8 @@ CaseReport const* simplest(CaseList const& cases) {
     return cases[static_cast<std::size_t>(std::min_element(sizes.begin(), sizes.end()) - sizes.begin())];
 }
 
-// Whether the case shows anything new about routing. A protocol mistake does not.
-bool counts(CaseReport const& one) {
+// Known failures, unsupported cases and protocol mistakes say nothing new about routing.
+bool is_about_routing(CaseReport const& one) {
     return one.known == Known::no && one.verdict != Verdict::unsupported && one.verdict != Verdict::garbage &&
            one.was_asked;
 }
@@ -61,9 +61,9 @@ Cause cause_by_cases(std::string_view rule, CaseList const& cases, std::size_t a
     }
     cause.failing = failing.size();
     // A rule that nearly every case involves correlates with any failure.
-    bool const tells_cases_apart =
-        static_cast<double>(cause.cases) < static_cast<double>(cases.size()) * most_of_all;
-    if (tells_cases_apart) cause.strength = ochiai(cause.failing, all_failing, cause.cases);
+    bool const is_discriminating =
+        static_cast<double>(cause.cases) < static_cast<double>(cases.size()) * max_rule_coverage;
+    if (is_discriminating) cause.strength = ochiai(cause.failing, all_failing, cause.cases);
     if (!failing.empty()) cause.simplest = simplest(failing)->id;
     return cause;
 }
@@ -146,7 +146,7 @@ std::vector<Cause> violated_rules(Report const& report, std::size_t all_failing)
     for (auto const rule : rule_ids()) {
         std::vector<CaseReport const*> failing;
         for (auto const& one : report.cases)
-            if (counts(one) && one.violated_rule == rule) failing.push_back(&one);
+            if (is_about_routing(one) && one.violated_rule == rule) failing.push_back(&one);
         if (failing.empty()) continue;
         causes.push_back({.rule = rule,
                           .strength = static_cast<double>(failing.size()) / static_cast<double>(all_failing),
@@ -158,7 +158,7 @@ std::vector<Cause> violated_rules(Report const& report, std::size_t all_failing)
     }
     std::stable_sort(causes.begin(), causes.end(),
                      [](Cause const& a, Cause const& b) { return a.failing > b.failing; });
-    if (std::ssize(causes) > most_causes) causes.erase(causes.begin() + most_causes, causes.end());
+    if (std::ssize(causes) > max_causes) causes.erase(causes.begin() + max_causes, causes.end());
     return causes;
 }
 
@@ -168,7 +168,7 @@ std::vector<Cause> likely_causes(Report const& report) {
     CaseList counted;
     CaseList golden;
     for (auto const& one : report.cases) {
-        if (!counts(one)) continue;
+        if (!is_about_routing(one)) continue;
         counted.push_back(&one);
         if (!is_derived(one.id)) golden.push_back(&one);
     }
@@ -195,9 +195,9 @@ std::vector<Cause> likely_causes(Report const& report) {
     std::stable_sort(causes.begin(), causes.end(),
                      [](Cause const& a, Cause const& b) { return a.strength > b.strength; });
     auto const first_weak = std::find_if(causes.begin(), causes.end(), [&](Cause const& one) {
-        return one.strength <= causes.front().strength * least_share;
+        return one.strength <= causes.front().strength * min_relative_strength;
     });
-    causes.erase(std::min(first_weak, causes.begin() + most_causes), causes.end());
+    causes.erase(std::min(first_weak, causes.begin() + max_causes), causes.end());
     return causes;
 }
 

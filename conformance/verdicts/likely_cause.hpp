@@ -17,7 +17,7 @@ namespace ssbroute::conformance {
 /// is scored the same way, using the cases that it would get wrong, and can raise its rule's score.
 std::vector<Cause> likely_causes(Report const& report);
 
-/// `It answers as if routes never expired: 9 of 9 failing cases.`
+/// For example, `It answers as if routes never expired: that explains 9 of 9 failing cases.`
 std::string in_words(Cause const& cause);
 
 }  // namespace ssbroute::conformance

@@ -6,7 +6,7 @@
 namespace ssbroute::conformance {
 namespace {
 
-// One run. It stands for every profile that gives the same answers to the readings that it consulted.
+// The result of one evaluation. It holds for every profile that agrees on the readings that were consulted.
 struct Trial {
     PartialProfile profiles;
     Fit fit;
@@ -78,7 +78,7 @@ std::optional<PartialProfile> ReadingFit::nearest(Fit least, PartialProfile cons
 }
 
 std::optional<Evidence> ReadingFit::evidence() const {
-    // An incomplete set still shows as much as its members do.
+    // If no answers make the response fully right, use those under which it is an incomplete set.
     for (auto const least : {Fit::right, Fit::part}) {
         Evidence result{met_, {}};
         for (auto const& [answers, fit] : fits_)

@@ -1,4 +1,4 @@
-// The readings under which a response is right. Decisions and timelines are both judged by this.
+// Finds the readings under which a response is correct, for both decisions and timelines.
 #pragma once
 
 #include <compare>
@@ -12,8 +12,8 @@
 
 namespace ssbroute::conformance {
 
-/// What a response shows: the implementation follows one of these combinations of answers to the readings
-/// that the case meets.
+/// The combinations of answers that are consistent with a response. `met` is the set of readings that the
+/// case depends on.
 struct Evidence {
     Answers met = 0;
     std::vector<Answers> allowed;  // sorted; within `met`
@@ -39,7 +39,7 @@ public:
     /// The fewest changes to `preferred` that agree with `declared` and give at least this fit.
     [[nodiscard]] std::optional<PartialProfile> nearest(Fit least, PartialProfile const& declared,
                                                         Answers preferred) const;
-    /// Nothing if the response is right under all readings, or under none.
+    /// Returns nullopt if the response is right under all readings, or under none.
     [[nodiscard]] std::optional<Evidence> evidence() const;
 
 private:

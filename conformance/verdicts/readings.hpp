@@ -1,4 +1,4 @@
-// The readings of single decisions and those over time as one list, and answers to them.
+// All readings, of single decisions and over time, in one list.
 #pragma once
 
 #include <array>
@@ -13,7 +13,7 @@
 
 namespace ssbroute::conformance {
 
-/// An answer to each reading as a bit: 0 for the preferred one.
+/// One bit for each reading: 0 for the preferred answer, 1 for the other.
 using Answers = delivery::ReadingSet;
 using delivery::bit;
 
@@ -42,21 +42,21 @@ Profile profile_of(Answers answers);
 delivery::ProfileOverTime profile_over_time(Answers answers);
 Answers answers_in(delivery::ProfileOverTime const& profile);
 
-/// Some readings, each with an answer.
+/// Answers to a subset of the readings.
 struct PartialProfile {
     Answers fixed = 0;    // which readings
     Answers answers = 0;  // 0 where not fixed
 
-    /// Whether these answers are among those that `all` gives.
+    /// Whether `all` has the same answer to every fixed reading.
     [[nodiscard]] bool agrees_with(Answers all) const { return (all & fixed) == answers; }
-    /// The readings that both answer, but differently.
+    /// The readings that both profiles fix, to different answers.
     [[nodiscard]] Answers conflicts_with(PartialProfile const& other) const {
         return (answers ^ other.answers) & fixed & other.fixed;
     }
     friend bool operator==(PartialProfile const&, PartialProfile const&) = default;
 };
 
-/// `forwarding-inactive=delay, self-address=address`.
+/// For example, `forwarding-inactive=delay, self-address=address`.
 std::string text(PartialProfile const& profile);
 
 }  // namespace ssbroute::conformance

@@ -14,7 +14,7 @@ namespace {
 
 using formats::GoldenCase;
 
-// No database has this name, so nobody may conform to these cases.
+// No database has this name, so no implementation can pass a case that expects it.
 constexpr std::string_view canary_database = "ssbroute canary: no database has this name";
 
 GoldenCase canary_case() {
@@ -43,8 +43,8 @@ formats::GoldenTimeline canary_of_timelines() {
     return {"canary", "", "", std::move(timeline), std::move(json), {}, {{impossible}}, {}};
 }
 
-Check check(std::string name, std::optional<Fault> const& fault, std::string held) {
-    if (!fault) return {std::move(name), Held::yes, std::move(held)};
+Check check(std::string name, std::optional<Fault> const& fault, std::string success_text) {
+    if (!fault) return {std::move(name), Held::yes, std::move(success_text)};
     auto const tail = fault->error_tail.empty() ? "" : "; end of standard error: " + fault->error_tail;
     return {std::move(name), Held::no, "the implementation " + fault->why + tail};
 }
@@ -54,7 +54,7 @@ std::optional<Fault> fault_of(OrFault<T> const& result) {
     return result ? std::nullopt : std::optional(result.error());
 }
 
-// An implementation that fails has not passed the case either.
+// A crash or other fault also counts as failing the canary case.
 Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> const& answer) {
     bool const is_passed = answer && *answer && canary.judge(**answer).verdict == Verdict::conforms;
     if (!is_passed) return {"canary", Held::yes, "an impossible case failed, as it should"};

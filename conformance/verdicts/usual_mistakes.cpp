@@ -31,8 +31,7 @@ void remove_routes(ScenarioParts& parts, IsRemoved is_removed) {
     });
 }
 
-// Routes that match the same messages.
-bool are_equally_good(Route const& a, Route const& b) {
+bool match_same_messages(Route const& a, Route const& b) {
     return a.remote_service_name == b.remote_service_name && a.broker_instance == b.broker_instance;
 }
 
@@ -48,25 +47,25 @@ template <Kind kind>
 void see_first(ScenarioParts& parts) {
     remove_routes(parts, [](Route const& route, Routes const& all) {
         return kind_of(route) != kind && std::any_of(all.begin(), all.end(), [&](Route const& other) {
-                   return kind_of(other) == kind && are_equally_good(route, other);
+                   return kind_of(other) == kind && match_same_messages(route, other);
                });
     });
 }
 
-void see_the_first_route_alone(ScenarioParts& parts) {
+void see_only_first_route(ScenarioParts& parts) {
     remove_routes(parts, [](Route const& route, Routes const& all) {
-        auto const first = std::find_if(all.begin(), all.end(),
-                                        [&](Route const& other) { return are_equally_good(route, other); });
+        auto const first = std::find_if(
+            all.begin(), all.end(), [&](Route const& other) { return match_same_messages(route, other); });
         return first->name != route.name;
     });
 }
 
 void see_catch_all_routes_first(ScenarioParts& parts) {
-    auto const is_for_any = [](Route const& route) {
+    auto const is_catch_all = [](Route const& route) {
         return !route.remote_service_name && !route.broker_instance;
     };
     remove_routes(parts, [&](Route const& route, Routes const& all) {
-        return !is_for_any(route) && std::any_of(all.begin(), all.end(), is_for_any);
+        return !is_catch_all(route) && std::any_of(all.begin(), all.end(), is_catch_all);
     });
 }
 
@@ -77,37 +76,37 @@ void see_no_lifetimes(ScenarioParts& parts) {
 }
 
 void see_lower_case(ScenarioParts& parts) {
-    auto const small = [](ServiceName const& name) {
+    auto const lowered = [](ServiceName const& name) {
         bool const is_dynamic_routing = ascii::equal_without_case(name.text(), dynamic_routing_service);
         return ServiceName(is_dynamic_routing ? dynamic_routing_service : ascii::lower(name.text()));
     };
     for (auto& database : parts.databases) {
-        for (auto& service : database.services) service = small(service);
+        for (auto& service : database.services) service = lowered(service);
         for (auto& route : database.routes)
-            if (route.remote_service_name) route.remote_service_name = small(*route.remote_service_name);
+            if (route.remote_service_name) route.remote_service_name = lowered(*route.remote_service_name);
     }
-    for (auto& service : parts.pending_route_requests) service = small(service);
-    parts.message.to_service_name = small(parts.message.to_service_name);
+    for (auto& service : parts.pending_route_requests) service = lowered(service);
+    parts.message.to_service_name = lowered(parts.message.to_service_name);
 }
 
-void see_the_table_of_msdb(ScenarioParts& parts) {
+void see_msdb_table(ScenarioParts& parts) {
     auto const routes = parts.database("msdb").routes;
     change_routes(parts, [&](Routes& others) { others = routes; });
 }
 
 // The address and mirror address of a send or forward; null for other outcomes.
-std::pair<Address*, std::optional<Address>*> pair_of(Outcome& outcome) {
+std::pair<Address*, std::optional<Address>*> hop_addresses(Outcome& outcome) {
     if (auto* send = std::get_if<Send>(&outcome)) return {&send->address, &send->mirror_address};
     if (auto* forward = std::get_if<Forward>(&outcome)) return {&forward->address, &forward->mirror_address};
     return {nullptr, nullptr};
 }
 
 void report_no_mirror(Outcome& outcome) {
-    if (auto const [address, mirror] = pair_of(outcome); address != nullptr) mirror->reset();
+    if (auto const [address, mirror] = hop_addresses(outcome); address != nullptr) mirror->reset();
 }
 
 void report_mirror_first(Outcome& outcome) {
-    auto const [address, mirror] = pair_of(outcome);
+    auto const [address, mirror] = hop_addresses(outcome);
     if (address != nullptr && *mirror) std::swap(*address, **mirror);
 }
 
@@ -118,7 +117,7 @@ void report_no_request(Outcome& outcome) {
 // In the order of the rules.
 std::vector<UsualMistake> general_mistakes() {
     return {
-        {Rule::scope_1, "outgoing messages used the routes in msdb", see_the_table_of_msdb},
+        {Rule::scope_1, "outgoing messages used the routes in msdb", see_msdb_table},
         {Rule::expiry_1, "routes never expired", see_no_lifetimes},
         {Rule::expiry_1, "every route with a lifetime had expired",
          [](ScenarioParts& parts) {
@@ -140,7 +139,7 @@ std::vector<UsualMistake> general_mistakes() {
         {Rule::match_4, "no route request were ever pending",
          [](ScenarioParts& parts) { parts.pending_route_requests.clear(); }},
         {Rule::match_5, "catch-all routes came first", see_catch_all_routes_first},
-        {Rule::choose_0, "the first route that matches were taken", see_the_first_route_alone},
+        {Rule::choose_0, "the first route that matches were taken", see_only_first_route},
         {Rule::choose_2, "a LOCAL route were taken even if the instance does not have the service",
          see_first<Kind::local>},
         {Rule::choose_3, "network addresses came before LOCAL", see_first<Kind::network>},
@@ -162,13 +161,13 @@ std::vector<UsualMistake> general_mistakes() {
 // A mistake that an implementation can make for some kinds of route only.
 struct RouteMistake {
     Rule rule;
-    // Follows the name of a class of routes.
+    // Completes a sentence that starts with a class of routes, as in "LOCAL routes never expired".
     std::string_view what;
     bool (*affects)(Route const&, Message const&);
     void (*see)(Route&, Message const&);
 };
 
-// The name that a route's service name is mistaken for by a comparison that ignores case or accepts a part.
+// The service that the route would wrongly match if names were compared ignoring case or by substring.
 std::optional<ServiceName> confused_with(Route const& route, Message const& message) {
     if (!route.remote_service_name) return std::nullopt;
     auto const name = ascii::lower(route.remote_service_name->text());

@@ -19,7 +19,7 @@ struct UsualMistake {
     std::function<void(generation::ScenarioParts&)> see = nullptr;
     /// Changes a correct outcome to the one that the router reports. Optional.
     void (*report)(Outcome&) = nullptr;
-    /// False if the mistake certainly changes nothing in the scenario; nullptr: it may change any.
+    /// An optional shortcut. Returns false if the mistake cannot affect the scenario.
     std::function<bool(generation::ScenarioParts const&)> may_affect = nullptr;
 };
 

@@ -1,4 +1,4 @@
-// Two measures of the conformance cases. Each prints its findings and returns whether nothing is missed.
+// Two measures of the conformance cases. Each prints its findings and returns true if there is no gap.
 #pragma once
 
 #include <cstdint>

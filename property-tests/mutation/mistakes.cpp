@@ -148,7 +148,7 @@ std::vector<std::pair<std::string, RouteChange>> route_changes() {
     return changes;
 }
 
-// ---- The routes that a mistake is made for
+// ---- Subsets of routes that a mistake can be confined to
 
 struct Subset {
     std::string name;

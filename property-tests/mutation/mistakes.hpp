@@ -1,4 +1,4 @@
-// Mistakes that a router can make. Each is expressed as the scenario that such a router behaves as if it saw.
+// Mistakes that a router can make. Each is modeled as a correct router that is given a distorted scenario.
 #pragma once
 
 #include <functional>
@@ -12,7 +12,7 @@ namespace ssbroute::mutation {
 
 struct Mistake {
     std::string name;
-    /// Nothing if the mistake changes nothing in this scenario.
+    /// Returns nullopt if the mistake does not affect this scenario.
     std::function<std::optional<generation::ScenarioParts>(generation::ScenarioParts const&)> distort;
 };
 

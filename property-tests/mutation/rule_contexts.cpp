@@ -113,7 +113,7 @@ public:
         current_ = parts_.searched().routes;
     }
 
-    // A rule acts on the routes that it reports, or else on those that the last step left.
+    // A rule acts on the routes that it reports, or else on the routes that remain from the previous step.
     void passed(Step const& step) override {
         if (auto const* expired = std::get_if<RoutesExpired>(&step.finding)) {
             std::vector<Route> routes;

@@ -15,7 +15,7 @@ namespace ssbroute {
 
 struct Answer;
 
-// Found by the type of their argument, so in its namespace.
+// These are found by argument-dependent lookup, so they are in their argument's namespace.
 void showValue(Scenario const& scenario, std::ostream& out);
 void showValue(Answer const& answer, std::ostream& out);
 void showValue(Route const& route, std::ostream& out);

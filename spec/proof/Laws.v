@@ -242,7 +242,7 @@ Definition obeys_laws f :=
   LIFETIME f /\ ARRIVAL f /\ DISABLED f /\ MSDB f /\ REPLY f /\ DYNAMIC f /\ PAIR f /\ UNRELATED f /\ TRANSPORT f /\
   BYSTANDER f /\ ORDER f.
 
-(** What each law leaves of a lookup. *)
+(** Each definition below describes the lookups that remain after one law has been applied. *)
 
 Definition has_only_user_databases (q : lookup) :=
   origin_database q <> Some msdb /\ forall d, In d (instance q) -> database_name d <> msdb.

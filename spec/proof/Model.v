@@ -91,7 +91,7 @@ Definition NAME_1 (a b : name) := a =? b.
 Definition is_live (t : time) r := match lifetime r with Some expiry => t <? expiry | None => true end.
 Definition EXPIRY_1 t (table : list row) := map row_route (filter (is_live t) table).
 
-(** A database whose broker is disabled has nothing that routing looks for. *)
+(** For routing, a database whose broker is disabled has no services and no identifier. *)
 Definition ENABLED_1 d (has : bool) := is_broker_enabled d && has.
 Definition has_service service d := ENABLED_1 d (existsb (NAME_1 service) (services d)).
 Definition has_identifier id d := ENABLED_1 d (same (service_broker_guid d) (Some id)).

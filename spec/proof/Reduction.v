@@ -20,7 +20,7 @@ Section Reduction.
   Definition is_plain q := all_enabled q /\ has_only_user_databases q /\ has_no_routes_if_reply q.
   Definition is_small q := is_plain q /\ has_only_request_routes q /\ length (routes q) <= 2.
 
-  (** [q'] has the same direction, and its databases have names and broker states of those in [q]. *)
+  (** [q'] has the same direction, and each of its databases has the name and broker state of one in [q]. *)
   Lemma stays_plain q q' : is_plain q -> direction_of q' = direction_of q -> (routes q = [] -> routes q' = []) ->
     (forall d', In d' (instance q') ->
       exists d, In d (instance q) /\ database_name d' = database_name d /\ is_broker_enabled d' = is_broker_enabled d) ->

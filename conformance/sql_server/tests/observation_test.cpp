@@ -74,7 +74,7 @@ TEST_F(Observation, OnlyARoutingStatusIsADelay) {
     expect_not_observed(absent_service, "the evidence is contradictory");
 }
 
-TEST_F(Observation, TheEventSettlesADelayInAnyLanguage) {
+TEST_F(Observation, EventIdentifiesADelayInAnyLanguage) {
     queue("Der Zieldienstname wurde nicht gefunden.");
     classify({{"route_type", "Delayed"}, {"delayed_error_number", "9793"}});
     expect(absent_service, Delay{});
@@ -100,7 +100,7 @@ TEST_F(Observation, ASendNeedsItsAddress) {
     expect(two_destinations, Send{Address("TCP://server2.Adventure-Works.com:4022/")});
 }
 
-TEST_F(Observation, AHopThatNoRouteHasIsNotThePermittedSend) {
+TEST_F(Observation, UnknownNextHopIsAViolation) {
     queue("");
     // The second address is the permitted one, but the script gives the route another host name.
     for (std::string const hop : {"TCP://stranger.example:1", "TCP://host2.Adventure-Works.com:4022"}) {
@@ -125,7 +125,7 @@ TEST_F(Observation, AnUnreadableHopIsNotReplacedByTheOnlyRoute) {
     expect(one_destination, Send{Address("TCP://host2.Adventure-Works.com:4022/")});
 }
 
-TEST_F(Observation, EitherPartnerOfAMirroredRouteIsItsHop) {
+TEST_F(Observation, EitherMirrorPartnerCanBeTheNextHop) {
     queue("");
     std::size_t checked = 0;
     for (auto const& golden : test::golden_cases()) {
@@ -154,7 +154,7 @@ TEST_F(Observation, WithoutEventsDeliveriesAndDelaysAreStillJudged) {
     expect(absent_service, Deliver{"Sales"});
 }
 
-TEST_F(Observation, AnErrorAfterAllDatabasesWereReadCostsOnlyTheEvents) {
+TEST_F(Observation, ErrorWhileReadingEventsKeepsOtherEvidence) {
     queue(not_found);
     record.error = "208: Invalid object name 'sys.dm_xe_sessions'.";
     expect_not_observed(absent_service, "error 208");
@@ -162,7 +162,7 @@ TEST_F(Observation, AnErrorAfterAllDatabasesWereReadCostsOnlyTheEvents) {
     expect(absent_service, Delay{});
 }
 
-TEST_F(Observation, AnAcknowledgmentIsNotTheMessage) {
+TEST_F(Observation, AcknowledgmentEventsAreIgnored) {
     queue("");
     classify({{"route_type", "Remote"}, {"to_service_name", "ssbroute_case_sender"}});
     expect_not_observed(one_destination, "queued");
@@ -175,13 +175,13 @@ TEST_F(Observation, ARejectionByTheTargetIsNotADrop) {
     expect_not_observed(absent_service, "neither");
 }
 
-TEST_F(Observation, TheSendersQueueSaysNothingAboutAnIncomingMessage) {
+TEST_F(Observation, SenderQueueIsIgnoredForIncomingMessages) {
     queue(not_found);
     expect_not_observed("examples/1-default-configuration/incoming-service-in-one-database",
                         "only deliveries");
 }
 
-TEST_F(Observation, AFailedSetupSettlesNothing) {
+TEST_F(Observation, FailedSetupIsNotObserved) {
     queue(not_found);
     record.error = "9744: The address is not valid.";
     expect_not_observed(absent_service, "error 9744");

@@ -53,14 +53,14 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     shows '^violates readings/absent-service-outgoing/outgoing-service-absent'
 }
 
-@test "a run that settles nothing fails" {
+@test "a run with no observed outcome fails" {
     sed 's/"fingerprint":"/&0/' "$results" >stale.txt
     run -1 conform --results stale.txt
     shows 'the case has changed since the run'
     shows 'the results settle 0 of'
 }
 
-@test "a next hop that no route has is a violation" {
+@test "an unknown next hop is a violation" {
     sed 's/"text":"Remote"}/&,{"name":"next_hop_address","value":"TCP:\/\/stranger.example:1"}/' "$results" >wrong.txt
     run -1 conform --results wrong.txt
     [ "$(grep -c '^violates examples/' <<<"$output")" -eq 2 ]
@@ -112,7 +112,7 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     shows '"is_initiator" has the wrong type'
 }
 
-@test "Windows output reads the same" {
+@test "UTF-16 output with CRLF gives the same result" {
     sed 's/$/ \r/' "$results" | iconv -t UTF-16 >windows.txt
     run -0 conform --results windows.txt
     [ "$output" = "$(conform --results "$results")" ]

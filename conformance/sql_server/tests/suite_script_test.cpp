@@ -43,9 +43,9 @@ CREATE ROUTE Inbound WITH SERVICE_NAME = 'OrderParts', ADDRESS = 'LOCAL';)";
 constexpr auto local_case = "rules/enabled/outgoing-sender-disabled";
 constexpr auto incoming_case = "examples/1-default-configuration/incoming-service-in-one-database";
 
-// The importer cannot know whether the script gets its lock, or what the queries that it builds at run time
-// do. These tests describe a server on which the checks pass, and leave out the read-only recorder.
-std::string without_run_time_queries(std::string script) {
+// The importer cannot know whether the script gets its lock, or what its dynamic SQL queries return. These
+// tests describe a server on which the checks pass, and leave out the read-only recorder.
+std::string without_dynamic_queries(std::string script) {
     for (auto const& [query, replacement] : std::vector<std::pair<std::string_view, std::string_view>>{
              {"IF 0 > @lock", "IF 0 = 1"},
              {"WHILE @database IS NOT NULL", "WHILE 0 = 1"},
@@ -58,7 +58,7 @@ std::string without_run_time_queries(std::string script) {
 formats::Import after_running(std::vector<std::string> const& scripts) {
     std::vector<formats::Source> sources{{"instance.json", empty_instance}};
     for (auto const& script : scripts)
-        sources.push_back({fmt::format("{}.sql", sources.size()), without_run_time_queries(script)});
+        sources.push_back({fmt::format("{}.sql", sources.size()), without_dynamic_queries(script)});
     return formats::import({{"(local)", sources}}, test::import_options()).value();
 }
 
@@ -80,7 +80,7 @@ std::set<std::string> objects_of(formats::Import const& imported) {
 
 void expect_clean_run(formats::Import const& imported) {
     for (auto const& line : test::said(imported)) {
-        // Removing what a dialog needs is the purpose of a teardown.
+        // The importer warns when a dialog's objects are dropped, which is expected in a teardown.
         if (line.find("if it is cleanup code") != std::string::npos) continue;
         for (auto const* problem : {": error: ", ": warning: ", "CATCH", "NOEXEC"})
             ASSERT_THAT(line, Not(HasSubstr(problem)));
@@ -163,7 +163,7 @@ TEST(SuiteScript, EachSetupHasTheOutcomesOfItsCase) {
     }
 }
 
-TEST(SuiteScript, LeavesAProductionInstanceAsItWas) {
+TEST(SuiteScript, LeavesAProductionInstanceUnchanged) {
     auto const script = suite_script(golden_cases(), Reach::own_databases);
     EXPECT_GE(script.cases_run, 170U);
     for (auto const* statement : {"USE msdb", "DATABASE msdb", " ENDPOINT ", "GRANT ", "127.0.0.1"})
@@ -217,7 +217,7 @@ TEST(SuiteScript, CleanupUndoesAnInterruptedRun) {
     }
 }
 
-TEST(SuiteScript, CleanupKeepsWhatTheScriptDidNotCreate) {
+TEST(SuiteScript, CleanupKeepsOtherDatabases) {
     std::string const namesake = "CREATE DATABASE ssbroute_case_Sales;";
     EXPECT_EQ(objects_of(after_running({production, namesake, cleanup_script(golden_cases())})),
               objects_of(after_running({production, namesake})));
