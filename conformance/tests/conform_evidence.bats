@@ -49,7 +49,7 @@ PYTHON
     fickle '{"outcome": "drop"}' '{"outcome": "delay"}'
     local arguments=(--impl 'python3 fickle.py' --cases corpus)
     run -1 conform "${arguments[@]}" --update-known known.txt
-    shows 'declare one answer with --profile'
+    shows 'declare them with --profile'
     echo '{"readings": {"absent-service-incoming": "drop"}}' >profile.json
     run -1 conform "${arguments[@]}" --profile profile.json --known known.txt
     run -0 conform "${arguments[@]}" --profile profile.json --update-known known.txt

@@ -165,7 +165,7 @@ std::string known_failures_text(Report const& report, Summary const& summary) {
             report.newer_than_known);
     if (!summary.profile.is_consistent())
         text +=
-            "\nTo list the cases behind an inconsistent reading as failures, declare one answer with "
+            "\nTo see which cases fail under the readings that you intend, declare them with "
             "--profile\n";
     return text;
 }
