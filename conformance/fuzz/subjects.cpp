@@ -16,7 +16,7 @@ namespace {
 
 using formats::OrderedJson;
 
-// A time with an offset; `opposite` is the offset with the other sign.
+// Rewrites a UTC time as the same instant with an offset. `opposite` is `offset` with the other sign.
 OrderedJson with_offset(OrderedJson const& time, std::string const& offset, std::string const& opposite) {
     if (!time.is_string()) return time;  // null
     auto text = time.get<std::string>();
@@ -28,8 +28,8 @@ OrderedJson with_offset(OrderedJson const& time, std::string const& offset, std:
     return text + offset;
 }
 
-// A scenario as it is asked: sometimes with offsets in its times, which the oracle itself never writes.
-OrderedJson asked(Scenario const& scenario, std::uint64_t seed) {
+// Half of the seeds write some times with an offset, to test how the implementation parses them.
+OrderedJson request_json(Scenario const& scenario, std::uint64_t seed) {
     auto json = formats::write_scenario(scenario);
     if (seed % 4 == 1 && json.contains("now")) json["now"] = with_offset(json["now"], "-05:30", "+05:30");
     if (seed % 4 != 2) return json;
@@ -53,7 +53,7 @@ FuzzedScenario FuzzedScenario::draw(std::uint64_t seed) {
     return {seed, generation::draw_scenario(dice)};
 }
 
-std::string FuzzedScenario::question() const { return formats::to_line(asked(parts.built(), seed)); }
+std::string FuzzedScenario::question() const { return formats::to_line(request_json(parts.built(), seed)); }
 
 Assessment FuzzedScenario::assess(PartialProfile const& declared, OrFault<Response> const& answer) const {
     return conformance::assess(parts.built(), declared, answer);
@@ -79,7 +79,7 @@ std::string FuzzedScenario::size() const {
 }
 
 OrderedJson FuzzedScenario::group(Judgement const& judgement) const {
-    auto const scenario = asked(parts.built(), seed);
+    auto const scenario = request_json(parts.built(), seed);
     auto one = found_case(judgement);
     if (scenario.contains("now")) one["now"] = scenario["now"];
     one["message"] = scenario["message"];

@@ -1,4 +1,4 @@
-// What the fuzzer needs to know about each kind of question: how to draw, ask, judge and simplify one.
+// The two kinds of fuzzer input, with the operations to generate, serialize, judge and shrink them.
 #pragma once
 
 #include <cstdint>
@@ -20,9 +20,9 @@ struct FuzzedScenario {
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
     [[nodiscard]] std::vector<FuzzedScenario> simpler() const;
-    /// The rules that tell this failure from others with the same verdict.
+    /// The rules that distinguish this failure from others with the same verdict.
     [[nodiscard]] std::vector<std::string_view> rules(Judgement const& judgement) const;
-    /// "3 routes".
+    /// For example, "3 routes".
     [[nodiscard]] std::string size() const;
     /// A golden group with this one case.
     [[nodiscard]] formats::OrderedJson group(Judgement const& judgement) const;
