@@ -27,21 +27,21 @@ private:
     std::vector<Value> variations_;
 };
 
-Address plain(Address const& address) { return Address(address.canonical()); }
+Address canonical_form(Address const& address) { return Address(address.canonical()); }
 
-bool is_plain(std::optional<Address> const& address) {
+bool is_canonical(std::optional<Address> const& address) {
     return !address || address->text() == address->canonical();
 }
 
-BrokerIdentifier plain(BrokerIdentifier const& identifier) {
+BrokerIdentifier canonical_form(BrokerIdentifier const& identifier) {
     return BrokerIdentifier(identifier.canonical());
 }
 
-bool is_plain(std::optional<BrokerIdentifier> const& identifier) {
+bool is_canonical(std::optional<BrokerIdentifier> const& identifier) {
     return !identifier || identifier->text() == identifier->canonical();
 }
 
-constexpr auto plainest_service = "Svc";
+constexpr auto simplest_service = "Svc";
 
 void simplify_database(Variations<ScenarioParts>& variations, DatabaseParts const& database,
                        std::size_t place) {
@@ -81,18 +81,18 @@ void simplify_message(Variations<ScenarioParts>& variations, Message const& mess
 
 // Replaces one unusual spelling at a time with the canonical one.
 void simplify_spelling(Variations<ScenarioParts>& variations, ScenarioParts const& parts) {
-    variations.add_if(parts.message.to_service_name.text() != plainest_service, [](ScenarioParts& it) {
-        rename_service(it, it.message.to_service_name, ServiceName(plainest_service));
+    variations.add_if(parts.message.to_service_name.text() != simplest_service, [](ScenarioParts& it) {
+        rename_service(it, it.message.to_service_name, ServiceName(simplest_service));
     });
-    variations.add_if(!is_plain(parts.message.to_broker_instance), [](ScenarioParts& it) {
-        it.message.to_broker_instance = plain(*it.message.to_broker_instance);
+    variations.add_if(!is_canonical(parts.message.to_broker_instance), [](ScenarioParts& it) {
+        it.message.to_broker_instance = canonical_form(*it.message.to_broker_instance);
     });
     for (std::size_t i = 0; i < parts.addresses.size(); ++i)
-        variations.add_if(!is_plain(parts.addresses[i]),
-                          [=](ScenarioParts& it) { it.addresses[i] = plain(it.addresses[i]); });
+        variations.add_if(!is_canonical(parts.addresses[i]),
+                          [=](ScenarioParts& it) { it.addresses[i] = canonical_form(it.addresses[i]); });
     for (std::size_t i = 0; i < parts.databases.size(); ++i)
-        variations.add_if(!is_plain(parts.databases[i].service_broker_guid), [=](ScenarioParts& it) {
-            it.databases[i].service_broker_guid = plain(*it.databases[i].service_broker_guid);
+        variations.add_if(!is_canonical(parts.databases[i].service_broker_guid), [=](ScenarioParts& it) {
+            it.databases[i].service_broker_guid = canonical_form(*it.databases[i].service_broker_guid);
         });
 }
 
@@ -113,11 +113,12 @@ std::vector<Route> simpler(Route const& route) {
     variations.add_if(route.remote_service_name.has_value(),
                       [](Route& it) { it.remote_service_name.reset(); });
     variations.add_if(!route.address.is_local(), [](Route& it) { it.address = Address("LOCAL"); });
-    variations.add_if(!is_plain(route.address), [](Route& it) { it.address = plain(it.address); });
-    variations.add_if(!is_plain(route.mirror_address),
-                      [](Route& it) { it.mirror_address = plain(*it.mirror_address); });
-    variations.add_if(!is_plain(route.broker_instance),
-                      [](Route& it) { it.broker_instance = plain(*it.broker_instance); });
+    variations.add_if(!is_canonical(route.address),
+                      [](Route& it) { it.address = canonical_form(it.address); });
+    variations.add_if(!is_canonical(route.mirror_address),
+                      [](Route& it) { it.mirror_address = canonical_form(*it.mirror_address); });
+    variations.add_if(!is_canonical(route.broker_instance),
+                      [](Route& it) { it.broker_instance = canonical_form(*it.broker_instance); });
     return std::move(variations).take();
 }
 

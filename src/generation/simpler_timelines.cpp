@@ -129,7 +129,7 @@ private:
         }
     }
 
-    // An event moves up to a second after the one before it, and takes the later events with it.
+    // Moves an event to one second after its predecessor, and shifts the later events by the same amount.
     void simplify_event(std::size_t i) {
         auto const& event = parts_.events[i];
         if (auto const* send = std::get_if<SendMessage>(&event.kind); send != nullptr && send->count)

@@ -21,7 +21,7 @@ constexpr auto hub_address = "TCP://hub.example:4022";
 constexpr auto listener_address = "TCP://listener.example:4022";
 constexpr auto unused_address = "TCP://nowhere.example:4022";
 
-// Adds variations and faults to a network. An event that earlier ones make impossible is left out at the end.
+// Adds variations and faults to a network, then removes the events that earlier ones made impossible.
 class TimelineDrawing {
 public:
     explicit TimelineDrawing(Dice& dice)
@@ -39,7 +39,7 @@ public:
                          [](Event const& a, Event const& b) { return a.at < b.at; });
         if (dice_.percent(85)) heal();
         remove_impossible_events();
-        // Both allow several retries. The longer one exposes a backoff that has no ceiling.
+        // Both lengths allow several retries. The longer one exposes a backoff that has no ceiling.
         return with_quiet_period(std::move(parts_), dice_.percent(20) ? 600 : 300).value();
     }
 
@@ -75,7 +75,7 @@ private:
 
     void draw_parameters() {
         auto& parameters = parts_.parameters;
-        // Some timelines have no resends, which would hide a forwarder that loses messages.
+        // Some timelines turn resending off, because resends would hide a forwarder that loses messages.
         if (dice_.percent(85))
             parameters.resend_after =
                 dice_.percent(25) ? std::vector<Seconds>{10, 30} : Parameters().resend_after;
@@ -109,7 +109,8 @@ private:
         for (auto const target : {at_b, at_c}) replace_routes({target, "Parts"}, {to_hub("Orders")});
     }
 
-    // Only the sender's and the hub's tables, because mirrored copies of a target must stay alike.
+    // Changes only the sender's or the hub's table, because the mirrored copies of a target must stay
+    // identical.
     void add_route_lifetime() {
         auto table = any_table();
         if (table.database == "Parts") table = {at_a, "Shop"};

@@ -8,11 +8,11 @@
 
 namespace ssbroute::generation {
 
-/// Ends the timeline with so many seconds without events.
+/// Appends `length` seconds without events to the timeline.
 Expected<delivery::Timeline> with_quiet_period(delivery::TimelineParts parts, delivery::Seconds length);
 
-/// A network of `draw_network`, often behind a forwarder, with retries, replies, lifetimes and more faults.
-/// Usually every outage is over before the quiet period.
+/// Extends a network from `draw_network` with retries, replies, lifetimes, more faults, and often a
+/// forwarder. Most timelines end every outage before the quiet period.
 delivery::Timeline draw_timeline(Dice& dice);
 
 /// Variants of a drawn timeline with one part removed or simplified. Each keeps the quiet period.

@@ -8,7 +8,7 @@
 namespace ssbroute::formats {
 namespace {
 
-// What nlohmann's parser says of an error, without its own prefix and with the text it quotes shortened.
+// nlohmann's error message, without its prefix and with the quoted input shortened.
 std::string syntax_error_text(std::string_view what) {
     auto const place = what.find("line ");
     if (place != std::string_view::npos) what.remove_prefix(place);
@@ -32,14 +32,14 @@ std::string end_of(std::string_view text) {
 
 bool DocumentBuilder::parse_error(std::size_t position, std::string const& token,
                                   Json::exception const& error) {
-    // A number beyond a double's range is the one fault of which the parser tells no place.
+    // Number overflow is the only error for which the parser gives no position.
     constexpr int number_overflow = 406;
     if (error.id != number_overflow) return fail({"", syntax_error_text(error.what())});
     return fail({"", fmt::format("{}: expected a number within the range of a double, found {}",
                                  end_of(text_.substr(0, position)), shortened(token))});
 }
 
-// A short value takes many times more memory than text, so the size of a file is not limit enough.
+// A parsed value takes many times the memory of its text, so limiting the file size is not enough.
 bool DocumentBuilder::count_value() {
     constexpr std::size_t most_values = 10'000'000;
     return ++values_ <= most_values ||

@@ -12,11 +12,11 @@
 
 namespace ssbroute::formats {
 
-/// `line 2, column 7`: where the last byte of a text stands.
+/// The position of the text's last byte: `line 2, column 7`.
 std::string end_of(std::string_view text);
 
-/// Takes what a parser reads, as nlohmann's parser tells it (SAX). It stops the parser, by `false`, at what a
-/// document cannot show any more: a repeated member, and nesting that would cost a reader its stack.
+/// A SAX handler for nlohmann's parser. It returns false to reject a duplicate member, which the finished
+/// document would hide, and nesting that is deep enough to overflow a reader's stack.
 class DocumentBuilder {
 public:
     explicit DocumentBuilder(std::string_view text) : text_(text) { open_.reserve(deepest_nesting); }
@@ -44,7 +44,7 @@ public:
 
     bool parse_error(std::size_t position, std::string const& token, Json::exception const& error);
 
-    /// Any value that is no array or object, or one that is complete.
+    /// Adds a scalar or a complete container.
     template <typename Value>
     bool add(Value&& value) {
         if (!count_value()) return false;
@@ -52,14 +52,14 @@ public:
         return true;
     }
 
-    /// What stopped the parser.
+    /// The error that stopped the parser.
     [[nodiscard]] std::optional<Error> const& error() const { return error_; }
     Json take() { return std::move(root_); }
 
 private:
     struct Open {
         Json* value;
-        std::string const* name = nullptr;  // of the member that is being read
+        std::string const* name = nullptr;  // the member being read
     };
 
     bool fail(Error error) {
@@ -87,7 +87,7 @@ private:
         return true;
     }
 
-    // Of the value that is being read, which is not in its array yet.
+    // The JSON pointer of the value being read, which has not been added to its array yet.
     [[nodiscard]] std::string pointer() const;
 
     std::string_view text_;

@@ -14,11 +14,11 @@ namespace {
 
 using namespace delivery;
 
-constexpr std::string_view words_of_parts[] = {"message", "acknowledgement", "error"};
+constexpr std::string_view part_names[] = {"message", "acknowledgement", "error"};
 
 Expected<Part> read_part(Json const& value) {
-    for (std::size_t i = 0; i < std::size(words_of_parts); ++i)
-        if (value == words_of_parts[i]) return static_cast<Part>(i);
+    for (std::size_t i = 0; i < std::size(part_names); ++i)
+        if (value == part_names[i]) return static_cast<Part>(i);
     return tl::unexpected(Error{"", expected_but_found("message, acknowledgement or error", value)});
 }
 
@@ -78,7 +78,7 @@ OrderedJson write_observation(Observation const& observation, Account account) {
     OrderedJson value = {
         {"at", observation.at.text()}, {"instance", observation.instance}, {"message", observation.message}};
     if (observation.part != Part::message)
-        value["part"] = words_of_parts[static_cast<std::size_t>(observation.part)];
+        value["part"] = part_names[static_cast<std::size_t>(observation.part)];
     auto const& kind = entry(observation.kind);
     value["what"] = kind.word;
     if (!kind.object.empty()) value[std::string(kind.object)] = shown_object(observation);

@@ -9,11 +9,11 @@
 
 namespace ssbroute::formats {
 
-/// Something that happened, by what can be observed of it.
+/// Reads a step. Members that only explain it, such as `rules`, are ignored.
 Expected<delivery::Observation> read_observation(Json const& value);
 Expected<delivery::History> read_history(Json const& value);
 
-/// With what only explains it, or without.
+/// Whether to write the members that only explain a step.
 enum class Account : std::uint8_t { observable, with_rules };
 OrderedJson write_observation(delivery::Observation const& observation, Account account);
 OrderedJson write_history(delivery::History const& history, Account account);

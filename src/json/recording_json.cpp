@@ -14,12 +14,12 @@
 namespace ssbroute::formats {
 namespace {
 
-// Cuts a stream into the texts of JSON values. Whether they are such, their reader says.
-class Pieces {
+// Splits a stream into the texts of JSON values, without validating them.
+class JsonSplitter {
 public:
-    explicit Pieces(std::istream& stream) : stream_(*stream.rdbuf()) {}
+    explicit JsonSplitter(std::istream& stream) : stream_(*stream.rdbuf()) {}
 
-    // The next character that is no space; end: there is none.
+    // Skips whitespace and returns the next character, or `end`.
     int peek() {
         auto next = stream_.sgetc();
         while (next == ' ' || next == '\t' || next == '\r' || next == '\n') next = stream_.snextc();
@@ -30,24 +30,24 @@ public:
         stream_.sbumpc();
         return true;
     }
-    // Up to the comma or bracket behind it.
+    // Reads one value, up to the separator or closing bracket that follows it.
     std::string value() {
         std::string text;
         std::size_t depth = 0;
-        bool in_text = false;
+        bool in_string = false;
         for (auto next = peek(); next != end; next = stream_.snextc()) {
             auto const c = static_cast<char>(next);
-            if (!in_text && depth == 0 && (c == ',' || c == ':' || c == ']' || c == '}')) return text;
+            if (!in_string && depth == 0 && (c == ',' || c == ':' || c == ']' || c == '}')) return text;
             text += c;
             if (is_past_limit(text)) break;
-            if (in_text && c == '\\') {
+            if (in_string && c == '\\') {
                 next = stream_.snextc();
                 if (next != end) text += static_cast<char>(next);
             } else if (c == '"') {
-                in_text = !in_text;
-            } else if (!in_text && (c == '{' || c == '[')) {
+                in_string = !in_string;
+            } else if (!in_string && (c == '{' || c == '[')) {
                 ++depth;
-            } else if (!in_text && (c == '}' || c == ']')) {
+            } else if (!in_string && (c == '}' || c == ']')) {
                 --depth;
             }
         }
@@ -83,39 +83,40 @@ tl::unexpected<Error> fault(std::string where, std::string message) {
     return tl::unexpected(Error{std::move(where), std::move(message)});
 }
 
-class RecordingParse {
+class RecordingParser {
 public:
-    RecordingParse(std::istream& stream, RecordingReader const& reader) : pieces_(stream), reader_(reader) {}
+    RecordingParser(std::istream& stream, RecordingReader const& reader)
+        : splitter_(stream), reader_(reader) {}
 
     Expected<void> read() {
         auto result = read_object();
-        if (pieces_.has_oversized_value()) return fault("", "a value is " + too_large(largest_document));
+        if (splitter_.has_oversized_value()) return fault("", "a value is " + too_large(largest_document));
         return result;
     }
 
 private:
     Expected<void> read_object() {
-        if (!pieces_.take('{')) return refuse_whole();
-        if (!pieces_.take('}')) {
+        if (!splitter_.take('{')) return reject_non_object();
+        if (!splitter_.take('}')) {
             do {
-                auto const name = parse_json(pieces_.value());
+                auto const name = parse_json(splitter_.value());
                 if (!name) return tl::unexpected(name.error());
-                if (!name->is_string() || !pieces_.take(':'))
+                if (!name->is_string() || !splitter_.take(':'))
                     return fault("", "expected the name of a member and a colon");
-                if (auto done = member(name->get<std::string>()); !done || is_over_) return done;
-            } while (pieces_.take(','));
-            if (!pieces_.take('}'))
+                if (auto done = member(name->get<std::string>()); !done || is_stopped_) return done;
+            } while (splitter_.take(','));
+            if (!splitter_.take('}'))
                 return fault("", "expected ',' or '}' after a member; the text may be cut off");
         }
-        if (pieces_.peek() != Pieces::end) return fault("", "unexpected text after the recording");
+        if (splitter_.peek() != JsonSplitter::end) return fault("", "unexpected text after the recording");
         if (!has_timeline_) return fault("", "expected the member timeline");
         if (!has_history_) return fault("", "expected the member history");
         return {};
     }
 
-    // It is no object: what reads a whole document knows what to say of it.
-    Expected<void> refuse_whole() {
-        auto const whole = parse_json(pieces_.rest());
+    // The input is not an object. Parsing all of it gives the best error message.
+    Expected<void> reject_non_object() {
+        auto const whole = parse_json(splitter_.rest());
         if (!whole) return tl::unexpected(whole.error());
         return fault("", expected_but_found("an object with timeline and history", *whole));
     }
@@ -129,50 +130,50 @@ private:
     }
 
     Expected<void> timeline() {
-        auto json = parse_json(pieces_.value());
+        auto json = parse_json(splitter_.value());
         auto timeline =
             json ? read_timeline(*json) : Expected<delivery::Timeline>(tl::unexpected(json.error()));
         if (!timeline) return tl::unexpected(below("/timeline", std::move(timeline.error())));
         reader_.timeline(std::move(*timeline));
-        for (auto const& text : kept_)
-            if (auto heard = hear(text); !heard || is_over_) return heard;
-        kept_.clear();
+        for (auto const& text : buffered_steps_)
+            if (auto result = read_step(text); !result || is_stopped_) return result;
+        buffered_steps_.clear();
         return {};
     }
 
     Expected<void> history() {
-        if (!pieces_.take('[')) return fault("/history", "expected an array");
-        if (pieces_.take(']')) return {};
+        if (!splitter_.take('[')) return fault("/history", "expected an array");
+        if (splitter_.take(']')) return {};
         do {
-            auto text = pieces_.value();
+            auto text = splitter_.value();
             if (!has_timeline_) {
-                kept_.push_back(std::move(text));
+                buffered_steps_.push_back(std::move(text));
                 continue;
             }
-            if (auto heard = hear(text); !heard || is_over_) return heard;
-        } while (pieces_.take(','));
-        if (!pieces_.take(']'))
+            if (auto result = read_step(text); !result || is_stopped_) return result;
+        } while (splitter_.take(','));
+        if (!splitter_.take(']'))
             return fault("/history", "expected ',' or ']' after an element; the text may be cut off");
         return {};
     }
 
-    Expected<void> hear(std::string const& text) {
+    Expected<void> read_step(std::string const& text) {
         auto const json = parse_json(text);
         auto const one =
             json ? read_observation(*json) : Expected<delivery::Observation>(tl::unexpected(json.error()));
-        if (!one) return tl::unexpected(below(fmt::format("/history/{}", heard_), one.error()));
-        ++heard_;
-        is_over_ = !reader_.observation(*one);
+        if (!one) return tl::unexpected(below(fmt::format("/history/{}", step_count_), one.error()));
+        ++step_count_;
+        is_stopped_ = !reader_.observation(*one);
         return {};
     }
 
-    Pieces pieces_;
+    JsonSplitter splitter_;
     RecordingReader const& reader_;
     bool has_timeline_ = false;
     bool has_history_ = false;
-    bool is_over_ = false;
-    std::size_t heard_ = 0;
-    std::vector<std::string> kept_;  // of a history that stands before its timeline
+    bool is_stopped_ = false;
+    std::size_t step_count_ = 0;
+    std::vector<std::string> buffered_steps_;  // used if the history precedes the timeline
 };
 
 }  // namespace
@@ -184,7 +185,7 @@ Expected<void> read_recording(std::istream& stream, RecordingReader const& reade
         stream.read(mark.data(), static_cast<std::streamsize>(mark.size()));
         if (mark != byte_order_mark) return fault("", "expected JSON in UTF-8");
     }
-    return RecordingParse(stream, reader).read();
+    return RecordingParser(stream, reader).read();
 }
 
 }  // namespace ssbroute::formats

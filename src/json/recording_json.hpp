@@ -1,4 +1,4 @@
-// A recorded history with its timeline, read piece by piece: it may be long.
+// Reads a timeline and its recorded history as a stream, because a history can be very long.
 #pragma once
 
 #include <functional>
@@ -10,15 +10,15 @@
 
 namespace ssbroute::formats {
 
-/// Who reads a recording.
+/// Callbacks for the parts of a recording.
 struct RecordingReader {
-    /// Comes first, wherever it stands.
+    /// Called first, even if the timeline follows the history in the file.
     std::function<void(delivery::Timeline)> timeline;
-    /// False: no more is needed.
+    /// Returns false to stop reading.
     std::function<bool(delivery::Observation const&)> observation;
 };
 
-/// `{"timeline": ..., "history": [...]}`. An Error's place is the pointer inside it.
+/// Reads `{"timeline": ..., "history": [...]}`. The JSON pointer of an Error is relative to that object.
 Expected<void> read_recording(std::istream& stream, RecordingReader const& reader);
 
 }  // namespace ssbroute::formats

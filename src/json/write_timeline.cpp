@@ -37,7 +37,7 @@ OrderedJson write_setup(InstanceSetup const& setup) {
     return value;
 }
 
-// Writes events and conversations, which name instances.
+// Writes events and conversations, which refer to instances by name.
 class NamesWriter {
 public:
     explicit NamesWriter(Timeline const& timeline) : timeline_(timeline) {}

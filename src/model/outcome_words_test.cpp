@@ -8,7 +8,7 @@ namespace {
 Address const principal("TCP://a:1");
 Address const its_mirror("TCP://b:1");
 
-TEST(OutcomeWords, SayWhatIsToBeDone) {
+TEST(OutcomeWords, InWordsIsAnInstruction) {
     EXPECT_EQ(in_words(Deliver{"Sales"}), "deliver to the service in database Sales");
     EXPECT_EQ(in_words(Send{principal}), "send to TCP://a:1");
     EXPECT_EQ(in_words(Forward{principal, its_mirror}),
@@ -17,7 +17,7 @@ TEST(OutcomeWords, SayWhatIsToBeDone) {
     EXPECT_EQ(in_words(Drop{}), "drop");
 }
 
-TEST(OutcomeWords, SayWhatWasDone) {
+TEST(OutcomeWords, AsDoneIsInThePastTense) {
     EXPECT_EQ(as_done(Deliver{"Sales"}), "delivered to the service in database 'Sales'");
     EXPECT_EQ(as_done(Send{principal, its_mirror}), "sent to TCP://a:1 or TCP://b:1");
     EXPECT_EQ(as_done(Forward{principal}), "forwarded to TCP://a:1");
@@ -25,7 +25,7 @@ TEST(OutcomeWords, SayWhatWasDone) {
     EXPECT_EQ(as_done(Drop{}), "dropped");
 }
 
-TEST(OutcomeWords, NameTheMembersOfAnAnswer) {
+TEST(OutcomeWords, ByMembersUsesTheJsonMemberNames) {
     EXPECT_EQ(by_members(Deliver{"Sales"}), "deliver to Sales");
     EXPECT_EQ(by_members(Send{principal, its_mirror}), "send to TCP://a:1 with mirror_address TCP://b:1");
     EXPECT_EQ(by_members(Delay{RouteRequest::made}), "delay with route_requested");

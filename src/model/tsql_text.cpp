@@ -8,7 +8,7 @@ namespace ssbroute {
 namespace {
 
 bool is_letter(char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '_'; }
-bool may_follow(char c) { return is_letter(c) || (c >= '0' && c <= '9'); }
+bool is_name_character(char c) { return is_letter(c) || (c >= '0' && c <= '9'); }
 
 // An extra continuation separates a backslash from the line break after it, so that both survive.
 std::string with_continuations_escaped(std::string_view text) {
@@ -39,7 +39,7 @@ std::size_t line_continuation_length(std::string_view text) {
 
 std::string tsql_name(std::string_view name) {
     bool const is_plain = !name.empty() && is_letter(name.front()) &&
-                          std::all_of(name.begin(), name.end(), may_follow) && !is_reserved(name);
+                          std::all_of(name.begin(), name.end(), is_name_character) && !is_reserved(name);
     return is_plain ? std::string(name) : "[" + doubled(name, ']') + "]";
 }
 

@@ -5,7 +5,7 @@
 namespace ssbroute {
 namespace {
 
-TEST(TsqlName, StandsInBracketsWhereItNeedsThem) {
+TEST(TsqlName, IsBracketedOnlyIfNecessary) {
     EXPECT_EQ(tsql_name("Sales_2"), "Sales_2");
     EXPECT_EQ(tsql_name("2Sales"), "[2Sales]");
     EXPECT_EQ(tsql_name("my sales"), "[my sales]");
@@ -15,7 +15,7 @@ TEST(TsqlName, StandsInBracketsWhereItNeedsThem) {
     EXPECT_EQ(tsql_name(""), "[]");
 }
 
-TEST(TsqlString, HasItsQuotesTwice) {
+TEST(TsqlString, EscapesQuotesByDoubling) {
     EXPECT_EQ(tsql_string("OrderParts "), "'OrderParts '");
     EXPECT_EQ(tsql_string("it's"), "'it''s'");
     EXPECT_EQ(tsql_string("größer"), "N'größer'");

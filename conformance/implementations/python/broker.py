@@ -31,7 +31,7 @@ def play(timeline: Json, options: argparse.Namespace) -> list[Json]:
 
 
 def reply(line: bytes, options: argparse.Namespace) -> Json:
-    """The reply of router.py, unless that is the greeting or declines a timeline."""
+    """Returns router.py's reply, but amends the greeting and plays the timelines that router.py declines."""
     answer = router.reply(line, options)
     if "protocol" in answer:
         level = {"level": "deliveries"} if options.deliveries_only else {}

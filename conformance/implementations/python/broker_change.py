@@ -22,7 +22,7 @@ def wrap(method: Callable[..., Any], replacement: Replacement) -> Callable[..., 
 
 
 def skip(*_: Any, **__: Any) -> None:
-    """Leaves the method out."""
+    """Replaces the method with a no-op."""
 
 
 def when(condition: Callable[..., Any], instead: Replacement = skip) -> Replacement:

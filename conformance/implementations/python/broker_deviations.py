@@ -155,7 +155,7 @@ def deliver_held(broker: Broker, _: Any, copy: Copy, side: Side, inbox: Inbox) -
 
 
 def release_in(order: Callable[[list[Message]], list[Message]]) -> Replacement:
-    """Delivers the messages that `order` makes of those that are due."""
+    """Delivers the due messages after `order` has reordered or filtered them."""
     def release(broker: Broker, _: Any, copy: Copy, side: Side, inbox: Inbox) -> None:
         due = []
         while inbox.next_sequence in inbox.held:

@@ -1,6 +1,6 @@
 """Service Broker conversations over time, rule by rule.
 
-Read this beside "Over time" in spec/routing.md, and spec/histories.md. Broker.run() plays a timeline in virtual time and
+Read this alongside "Over time" in spec/routing.md, and spec/histories.md. Broker.run() plays a timeline in virtual time and
 returns the steps that the instances took. Each attempt to route a copy is one router.Decision.
 """
 

@@ -11,12 +11,12 @@
 namespace ssbroute::delivery {
 namespace {
 
-// The services by whose routes conversations can bear on each other.
+// The services whose routes have state that conversations share.
 class SharedServices {
 public:
     void add(Route const& route) {
-        bool const asks = route.remote_service_name == ServiceName(dynamic_routing_service);
-        if (asks || (route.mirror_address && !route.remote_service_name)) all_ = true;
+        bool const is_dynamic = route.remote_service_name == ServiceName(dynamic_routing_service);
+        if (is_dynamic || (route.mirror_address && !route.remote_service_name)) all_ = true;
         if (route.mirror_address && route.remote_service_name) some_.insert(*route.remote_service_name);
     }
     void add_all() { all_ = true; }
@@ -46,10 +46,10 @@ SharedServices shared_services(Timeline const& timeline) {
 std::vector<std::vector<std::size_t>> independent_conversations(Timeline const& timeline) {
     auto const& conversations = timeline.conversations();
     auto const shared = shared_services(timeline);
-    std::vector<std::size_t> first(conversations.size());
-    std::iota(first.begin(), first.end(), 0);
+    std::vector<std::size_t> parent(conversations.size());
+    std::iota(parent.begin(), parent.end(), 0);
     auto const root = [&](std::size_t one) {
-        while (first[one] != one) one = first[one] = first[first[one]];
+        while (parent[one] != one) one = parent[one] = parent[parent[one]];
         return one;
     };
     std::map<ServiceName, std::size_t> seen;
@@ -58,7 +58,7 @@ std::vector<std::vector<std::size_t>> independent_conversations(Timeline const& 
             if (!shared.contains(*service)) continue;
             auto const other = root(seen.emplace(*service, i).first->second);
             auto const own = root(i);
-            first[std::max(own, other)] = std::min(own, other);
+            parent[std::max(own, other)] = std::min(own, other);
         }
     std::map<std::size_t, std::vector<std::size_t>> groups;
     for (std::size_t i = 0; i < conversations.size(); ++i) groups[root(i)].push_back(i);
@@ -71,18 +71,18 @@ std::vector<std::vector<std::size_t>> independent_conversations(Timeline const& 
 Timeline with_only(Timeline const& timeline, std::vector<std::size_t> const& conversations) {
     auto parts = timeline.parts();
     std::set<std::string> left_out;
-    std::set<std::string> counted;
+    std::set<std::string> left_out_batches;
     auto const is_other = [&](Event const& event) {
         if (auto const* send = std::get_if<SendMessage>(&event.kind)) {
             bool const is_wanted =
                 std::binary_search(conversations.begin(), conversations.end(), send->conversation);
-            if (!is_wanted) (send->count ? counted : left_out).insert(send->message);
+            if (!is_wanted) (send->count ? left_out_batches : left_out).insert(send->message);
             return !is_wanted;
         }
         auto const* acknowledge = std::get_if<Acknowledge>(&event.kind);
         return acknowledge != nullptr &&
                (left_out.contains(acknowledge->message) ||
-                counted.contains(acknowledge->message.substr(0, acknowledge->message.rfind('-'))));
+                left_out_batches.contains(acknowledge->message.substr(0, acknowledge->message.rfind('-'))));
     };
     auto const end = timeline.end();
     std::vector<Event> events;
@@ -91,7 +91,7 @@ Timeline with_only(Timeline const& timeline, std::vector<std::size_t> const& con
     if (!parts.events.empty() && (events.empty() || events.back().at < end))
         events.push_back({end, Advance{}});
     parts.events = std::move(events);
-    // Without some of its messages it is a timeline as before.
+    // Removing messages cannot make a timeline invalid.
     return Timeline::create(std::move(parts)).value();
 }
 

@@ -1,4 +1,4 @@
-// Conversations that have nothing to do with each other.
+// Splits a timeline into conversations that can be simulated separately.
 #pragma once
 
 #include <cstddef>
@@ -8,11 +8,11 @@
 
 namespace ssbroute::delivery {
 
-/// The conversations of a timeline in groups, by the first of each. What happens in one group changes nothing
-/// in another: only by a mirrored route, or by a request for a route, does one conversation bear on others.
+/// Groups the conversations so that no group can affect another. Conversations interact only through mirrored
+/// routes and route requests. The groups are ordered by their first members.
 std::vector<std::vector<std::size_t>> independent_conversations(Timeline const& timeline);
 
-/// The timeline with nothing sent but in these conversations.
+/// The timeline without the messages of other conversations. `conversations` must be sorted.
 Timeline with_only(Timeline const& timeline, std::vector<std::size_t> const& conversations);
 
 }  // namespace ssbroute::delivery

@@ -13,8 +13,8 @@ using namespace ssbroute::test;
 using testing::ElementsAre;
 using testing::SizeIs;
 
-// Three conversations, the first two with one service.
-TimelineParts conversations_by(std::vector<Route> routes) {
+// Three conversations. The first two have the same target service.
+TimelineParts conversations_with(std::vector<Route> routes) {
     TimelineParts parts{start};
     parts.instances = {instance("here", {database("Shop").routing_by(std::move(routes))})};
     parts.conversations = {{"a", {0, "Shop"}, ServiceName("Orders"), ServiceName("Parts")},
@@ -26,26 +26,26 @@ auto groups(TimelineParts parts) {
     return independent_conversations(Timeline::create(std::move(parts)).value());
 }
 
-TEST(IndependenceTest, ConversationsHaveNothingToDoWithEachOther) {
-    EXPECT_THAT(groups(conversations_by({route("R").to("Parts").at("TCP://b:1")})),
+TEST(IndependenceTest, ConversationsOnPlainRoutesAreIndependent) {
+    EXPECT_THAT(groups(conversations_with({route("R").to("Parts").at("TCP://b:1")})),
                 ElementsAre(ElementsAre(0), ElementsAre(1), ElementsAre(2)));
 }
 
-TEST(IndependenceTest, UnlessTheyShareAMirroredRoute) {
+TEST(IndependenceTest, AMirroredRouteGroupsItsConversations) {
     auto const mirrored = route("R").to("Parts").at("TCP://b:1").mirrored_at("TCP://c:1");
-    EXPECT_THAT(groups(conversations_by({mirrored})), ElementsAre(ElementsAre(0, 1), ElementsAre(2)));
-    auto parts = conversations_by({});
+    EXPECT_THAT(groups(conversations_with({mirrored})), ElementsAre(ElementsAre(0, 1), ElementsAre(2)));
+    auto parts = conversations_with({});
     parts.events = {{start, RouteCreated{{0, "Shop"}, mirrored}}};
     EXPECT_THAT(groups(parts), SizeIs(2));
 }
 
-TEST(IndependenceTest, OrAskForARouteToTheSameService) {
+TEST(IndependenceTest, DynamicRoutingGroupsConversationsWithTheSameService) {
     auto const asks = route("R").to("SQL/ServiceBroker/BrokerConfiguration").at("TCP://b:1");
-    EXPECT_THAT(groups(conversations_by({asks})), ElementsAre(ElementsAre(0, 1, 2)));
+    EXPECT_THAT(groups(conversations_with({asks})), ElementsAre(ElementsAre(0, 1, 2)));
 }
 
-TEST(IndependenceTest, OfATimelineOneConversationIsLeft) {
-    auto parts = conversations_by({});
+TEST(IndependenceTest, WithOnlyRemovesTheEventsOfOtherConversations) {
+    auto parts = conversations_with({});
     SendMessage many{"n", 1};
     many.count = 3;
     parts.events = {{start, SendMessage{"m", 0}},

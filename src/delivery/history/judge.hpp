@@ -24,7 +24,7 @@ public:
     Judge(Judge const&) = delete;
     Judge& operator=(Judge const&) = delete;
 
-    /// Takes the next step. False once the history is known to be wrong.
+    /// Validates the next step. Returns false once the history is known to be wrong.
     bool hear(Observation const& step);
     [[nodiscard]] Check finish();
 

@@ -19,8 +19,8 @@ using Verdict = Check::Verdict;
 std::string address_of(std::string const& name) { return "TCP://" + name + ".example:4022"; }
 UtcTime at(Seconds seconds) { return start.after_seconds(seconds); }
 
-// A conversation from Shop at `here`, which has these routes, to Parts, which `one` has. One by one.
-TimelineParts conversation_by(std::vector<Route> routes) {
+// Two conversations from Shop at `here`, which has these routes, to Parts at `one`.
+TimelineParts conversations_with(std::vector<Route> routes) {
     TimelineParts parts{start};
     parts.instances = {
         instance("here",
@@ -36,8 +36,8 @@ Event sends(Seconds when, std::string message, std::size_t conversation = 0) {
     return {at(when), SendMessage{std::move(message), conversation}};
 }
 
-Observation heard(Seconds when, std::string instance, std::string message, ObservationKind kind,
-                  std::string object = {}, Part part = Part::message) {
+Observation step_at(Seconds when, std::string instance, std::string message, ObservationKind kind,
+                    std::string object = {}, Part part = Part::message) {
     auto const is_address = entry(kind).object == "address";
     return {at(when),
             std::move(instance),
@@ -47,14 +47,14 @@ Observation heard(Seconds when, std::string instance, std::string message, Obser
             is_address ? Address(address_of(object)).canonical() : std::move(object)};
 }
 
-// What is heard of a message that is sent to one at a time, and of its acknowledgement.
+// The steps of a message that is delivered at instance `one` and acknowledged.
 History delivered(Seconds when, std::string const& message,
                   ObservationKind acknowledged = ObservationKind::pin) {
     bool const pins = acknowledged == ObservationKind::pin;
-    return {heard(when, "here", message, ObservationKind::send, "one"),
-            heard(when, "one", message, ObservationKind::deliver, "Parts"),
-            heard(when, "one", message, ObservationKind::send, "here", Part::acknowledgement),
-            heard(when, "here", message, acknowledged, pins ? guid_1 : "", Part::acknowledgement)};
+    return {step_at(when, "here", message, ObservationKind::send, "one"),
+            step_at(when, "one", message, ObservationKind::deliver, "Parts"),
+            step_at(when, "one", message, ObservationKind::send, "here", Part::acknowledgement),
+            step_at(when, "here", message, acknowledged, pins ? guid_1 : "", Part::acknowledgement)};
 }
 
 Check judged(TimelineParts parts, std::vector<Event> events, History const& history,
@@ -64,22 +64,22 @@ Check judged(TimelineParts parts, std::vector<Event> events, History const& hist
 }
 
 TEST(JudgeTest, AMessageIsDueAsSoonAsTheRequestForItsRouteEnds) {
-    auto const parts = conversation_by(
+    auto const parts = conversations_with(
         {route("Dynamic").to("SQL/ServiceBroker/BrokerConfiguration").at(address_of("directory"))});
     std::vector<Event> const events = {sends(0, "m"),
                                        {at(5), RouteCreated{{0, "Shop"}, to_one()}},
                                        {at(6), RequestEnded{0, ServiceName("OrderParts")}},
                                        {at(10), Advance{}}};
-    History history = {heard(0, "here", "m", ObservationKind::delay),
-                       heard(0, "here", "m", ObservationKind::request_route, "OrderParts")};
+    History history = {step_at(0, "here", "m", ObservationKind::delay),
+                       step_at(0, "here", "m", ObservationKind::request_route, "OrderParts")};
     EXPECT_EQ(judged(parts, events, history).verdict, Verdict::incomplete);
 
     for (auto const& one : delivered(6, "m")) history.push_back(one);
     EXPECT_EQ(judged(parts, events, history).verdict, Verdict::permitted);
 }
 
-TEST(JudgeTest, AHistoryIsPermittedOrNotFromSomePlaceOnOrStopsTooEarly) {
-    auto const parts = conversation_by({to_one()});
+TEST(JudgeTest, DistinguishesPermittedWrongAndIncompleteHistories) {
+    auto const parts = conversations_with({to_one()});
     auto history = delivered(0, "m");
     EXPECT_EQ(judged(parts, {sends(0, "m")}, history).verdict, Verdict::permitted);
 
@@ -99,40 +99,40 @@ TEST(JudgeTest, AHistoryIsPermittedOrNotFromSomePlaceOnOrStopsTooEarly) {
     EXPECT_EQ(judged(parts, {}, {history[0]}).place, 0U);
 }
 
-TEST(JudgeTest, WhatIsIndependentComesInAnyOrder) {
+TEST(JudgeTest, AcceptsIndependentStepsInAnyOrder) {
     auto const m = delivered(0, "m");
     auto const n = delivered(0, "n");
     History const mixed = {n[0], m[0], m[1], n[1], n[2], n[3], m[2], m[3]};
     std::vector<Event> const events = {sends(0, "m"), sends(0, "n", 1)};
-    EXPECT_EQ(judged(conversation_by({to_one()}), events, mixed).verdict, Verdict::permitted);
+    EXPECT_EQ(judged(conversations_with({to_one()}), events, mixed).verdict, Verdict::permitted);
 }
 
-TEST(JudgeTest, NothingComesBeforeItsCause) {
+TEST(JudgeTest, RejectsAStepBeforeItsCause) {
     auto history = delivered(0, "m");
     std::swap(history[0], history[1]);
-    EXPECT_EQ(judged(conversation_by({to_one()}), {sends(0, "m")}, history).place, 0U);
-    EXPECT_EQ(judged(conversation_by({to_one()}), {sends(5, "m")}, delivered(0, "m")).place, 0U);
+    EXPECT_EQ(judged(conversations_with({to_one()}), {sends(0, "m")}, history).place, 0U);
+    EXPECT_EQ(judged(conversations_with({to_one()}), {sends(5, "m")}, delivered(0, "m")).place, 0U);
 }
 
-TEST(JudgeTest, HowLateIsTooLateIsAnOption) {
+TEST(JudgeTest, TheToleranceIsConfigurable) {
     auto history = delivered(0, "m");
     for (std::size_t i = 1; i < history.size(); ++i) history[i].at = at(3);
-    auto const parts = conversation_by({to_one()});
+    auto const parts = conversations_with({to_one()});
     EXPECT_EQ(judged(parts, {sends(0, "m")}, history, {.tolerance = 5}).verdict, Verdict::permitted);
     auto const late = judged(parts, {sends(0, "m")}, history);
     EXPECT_EQ(late.verdict, Verdict::not_permitted);
     EXPECT_EQ(late.place, 1U);
 }
 
-TEST(JudgeTest, EachMessageIsDeliveredOnceAndInItsTurn) {
-    auto parts = conversation_by({to_one()});
+TEST(JudgeTest, RequiresDeliveryExactlyOnceAndInOrder) {
+    auto parts = conversations_with({to_one()});
     parts.parameters.acknowledgements = Acknowledgements::by_event;
     auto const sent = [](Seconds when, std::string message) {
-        return heard(when, "here", std::move(message), ObservationKind::send, "one");
+        return step_at(when, "here", std::move(message), ObservationKind::send, "one");
     };
     auto const arrived = [](Seconds when, std::string message,
                             ObservationKind kind = ObservationKind::deliver) {
-        return heard(when, "one", std::move(message), kind, "Parts");
+        return step_at(when, "one", std::move(message), kind, "Parts");
     };
     EXPECT_EQ(
         judged(parts, {sends(0, "m")}, {sent(0, "m"), arrived(0, "m"), sent(4, "m"), arrived(4, "m")}).place,
@@ -148,9 +148,9 @@ TEST(JudgeTest, EachMessageIsDeliveredOnceAndInItsTurn) {
                                      {at(1), InstanceReach{1, Reach::up}},
                                      sends(2, "n"),
                                      {at(9), Advance{}}};
-    auto const waits = heard(0, "here", "m", ObservationKind::unreachable, "one");
+    auto const waits = step_at(0, "here", "m", ObservationKind::unreachable, "one");
     EXPECT_EQ(judged(parts, down, {waits, sent(2, "n"), arrived(2, "n")}).place, 2U);
-    // That it is held back need not be told.
+    // The `hold` step is optional.
     History history = {waits, sent(2, "n"), sent(5, "m"), arrived(5, "m"), arrived(5, "n")};
     EXPECT_EQ(judged(parts, down, history).verdict, Verdict::permitted);
     history.insert(history.begin() + 2, arrived(2, "n", ObservationKind::hold));
@@ -160,12 +160,12 @@ TEST(JudgeTest, EachMessageIsDeliveredOnceAndInItsTurn) {
 }
 
 TEST(JudgeTest, AMessageThatWaitsIsSentWithinAboutAMinute) {
-    auto const parts = conversation_by({to_one()});
+    auto const parts = conversations_with({to_one()});
     std::vector<Event> const events = {{at(0), InstanceReach{1, Reach::down}},
                                        sends(0, "m"),
                                        {at(10), InstanceReach{1, Reach::up}},
                                        {at(60), Advance{}}};
-    auto const waits = heard(0, "here", "m", ObservationKind::unreachable, "one");
+    auto const waits = step_at(0, "here", "m", ObservationKind::unreachable, "one");
     EXPECT_EQ(judged(parts, events, {waits}).verdict, Verdict::permitted);
     auto longer = events;
     longer.back().at = at(200);
@@ -181,7 +181,7 @@ TEST(JudgeTest, AMessageThatWaitsIsSentWithinAboutAMinute) {
 
 // One is the principal, two the mirror.
 TimelineParts mirrored() {
-    auto parts = conversation_by(
+    auto parts = conversations_with(
         {route("Pair").to("OrderParts").with(guid_1).at(address_of("one")).mirrored_at(address_of("two"))});
     parts.parameters.acknowledgements = Acknowledgements::by_event;
     auto copy = instance("two", {target(guid_1)});
@@ -191,39 +191,42 @@ TimelineParts mirrored() {
     for (auto const number : {1U, 2U}) parts.instances[number].mirrored_databases = {{"Parts"}};
     return parts;
 }
-Observation asked(std::string message, ObservationKind kind, std::string name, Seconds when = 0) {
-    return heard(when, "here", std::move(message), kind, std::move(name));
+Observation partner_step(std::string message, ObservationKind kind, std::string name, Seconds when = 0) {
+    return step_at(when, "here", std::move(message), kind, std::move(name));
 }
 
-TEST(JudgeTest, WhoClaimsFirstMayBeSentTo) {
-    auto const claim = asked("m", ObservationKind::claims, "one");
-    auto const denial = asked("m", ObservationKind::denies, "two");
-    auto const sent = asked("m", ObservationKind::send, "one");
-    auto const arrived = heard(0, "one", "m", ObservationKind::deliver, "Parts");
+TEST(JudgeTest, PermitsSendingOnlyToAPartnerThatClaimedTheRole) {
+    auto const claim = partner_step("m", ObservationKind::claims, "one");
+    auto const denial = partner_step("m", ObservationKind::denies, "two");
+    auto const sent = partner_step("m", ObservationKind::send, "one");
+    auto const arrived = step_at(0, "one", "m", ObservationKind::deliver, "Parts");
     for (auto const& history : std::vector<History>{
              {claim, sent, arrived}, {claim, denial, sent, arrived}, {denial, claim, sent, arrived}})
         EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, history).verdict, Verdict::permitted);
     EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {sent}).place, 0U);
-    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {denial, asked("m", ObservationKind::send, "two")}).place,
-              1U);
-    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {asked("m", ObservationKind::claims, "two")}).place, 0U);
+    EXPECT_EQ(
+        judged(mirrored(), {sends(0, "m")}, {denial, partner_step("m", ObservationKind::send, "two")}).place,
+        1U);
+    EXPECT_EQ(judged(mirrored(), {sends(0, "m")}, {partner_step("m", ObservationKind::claims, "two")}).place,
+              0U);
 }
 
-TEST(JudgeTest, TheMirrorOfAPrincipalIsLeftAlone) {
-    History history = {asked("m", ObservationKind::claims, "one"), asked("m", ObservationKind::send, "one"),
-                       heard(0, "one", "m", ObservationKind::deliver, "Parts"),
-                       asked("n", ObservationKind::denies, "two", 5)};
+TEST(JudgeTest, RejectsAQueryToTheMirrorWhileThePrincipalWorks) {
+    History history = {partner_step("m", ObservationKind::claims, "one"),
+                       partner_step("m", ObservationKind::send, "one"),
+                       step_at(0, "one", "m", ObservationKind::deliver, "Parts"),
+                       partner_step("n", ObservationKind::denies, "two", 5)};
     std::vector<Event> const events = {sends(0, "m"), sends(5, "n")};
     EXPECT_EQ(judged(mirrored(), events, history).place, 3U);
-    history.back() = asked("n", ObservationKind::send, "one", 5);
-    history.push_back(heard(5, "one", "n", ObservationKind::deliver, "Parts"));
+    history.back() = partner_step("n", ObservationKind::send, "one", 5);
+    history.push_back(step_at(5, "one", "n", ObservationKind::deliver, "Parts"));
     EXPECT_EQ(judged(mirrored(), events, history).verdict, Verdict::permitted);
 }
 
 // ---- long recordings
 
 TEST(JudgeTest, AcceptsAStreamedHistory) {
-    auto parts = conversation_by({to_one()});
+    auto parts = conversations_with({to_one()});
     SendMessage many{"m", 0};
     many.count = 2000;
     parts.events = {{at(0), many}};

@@ -1,4 +1,4 @@
-// In which order an application gets messages.
+// Exactly-once, in-order delivery (ORDER-1).
 #pragma once
 
 #include <cstdint>
@@ -6,34 +6,34 @@
 
 namespace ssbroute::delivery {
 
-/// What becomes of a message at the database that it is for.
+/// The result of a message's arrival in its destination database.
 enum class Received : std::uint8_t {
     delivered,
-    /// An earlier one is missing: it is held back.
+    /// Held until an earlier message arrives.
     held,
-    /// It was here before.
+    /// A duplicate.
     again,
 };
 
-/// The messages that one side of a conversation has got from the other, by their sequence numbers from 0.
+/// The messages that one side of a conversation has received from the other. Sequence numbers start at 0.
 class ReceivedMessages {
 public:
     /// ORDER-1.
     Received receive(std::uint64_t number);
-    /// Whether the next one has been held back; then it is delivered now.
+    /// Delivers the next message if it is being held. Returns whether it was.
     bool deliver_next();
 
     /// The sequence number that is to be delivered next.
     [[nodiscard]] std::uint64_t next() const { return next_; }
     [[nodiscard]] bool has(std::uint64_t number) const { return number < next_ || others_.contains(number); }
-    /// Those that are here beside the ones before `next`.
+    /// The sequence numbers received out of order.
     [[nodiscard]] std::set<std::uint64_t> const& others() const { return others_; }
 
-    /// The next one will never come, so nothing is delivered any more. Only what can still arrive counts:
-    /// `known` are the numbers of such messages that are here.
+    /// Ends delivery, because the next message will never arrive. `known` lists the received messages that
+    /// may arrive again as duplicates.
     void end(std::set<std::uint64_t> known);
     [[nodiscard]] bool has_ended() const { return has_ended_; }
-    /// The message will not arrive any more.
+    /// Forgets a message that cannot arrive again.
     void forget(std::uint64_t number) { others_.erase(number); }
 
 private:

@@ -15,7 +15,7 @@ TEST(OrderTest, EachMessageIsDeliveredOnce) {
     EXPECT_FALSE(received.deliver_next());
 }
 
-TEST(OrderTest, WhatComesEarlyIsHeldBackUntilTheOnesBeforeItAreThere) {
+TEST(OrderTest, AnEarlyMessageIsHeldUntilItsPredecessorsArrive) {
     ReceivedMessages received;
     EXPECT_EQ(received.receive(2), Received::held);
     EXPECT_EQ(received.receive(1), Received::held);
@@ -28,7 +28,7 @@ TEST(OrderTest, WhatComesEarlyIsHeldBackUntilTheOnesBeforeItAreThere) {
     EXPECT_EQ(received.next(), 3U);
 }
 
-TEST(OrderTest, NothingIsDeliveredBehindOneThatNeverComes) {
+TEST(OrderTest, NothingIsDeliveredAfterALostMessage) {
     ReceivedMessages received;
     received.receive(0);
     received.end({0});

@@ -11,13 +11,13 @@ auto with_database(Participants& participants, DatabaseNumber database) {
                         [&](Participant const& one) { return one.database == database; });
 }
 
-// A message that was held back is delivered as soon as the one before it is.
+// Delivers the held messages whose predecessors have now been delivered.
 void deliver_held(Moment& now, Flight const& flight, std::string const& database,
-                  std::pair<DatabaseNumber, Sender> const& way) {
+                  std::pair<DatabaseNumber, Sender> const& stream) {
     auto& conversation = now.conversation(flight);
-    auto& received = conversation.received.at(way);
+    auto& received = conversation.received.at(stream);
     while (received.deliver_next()) {
-        auto const held = conversation.held.find({way, received.next() - 1});
+        auto const held = conversation.held.find({stream, received.next() - 1});
         Flight delivered{held->second};
         delivered.at = flight.at;
         conversation.held.erase(held);
@@ -31,34 +31,35 @@ void arrive_as_message(Moment& now, Flight const& flight, Participant const& pla
                        std::string const& database) {
     auto& message = now.message(flight);
     auto& conversation = now.conversation(flight);
-    bool const is_astray =
+    bool const is_stray =
         message.sent_by == SentBy::target && place.database != conversation.initiator.database;
-    if (is_astray) {
+    if (is_stray) {
         now.tell(flight, ObservationKind::stray, database);
         return;
     }
-    std::pair const way(place.database, sender_of(message));
-    if (conversation.received.try_emplace(way).second && message.number > 0)
-        now.stop_waiting_for_what_is_gone(message.conversation, way);
-    auto const received = conversation.received.at(way).receive(message.number);
+    std::pair const stream(place.database, sender_of(message));
+    if (conversation.received.try_emplace(stream).second && message.number > 0)
+        now.end_stream_if_blocked(message.conversation, stream);
+    auto const received = conversation.received.at(stream).receive(message.number);
     if (received != Received::delivered) now.passes(RuleOverTime::order_1);
     switch (received) {
         case Received::again: now.tell(flight, ObservationKind::duplicate, database); break;
         case Received::held:
             now.tell(flight, ObservationKind::hold, database);
-            if (conversation.received.at(way).has_ended()) break;
-            conversation.held.emplace(std::pair(way, message.number), flight.message);
+            if (conversation.received.at(stream).has_ended()) break;
+            conversation.held.emplace(std::pair(stream, message.number), flight.message);
             ++message.copies;
             break;
         case Received::delivered: now.tell(flight, ObservationKind::deliver, database); break;
     }
     if (received != Received::again) message.received_by.push_back(place);
     auto const& refused = conversation.refused;
-    bool const begins = message.sent_by == SentBy::initiator &&
-                        with_database(conversation.targets, place.database) == conversation.targets.end() &&
-                        std::find(refused.begin(), refused.end(), place.database) == refused.end();
-    if (begins) conversation.targets.push_back(place);
-    if (received == Received::delivered) deliver_held(now, flight, database, way);
+    bool const is_new_target =
+        message.sent_by == SentBy::initiator &&
+        with_database(conversation.targets, place.database) == conversation.targets.end() &&
+        std::find(refused.begin(), refused.end(), place.database) == refused.end();
+    if (is_new_target) conversation.targets.push_back(place);
+    if (received == Received::delivered) deliver_held(now, flight, database, stream);
     if (now.parameters().acknowledgements == Acknowledgements::at_once)
         acknowledge(now, flight.message, place);
 }

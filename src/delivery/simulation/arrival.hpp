@@ -1,4 +1,4 @@
-// What becomes of a message, an acknowledgement or an error that has got to a database.
+// The arrival of a message, an acknowledgement or an error in a database.
 #pragma once
 
 #include <string>
@@ -7,10 +7,10 @@
 
 namespace ssbroute::delivery {
 
-/// `flight` is delivered to a database of the instance where it is.
+/// Delivers `flight` to a database of its current instance.
 void arrive(Moment& now, Flight const& flight, std::string const& database);
 
-/// Whoever has received the message acknowledges it.
+/// Sends the acknowledgement of a message from its recipient `by`.
 void acknowledge(Moment& now, MessageNumber number, Participant const& by);
 
 }  // namespace ssbroute::delivery

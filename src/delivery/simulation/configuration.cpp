@@ -25,21 +25,23 @@ InstanceParts parts_of(Instance const& instance) {
 }
 
 template <typename Mirrored>
-auto mirrored_as(Mirrored& databases, std::string const& name) {
+auto find_mirrored(Mirrored& databases, std::string const& name) {
     return std::find_if(databases.begin(), databases.end(),
                         [&](MirroredDatabase const& one) { return one.name == name; });
 }
 
-// A mirror answers for its databases as if their brokers were disabled; a listener is with the principal.
-Expected<Instance> as_it_answers(InstanceNow const& now) {
-    if (now.mirrored_databases.empty() && now.whole.pending_route_requests().empty()) return now.whole;
-    auto parts = parts_of(now.whole);
+// The instance as routing sees it. A mirror copy has its broker disabled, and a listener's address belongs to
+// the principal.
+Expected<Instance> routing_view(InstanceState const& now) {
+    if (now.mirrored_databases.empty() && now.configured.pending_route_requests().empty())
+        return now.configured;
+    auto parts = parts_of(now.configured);
     for (auto const& one : now.mirrored_databases) {
         if (one.role == MirrorRole::mirror)
             for (auto& database : parts.databases)
                 if (database.name == one.name) database.broker = Broker::disabled;
-        bool const has_listener =
-            one.role == MirrorRole::principal && one.listener && !now.whole.is_own_address(*one.listener);
+        bool const has_listener = one.role == MirrorRole::principal && one.listener &&
+                                  !now.configured.is_own_address(*one.listener);
         if (has_listener) parts.addresses.push_back(*one.listener);
     }
     return Instance::create(std::move(parts));
@@ -61,27 +63,27 @@ Instance with_pending_requests(Instance const& instance, std::vector<ServiceName
 
 Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
     for (auto const& setup : setups) {
-        InstanceNow now{setup.instance, setup.instance,           Reach::up,
-                        setup.role,     setup.mirrored_databases, setup.links};
+        InstanceState now{setup.instance, setup.instance,           Reach::up,
+                          setup.role,     setup.mirrored_databases, setup.links};
         for (auto& one : now.mirrored_databases)
             if (!one.role) one.role = setup.role;
-        // Mirrored databases are there, so this cannot fail: disabling brokers takes identifiers away.
-        now.instance = as_it_answers(now).value_or(setup.instance);
-        instances_.push_back(std::make_shared<InstanceNow const>(std::move(now)));
+        // This cannot fail: the mirrored databases exist, and disabling a broker causes no conflict.
+        now.instance = routing_view(now).value_or(setup.instance);
+        instances_.push_back(std::make_shared<InstanceState const>(std::move(now)));
     }
     number_databases();
 }
 
-// A mirrored database is the one of the same name that another instance mirrors; if both tell their
-// identifiers, these are equal.
+// Mirrored databases on different instances are copies of one database if they have the same name, unless
+// their identifiers differ.
 void Configuration::number_databases() {
     Databases databases;
     std::vector<std::pair<Endpoint, Database const*>> mirrored;
     for (InstanceNumber i = 0; i < instances_.size(); ++i) {
         auto const& now = *instances_[i];
-        for (auto const& database : now.whole.databases()) {
+        for (auto const& database : now.configured.databases()) {
             Endpoint const place{i, database.name};
-            auto const as = mirrored_as(now.mirrored_databases, database.name);
+            auto const as = find_mirrored(now.mirrored_databases, database.name);
             bool const is_mirrored = as != now.mirrored_databases.end();
             auto const copy = std::find_if(mirrored.begin(), mirrored.end(), [&](auto const& one) {
                 auto const& other = one.second->service_broker_guid;
@@ -98,7 +100,7 @@ void Configuration::number_databases() {
             databases.numbers.emplace(place, number);
             auto const& first = databases.places[number];
             auto const& role =
-                mirrored_as(instances_[first.instance]->mirrored_databases, first.database)->role;
+                find_mirrored(instances_[first.instance]->mirrored_databases, first.database)->role;
             if (as->role == MirrorRole::principal && role != MirrorRole::principal)
                 databases.places[number] = place;
         }
@@ -131,44 +133,44 @@ std::optional<DatabaseNumber> Configuration::database(Endpoint const& place) con
 Endpoint const& Configuration::place(DatabaseNumber number, InstanceNumber last) const {
     auto const& live = databases_->places[number];
     if (live.instance == last) return live;
-    // Two that both claim to be the principal each have it.
+    // If both partners claim to be the principal, each uses its own copy.
     auto const found = databases_->numbers.find({last, live.database});
     if (found == databases_->numbers.end() || found->second != number) return live;
     auto const& mirrored = instances_[last]->mirrored_databases;
-    auto const as = mirrored_as(mirrored, live.database);
+    auto const as = find_mirrored(mirrored, live.database);
     return as != mirrored.end() && as->role == MirrorRole::principal ? found->first : live;
 }
 
 std::optional<BrokerIdentifier> const& Configuration::identifier(DatabaseNumber number,
                                                                  InstanceNumber last) const {
     auto const& found = place(number, last);
-    return instances_[found.instance]->whole.database(found.database)->service_broker_guid;
+    return instances_[found.instance]->configured.database(found.database)->service_broker_guid;
 }
 
 bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
                            ServiceName const& service) const {
     auto const& now = *instances_[number];
     for (auto const& one : now.mirrored_databases) {
-        auto const* database = now.whole.database(one.name);
+        auto const* database = now.configured.database(one.name);
         if (database == nullptr) continue;
         auto const& services = database->services;
-        bool const is_meant = identifier && database->service_broker_guid
-                                  ? *identifier == *database->service_broker_guid
-                                  : std::find(services.begin(), services.end(), service) != services.end();
-        if (is_meant) return one.role == MirrorRole::principal;
+        bool const is_target = identifier && database->service_broker_guid
+                                   ? *identifier == *database->service_broker_guid
+                                   : std::find(services.begin(), services.end(), service) != services.end();
+        if (is_target) return one.role == MirrorRole::principal;
     }
     return now.role == MirrorRole::principal;
 }
 
-Expected<void> Configuration::replace(InstanceNumber number, InstanceNow now) {
-    auto answers = as_it_answers(now);
-    if (!answers) return fault("", answers.error().message);
-    now.instance = std::move(*answers);
-    instances_[number] = std::make_shared<InstanceNow const>(std::move(now));
+Expected<void> Configuration::replace(InstanceNumber number, InstanceState now) {
+    auto view = routing_view(now);
+    if (!view) return fault("", view.error().message);
+    now.instance = std::move(*view);
+    instances_[number] = std::make_shared<InstanceState const>(std::move(now));
     return {};
 }
 
-// What is done to a mirrored database is done to each copy, as far as that is like the one that is named.
+// Applies a change to every copy of a database. Only the named copy has to accept it.
 template <typename Change>
 Expected<void> Configuration::change(Endpoint const& place, Change const& change) {
     auto const number = database(place);
@@ -185,13 +187,13 @@ Expected<void> Configuration::change(Endpoint const& place, Change const& change
 template <typename Change>
 Expected<void> Configuration::change_copy(Endpoint const& place, Change const& change) {
     auto now = *instances_[place.instance];
-    auto parts = parts_of(now.whole);
+    auto parts = parts_of(now.configured);
     auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
                                     [&](Database const& one) { return one.name == place.database; });
     if (auto changed = change(*found); !changed) return changed;
-    auto whole = Instance::create(std::move(parts));
-    if (!whole) return fault("", whole.error().message);
-    now.whole = std::move(*whole);
+    auto configured = Instance::create(std::move(parts));
+    if (!configured) return fault("", configured.error().message);
+    now.configured = std::move(*configured);
     return replace(place.instance, std::move(now));
 }
 
@@ -237,7 +239,7 @@ void Configuration::take_over(InstanceNumber instance, std::string const& databa
     for (auto const& [copy, of] : databases.numbers) {
         if (of != number || copy.instance == instance) continue;
         auto other = *instances_[copy.instance];
-        mirrored_as(other.mirrored_databases, copy.database)->role = MirrorRole::mirror;
+        find_mirrored(other.mirrored_databases, copy.database)->role = MirrorRole::mirror;
         static_cast<void>(replace(copy.instance, std::move(other)));
     }
     databases_ = std::make_shared<Databases const>(std::move(databases));
@@ -250,22 +252,22 @@ Expected<void> Configuration::move(DatabaseMoved const& event) {
                      fmt::format("expected a database of the instance at that time, found \"{}\"",
                                  event.database.database));
     auto here = *instances_[event.database.instance];
-    auto parts = parts_of(here.whole);
+    auto parts = parts_of(here.configured);
     auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
                                     [&](Database const& one) { return one.name == event.database.database; });
     auto moved = std::move(*found);
     parts.databases.erase(found);
     auto without = Instance::create(std::move(parts));
     if (!without) return fault("", without.error().message);
-    here.whole = std::move(*without);
+    here.configured = std::move(*without);
     if (auto replaced = replace(event.database.instance, std::move(here)); !replaced) return replaced;
 
     auto there = *instances_[event.to];
-    auto others = parts_of(there.whole);
+    auto others = parts_of(there.configured);
     others.databases.push_back(std::move(moved));
     auto with = Instance::create(std::move(others));
     if (!with) return fault("", with.error().message);
-    there.whole = std::move(*with);
+    there.configured = std::move(*with);
     if (auto replaced = replace(event.to, std::move(there)); !replaced) return replaced;
 
     auto databases = *databases_;

@@ -1,4 +1,4 @@
-// The instances of a timeline, their databases and links, as they are between two events.
+// The state of a timeline's instances, databases and links between two events.
 #pragma once
 
 #include <map>
@@ -15,22 +15,22 @@
 
 namespace ssbroute::delivery {
 
-/// A database, wherever it is. The copies of a mirrored one are one database.
+/// Identifies a database across moves and failovers. All copies of a mirrored database share one number.
 using DatabaseNumber = std::size_t;
 
-struct InstanceNow {
-    /// With the mirrors of databases as they will be once they are principals.
-    Instance whole;
-    /// What decisions are asked of, with no request pending.
+struct InstanceState {
+    /// The instance as configured, without the effects of mirroring roles.
+    Instance configured;
+    /// The input of routing decisions: mirroring roles are applied, and no route request is pending.
     Instance instance;
     Reach reach = Reach::up;
     MirrorRole role = MirrorRole::none;
-    /// Each with its role.
+    /// `role` is copied from the instance where the timeline omits it.
     std::vector<MirroredDatabase> mirrored_databases = {};
     std::optional<std::map<Address, InstanceNumber>> links = std::nullopt;
 };
 
-/// `localhost`, `127.0.0.1` and `[::1]` with any port: each instance means itself by them.
+/// Whether the host is `localhost`, `127.0.0.1` or `[::1]`.
 bool is_loopback(Address const& address);
 
 /// The instance with requests pending for these services.
@@ -38,30 +38,29 @@ Instance with_pending_requests(Instance const& instance, std::vector<ServiceName
 
 class Configuration {
 public:
-    /// The mirrored databases are databases of their instances.
+    /// Each of an instance's `mirrored_databases` must name one of its databases.
     explicit Configuration(std::vector<InstanceSetup> const& setups);
 
-    [[nodiscard]] InstanceNow const& instance(InstanceNumber number) const { return *instances_[number]; }
-    /// The instance that answers at `address`, asked from `from`; nothing: it cannot be reached.
+    [[nodiscard]] InstanceState const& instance(InstanceNumber number) const { return *instances_[number]; }
+    /// The instance that `from` reaches at `address`, or nothing if the address is unreachable.
     [[nodiscard]] std::optional<InstanceNumber> reached(InstanceNumber from, Address const& address) const;
 
-    /// The database at a place; nothing if there is none.
+    /// The database with that name at that instance, if there is one.
     [[nodiscard]] std::optional<DatabaseNumber> database(Endpoint const& place) const;
-    /// Where a database is that was last at `last`: there, or, if it has moved or failed over, where it went.
+    /// The current location of a database that was last seen at `last`. It may have moved or failed over.
     [[nodiscard]] Endpoint const& place(DatabaseNumber number, InstanceNumber last) const;
     /// The broker identifier of the database that `place` finds.
     [[nodiscard]] std::optional<BrokerIdentifier> const& identifier(DatabaseNumber number,
                                                                     InstanceNumber last) const;
-    /// What an instance says when it is asked, for a route with this identifier to this service, whether it
-    /// is the principal.
+    /// Whether the instance claims to be the principal for a route with this identifier and service.
     [[nodiscard]] bool claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
                               ServiceName const& service) const;
 
-    /// The event happens; an Error's place is the pointer inside the event.
+    /// Applies the event. The JSON pointer of an Error is relative to the event.
     Expected<void> apply(EventKind const& event);
 
 private:
-    // Every place that has a copy, and where each database was live last.
+    // The database number of every copy, and the location of each database's active copy.
     struct Databases {
         std::map<Endpoint, DatabaseNumber> numbers;
         std::vector<Endpoint> places;
@@ -76,9 +75,9 @@ private:
     void take_over(InstanceNumber instance, std::string const& database);
     void follow_remaining_principals(InstanceNumber instance);
     Expected<void> move(DatabaseMoved const& event);
-    Expected<void> replace(InstanceNumber number, InstanceNow now);
+    Expected<void> replace(InstanceNumber number, InstanceState now);
 
-    std::vector<std::shared_ptr<InstanceNow const>> instances_;
+    std::vector<std::shared_ptr<InstanceState const>> instances_;
     std::shared_ptr<Databases const> databases_;
     std::set<std::pair<InstanceNumber, InstanceNumber>> links_down_;
 };

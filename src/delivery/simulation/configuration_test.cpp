@@ -16,7 +16,7 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-void happens(Configuration& network, EventKind const& event) {
+void apply_event(Configuration& network, EventKind const& event) {
     EXPECT_TRUE(network.apply(event).has_value());
 }
 
@@ -34,23 +34,23 @@ TEST(ConfigurationTest, AnInstanceIsReachedAtItsAddress) {
     EXPECT_EQ(network.reached(0, Address("TCP://nobody.example:4022")), std::nullopt);
 }
 
-TEST(ConfigurationTest, AnInstanceOrALinkThatIsDownReachesNobody) {
+TEST(ConfigurationTest, AnOutageMakesAnAddressUnreachable) {
     Configuration network({instance("a", {}), instance("b", {}), instance("c", {})});
     Address const b("TCP://b.example:4022");
-    happens(network, LinkReach{0, 1, Reach::down});
+    apply_event(network, LinkReach{0, 1, Reach::down});
     EXPECT_EQ(network.reached(0, b), std::nullopt);
     EXPECT_EQ(network.reached(2, b), 1U);
     EXPECT_EQ(network.reached(1, Address("TCP://a.example:4022")), std::nullopt);
-    happens(network, LinkReach{1, 0, Reach::up});
+    apply_event(network, LinkReach{1, 0, Reach::up});
     EXPECT_EQ(network.reached(0, b), 1U);
 
-    happens(network, InstanceReach{1, Reach::down});
+    apply_event(network, InstanceReach{1, Reach::down});
     EXPECT_EQ(network.reached(2, b), std::nullopt);
-    happens(network, InstanceReach{1, Reach::up});
+    apply_event(network, InstanceReach{1, Reach::up});
     EXPECT_EQ(network.reached(2, b), 1U);
 }
 
-TEST(ConfigurationTest, OfAMirrorOnlyTheMirroredDatabasesAreAsIfDisabled) {
+TEST(ConfigurationTest, AMirrorDisablesOnlyItsMirroredDatabases) {
     auto setup = instance("a", {target(guid_1), database("Stock").offering({"Counts"})});
     setup.role = MirrorRole::mirror;
     setup.mirrored_databases = {{"Parts"}};
@@ -58,19 +58,19 @@ TEST(ConfigurationTest, OfAMirrorOnlyTheMirroredDatabasesAreAsIfDisabled) {
     EXPECT_THAT(network.instance(0).instance.databases_with_service(ServiceName("OrderParts")), IsEmpty());
     EXPECT_THAT(network.instance(0).instance.databases_with_service(ServiceName("Counts")), SizeIs(1));
 
-    happens(network, RoleChanged{0, MirrorRole::principal});
+    apply_event(network, RoleChanged{0, MirrorRole::principal});
     EXPECT_THAT(network.instance(0).instance.databases_with_service(ServiceName("OrderParts")), SizeIs(1));
 }
 
-TEST(ConfigurationTest, AMovedDatabaseLeavesTheOthers) {
+TEST(ConfigurationTest, MovingADatabaseDoesNotAffectTheOthers) {
     Configuration network(
         {instance("a", {database("First"), database("Second"), database("Third")}), instance("b", {})});
-    happens(network, DatabaseMoved{{0, "Second"}, 1});
+    apply_event(network, DatabaseMoved{{0, "Second"}, 1});
     EXPECT_THAT(databases(network, 0), ElementsAre("First", "Third", "msdb"));
     EXPECT_THAT(databases(network, 1), ElementsAre("msdb", "Second"));
 }
 
-TEST(ConfigurationTest, WhatIsSentOrEndsOrGoesByChangesNothing) {
+TEST(ConfigurationTest, OnlyConfigurationEventsChangeTheNetwork) {
     EXPECT_FALSE(changes_network(SendMessage{"m"}));
     EXPECT_FALSE(changes_network(Advance{}));
     EXPECT_FALSE(changes_network(Acknowledge{"m"}));
@@ -87,7 +87,7 @@ TEST(ConfigurationTest, WhatIsSentOrEndsOrGoesByChangesNothing) {
     EXPECT_TRUE(changes_network(DatabaseMoved{}));
 }
 
-TEST(ConfigurationTest, ALoopbackAddressIsThatOfWhoeverUsesIt) {
+TEST(ConfigurationTest, ALoopbackAddressReachesOnlyTheCallingInstance) {
     auto const with_localhost = [](std::string name) {
         InstanceParts parts;
         parts.addresses.emplace_back("TCP://localhost:4022");
@@ -99,9 +99,9 @@ TEST(ConfigurationTest, ALoopbackAddressIsThatOfWhoeverUsesIt) {
     EXPECT_EQ(network.reached(2, Address("TCP://localhost:4022")), std::nullopt);
 }
 
-// ---- a mirrored database is one database
+// ---- mirrored databases
 
-// Parts and Stock, both on each instance, with a listener for Parts. a is the principal of Parts, b of Stock.
+// Both instances have Parts and Stock. a is the principal of Parts, which has a listener, and b of Stock.
 Configuration pair() {
     std::vector<InstanceSetup> setups;
     for (auto const* name : {"a", "b"}) {
@@ -127,18 +127,18 @@ TEST(ConfigurationTest, EachMirroredDatabaseHasItsPrincipal) {
     EXPECT_TRUE(claims(network, 1, "Counts"));
     EXPECT_TRUE(network.claims(1, BrokerIdentifier(guid_2), ServiceName("OrderParts")));
 
-    happens(network, RoleChanged{1, MirrorRole::principal, "Parts"});
+    apply_event(network, RoleChanged{1, MirrorRole::principal, "Parts"});
     EXPECT_FALSE(claims(network, 0, "OrderParts"));
     EXPECT_TRUE(claims(network, 1, "OrderParts"));
     EXPECT_TRUE(claims(network, 1, "Counts"));
     EXPECT_EQ(network.apply(RoleChanged{0, MirrorRole::principal, "msdb"}).error().where, "/database");
 
-    happens(network, RoleChanged{0, MirrorRole::principal});
+    apply_event(network, RoleChanged{0, MirrorRole::principal});
     EXPECT_TRUE(claims(network, 0, "Counts"));
     EXPECT_FALSE(claims(network, 1, "Counts"));
 }
 
-TEST(ConfigurationTest, TheCopiesOfADatabaseAreOneThatMovesWithItsPrincipal) {
+TEST(ConfigurationTest, AMirroredDatabaseFollowsItsPrincipal) {
     auto network = pair();
     auto const parts = network.database({0, "Parts"});
     ASSERT_TRUE(parts);
@@ -147,8 +147,8 @@ TEST(ConfigurationTest, TheCopiesOfADatabaseAreOneThatMovesWithItsPrincipal) {
     EXPECT_NE(network.database({0, "msdb"}), network.database({1, "msdb"}));
     EXPECT_EQ(network.place(*parts, 0).instance, 0U);
 
-    happens(network, RouteCreated{{0, "Parts"}, route("Back")});
-    happens(network, RoleChanged{1, MirrorRole::principal, "Parts"});
+    apply_event(network, RouteCreated{{0, "Parts"}, route("Back")});
+    apply_event(network, RoleChanged{1, MirrorRole::principal, "Parts"});
     EXPECT_EQ(network.place(*parts, 0).instance, 1U);
     EXPECT_THAT(network.instance(1).instance.database("Parts")->routes.as_given(), SizeIs(1));
 }
@@ -157,10 +157,10 @@ TEST(ConfigurationTest, AListenerLeadsToThePrincipal) {
     auto network = pair();
     Address const listener("TCP://listener.example:4022");
     EXPECT_EQ(network.reached(0, listener), 0U);
-    happens(network, RoleChanged{1, MirrorRole::principal, "Parts"});
+    apply_event(network, RoleChanged{1, MirrorRole::principal, "Parts"});
     EXPECT_EQ(network.reached(0, listener), 1U);
     EXPECT_EQ(network.reached(1, Address("TCP://a.example:4022")), 0U);
-    happens(network, RoleChanged{1, MirrorRole::mirror, "Parts"});
+    apply_event(network, RoleChanged{1, MirrorRole::mirror, "Parts"});
     EXPECT_EQ(network.reached(0, listener), std::nullopt);
 }
 

@@ -31,7 +31,7 @@ private:
     TraceRecorder trace_;
 };
 
-Instance instance_to_ask(Moment const& now, InstanceNumber number) {
+Instance instance_with_requests(Moment const& now, InstanceNumber number) {
     auto const& instance = now.configuration().instance(number).instance;
     auto const found = now.state.requests.find(number);
     if (found == now.state.requests.end() || found->second.pending().empty()) return instance;
@@ -47,7 +47,7 @@ bool waits_for_request_end(Moment& now, Flight const& flight, ServiceName const&
 // DELAY-1. A delayed conversation is matched again after a timeout.
 void delay(Moment& now, Flight flight, RouteRequest request, std::optional<TransmissionStatus> status) {
     if (flight.part != Part::message) {
-        // Acknowledgements and errors are not stored: what was to be acknowledged is sent again.
+        // Acknowledgements and errors are not queued. The sender resends the message instead.
         now.tell(flight, ObservationKind::drop);
         now.release(flight.message);
         return;
@@ -70,8 +70,8 @@ void delay(Moment& now, Flight flight, RouteRequest request, std::optional<Trans
     auto& observation = now.tell(flight, ObservationKind::delay);
     observation.status = status;
     if (!waits_for_request) observation.again_at = until;
-    now.leave_out_what_was_told(flight);
-    // A request is news, however often the same is asked for.
+    now.omit_repeated_steps(flight);
+    // A route request is always recorded, even if it repeats an earlier one.
     if (asking == Asking::asks) now.tell(flight, ObservationKind::request_route, service.text());
     now.wait(until, WaitingFor::matching, std::move(flight));
 }
@@ -94,7 +94,8 @@ void drop(Moment& now, Flight const& flight) {
     now.release(flight.message);
 }
 
-void follow(Moment& now, Flight flight, Outcome const& outcome, std::optional<TransmissionStatus> status) {
+void apply_outcome(Moment& now, Flight flight, Outcome const& outcome,
+                   std::optional<TransmissionStatus> status) {
     auto const& message = now.message(flight);
     auto& conversation = now.conversation(flight);
     bool const is_delay = std::holds_alternative<Delay>(outcome);
@@ -119,7 +120,7 @@ void follow(Moment& now, Flight flight, Outcome const& outcome, std::optional<Tr
         outcome);
 }
 
-// Whether the message waits because its conversation does.
+// Delays a new message if its conversation is already delayed. Returns whether it did.
 bool waits_with_its_conversation(Moment& now, Flight& flight) {
     if (!is_outgoing_message(flight) || flight.occasion != Occasion::sent) return false;
     flight.occasion = Occasion::due;
@@ -131,12 +132,12 @@ bool waits_with_its_conversation(Moment& now, Flight& flight) {
     bool const waits_for_request =
         waits_for_request_end(now, flight, message_of(now, flight).to_service_name);
     now.tell(flight, ObservationKind::delay).again_at = waits_for_request ? std::nullopt : until;
-    now.leave_out_what_was_told(flight);
+    now.omit_repeated_steps(flight);
     now.wait(waits_for_request ? never() : *until, WaitingFor::matching, std::move(flight));
     return true;
 }
 
-// A message that is too old to be forwarded is discarded, whatever its route would be (LOOP-2).
+// A forwarder discards an expired message before it looks for a route (LOOP-2).
 bool discard_if_expired(Moment& now, Flight const& flight) {
     if (flight.origin || flight.part != Part::message) return false;
     auto const until = now.lives_until(now.message(flight).conversation);
@@ -155,7 +156,7 @@ bool discard_if_expired(Moment& now, Flight const& flight) {
 Message message_of(Moment& now, Flight const& flight) {
     auto const& message = now.message(flight);
     auto const& conversation = now.timeline.conversations()[message.conversation];
-    // An acknowledgement goes the other way, and so does what a forwarder returns.
+    // Acknowledgements and errors travel in the opposite direction to their message.
     bool const by_initiator = (message.sent_by == SentBy::initiator) == (flight.part == Part::message);
     auto origin = std::optional<std::string>();
     if (flight.origin) origin = now.configuration().place(*flight.origin, flight.at).database;
@@ -165,16 +166,16 @@ Message message_of(Moment& now, Flight const& flight) {
 }
 
 void decide(Moment& now, Flight flight) {
-    // The sender knows that there is nothing left to do; a forwarder does not.
+    // Only the sender knows that a message is no longer needed. A forwarder still passes it on.
     if (is_outgoing_message(flight) && now.is_over(now.message(flight))) {
         now.release(flight.message);
         return;
     }
     now.follow_database(flight);
     if (now.configuration().instance(flight.at).reach == Reach::down) {
-        // Nothing is done there; what it keeps is tried when it is back.
+        // The message is retried until the instance is up again.
         if (flight.occasion == Occasion::request_ended) flight.occasion = Occasion::due;
-        try_again(now, std::move(flight));
+        schedule_retry(now, std::move(flight));
         return;
     }
     if (discard_if_expired(now, flight)) return;
@@ -188,17 +189,18 @@ void decide(Moment& now, Flight flight) {
     }
     auto const message = message_of(now, flight);
     now.decided = {message.to_service_name};
-    auto scenario = Scenario::create(instance_to_ask(now, flight.at), message, now.state.now);
+    auto scenario = Scenario::create(instance_with_requests(now, flight.at), message, now.state.now);
     assert(scenario);
     RoutingProcess process(std::move(*scenario));
     if (now.statuses == Statuses::left_out) {
         DecisionRecorder recorder(now.decided);
-        follow(now, std::move(flight), process.run(now.arbiter, recorder), std::nullopt);
+        apply_outcome(now, std::move(flight), process.run(now.arbiter, recorder), std::nullopt);
         return;
     }
     ExplainedDecision explained(now.decided);
     auto const outcome = process.run(now.arbiter, explained);
-    follow(now, std::move(flight), outcome, expected_status(process.scenario(), outcome, explained.steps()));
+    apply_outcome(now, std::move(flight), outcome,
+                  expected_status(process.scenario(), outcome, explained.steps()));
 }
 
 }  // namespace ssbroute::delivery

@@ -1,14 +1,14 @@
-// An instance decides about what has come to it.
+// One routing decision in the simulator.
 #pragma once
 
 #include "delivery/simulation/moment.hpp"
 
 namespace ssbroute::delivery {
 
-/// What the instance where `flight` is does with it.
+/// Routes `flight` at its current instance, and acts on the outcome.
 void decide(Moment& now, Flight flight);
 
-/// The message that a decision is asked about.
+/// The `Message` that represents `flight` in a decision.
 Message message_of(Moment& now, Flight const& flight);
 
 }  // namespace ssbroute::delivery

@@ -1,4 +1,4 @@
-// What a timeline is made of: instances, conversations between them, and what happens when.
+// The parts of a timeline: instances, conversations and events.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@
 
 namespace ssbroute::delivery {
 
-/// The place of an instance in its timeline.
+/// The index of an instance in its timeline.
 using InstanceNumber = std::size_t;
 
 /// A database at an instance.
@@ -30,16 +30,15 @@ struct Endpoint {
     }
 };
 
-/// What an instance says when it is asked whether it is the principal.
+/// The role that an instance reports when it is queried.
 enum class MirrorRole : std::uint8_t { none, principal, mirror };
 
 enum class Reach : std::uint8_t { down, up };
 
-/// A database of an instance that another instance has a copy of. While the instance is its mirror the broker
-/// of the copy is as if disabled.
+/// A database with a copy on another instance. The mirror copy behaves as if its broker were disabled.
 struct MirroredDatabase {
     std::string name;
-    /// Nothing: the role of the instance.
+    /// Defaults to the role of the instance.
     std::optional<MirrorRole> role = std::nullopt;
     /// An address that belongs to the instance as long as it is the principal.
     std::optional<Address> listener = std::nullopt;
@@ -51,8 +50,8 @@ struct InstanceSetup {
     Instance instance;
     MirrorRole role = MirrorRole::none;
     std::vector<MirroredDatabase> mirrored_databases = {};
-    /// The instance that each address reaches from here. If absent, addresses reach the instances that have
-    /// them.
+    /// The instance that each address reaches from here. By default, an address reaches the instance that
+    /// lists it as its own.
     std::optional<std::map<Address, InstanceNumber>> links = std::nullopt;
 };
 
@@ -62,27 +61,27 @@ struct Conversation {
     ServiceName from_service_name;
     ServiceName to_service_name;
     std::optional<BrokerIdentifier> to_broker_instance = std::nullopt;
-    /// From its first message; nothing: as good as for ever.
+    /// Counted from the first message. Unlimited by default.
     std::optional<Seconds> lifetime = std::nullopt;
 };
 
-/// The conversation's initiator, or a target that has got a message of it, sends a message.
+/// Sends a message from the initiator, or from a target that the conversation has reached.
 struct SendMessage {
     std::string message;
     std::size_t conversation = 0;
     SentBy sent_by = SentBy::initiator;
-    /// Which target sends; nothing: the one that was reached first.
+    /// The target that sends. Defaults to the first one that was reached.
     std::optional<Endpoint> from = std::nullopt;
-    /// So many messages, one after the other: `m-1`, `m-2`; nothing: just `m`.
+    /// If set, sends that many messages, named `m-1`, `m-2` and so on, instead of one named `m`.
     std::optional<std::uint64_t> count = std::nullopt;
 };
-/// Time goes by.
+/// Only advances the clock.
 struct Advance {};
 struct RouteCreated {
     Endpoint table;
     Route route;
 };
-/// The route of the same name is as it is here from now on.
+/// Replaces the route with the same name.
 struct RouteAltered {
     Endpoint table;
     Route route;
@@ -91,13 +90,13 @@ struct RouteDropped {
     Endpoint table;
     std::string route;
 };
-/// Whoever got the message acknowledges it.
+/// A recipient of the message acknowledges it.
 struct Acknowledge {
     std::string message;
-    /// Nothing: the one that was reached first.
+    /// Defaults to the first recipient.
     std::optional<Endpoint> by = std::nullopt;
 };
-/// The dialog of the request for a route to `service` ends.
+/// Ends the dialog that requests a route to `service`.
 struct RequestEnded {
     InstanceNumber instance = 0;
     ServiceName service;
@@ -111,24 +110,23 @@ struct LinkReach {
     InstanceNumber other = 0;
     Reach reach = Reach::down;
 };
-/// Whoever becomes the principal of a database has it from now on, and the others that have a copy are
-/// mirrors.
+/// A new principal takes over the database, and the other copies become mirrors.
 struct RoleChanged {
     InstanceNumber instance = 0;
     MirrorRole role = MirrorRole::none;
-    /// Nothing: all mirrored databases of the instance.
+    /// Defaults to all mirrored databases of the instance.
     std::optional<std::string> database = std::nullopt;
 };
 struct BrokerChanged {
     Endpoint database;
     Broker broker = Broker::disabled;
 };
-/// Restored with a new identifier: the conversations of the database end.
+/// The database is restored with a new identifier, which ends its conversations.
 struct IdentifierChanged {
     Endpoint database;
     BrokerIdentifier identifier;
 };
-/// Detached here and attached there, with its identifier, its routes and its conversations.
+/// The database is detached and attached at `to`. It keeps its identifier, routes and conversations.
 struct DatabaseMoved {
     Endpoint database;
     InstanceNumber to = 0;
@@ -143,7 +141,7 @@ struct Event {
     EventKind kind;
 };
 
-/// Whether the event changes the network, and not only what is on its way in it.
+/// Whether the event changes the network itself, rather than the messages and requests in it.
 constexpr bool changes_network(EventKind const& event) {
     return !std::holds_alternative<SendMessage>(event) && !std::holds_alternative<Advance>(event) &&
            !std::holds_alternative<Acknowledge>(event) && !std::holds_alternative<RequestEnded>(event);

@@ -1,4 +1,4 @@
-// What happens to a network, for people.
+// Descriptions of timeline events for users.
 #pragma once
 
 #include <string>

@@ -20,12 +20,12 @@ std::optional<std::size_t> MessageIndex::event(std::string const& message) const
     if (found != events_.end() && !send(found->second).count) return found->second;
     auto const dash = message.rfind('-');
     if (dash == std::string::npos) return std::nullopt;
-    auto const counted = events_.find(message.substr(0, dash));
-    if (counted == events_.end() || !send(counted->second).count) return std::nullopt;
+    auto const batch = events_.find(message.substr(0, dash));
+    if (batch == events_.end() || !send(batch->second).count) return std::nullopt;
     auto const number = number_in(message);
-    bool const is_one = number >= 1 && number <= *send(counted->second).count &&
-                        message == fmt::format("{}-{}", counted->first, number);
-    return is_one ? std::optional(counted->second) : std::nullopt;
+    bool const is_in_batch = number >= 1 && number <= *send(batch->second).count &&
+                             message == fmt::format("{}-{}", batch->first, number);
+    return is_in_batch ? std::optional(batch->second) : std::nullopt;
 }
 
 }  // namespace ssbroute::delivery

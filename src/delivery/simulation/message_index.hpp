@@ -1,4 +1,4 @@
-// Which event of a timeline sends a message.
+// Finds the timeline event that sends a message.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@ class MessageIndex {
 public:
     explicit MessageIndex(Timeline const& timeline);
 
-    /// The place of the event; nothing if none sends the message.
+    /// The index of the event that sends the message, if any does.
     [[nodiscard]] std::optional<std::size_t> event(std::string const& message) const;
     [[nodiscard]] SendMessage const& send(std::size_t event) const {
         return std::get<SendMessage>(timeline_.events()[event].kind);
@@ -25,7 +25,7 @@ private:
     std::unordered_map<std::string, std::size_t> events_;
 };
 
-/// 17 of `m-17`, the message of an event that sends so many.
+/// The number of a message in a `send` event with a count: 17 for `m-17`.
 std::uint64_t number_in(std::string const& message);
 
 }  // namespace ssbroute::delivery

@@ -15,39 +15,40 @@ std::string after(std::int64_t seconds) {
 }  // namespace
 
 void MessageVerdicts::hear(Observation const& one) {
-    auto const [place, is_new] = places_.emplace(one.message, courses_.size());
-    if (is_new) courses_.push_back({one.message, messages_.event(one.message).value_or(0)});
-    auto& course = courses_[place->second];
+    auto const [place, is_new] = indexes_.emplace(one.message, progress_.size());
+    if (is_new) progress_.push_back({one.message, messages_.event(one.message).value_or(0)});
+    auto& progress = progress_[place->second];
     bool const is_without_route = !one.status || one.rules.contains(Rule::match_7);
-    Last last{one.kind, one.instance, shown_object(one), one.rules.contains(Rule::forward_1),
-              is_without_route ? std::string() : std::string(one.status->meaning)};
+    LastStep last{one.kind, one.instance, shown_object(one), one.rules.contains(Rule::forward_1),
+                  is_without_route ? std::string() : std::string(one.status->meaning)};
     if (one.part != Part::message) {
-        // That it comes again changes nothing once it has come.
-        bool const has_come = course.acknowledgement_last &&
-                              (course.acknowledgement_last->kind == ObservationKind::pin ||
-                               course.acknowledgement_last->kind == ObservationKind::acknowledge);
-        if (one.part == Part::acknowledgement && !has_come) course.acknowledgement_last = std::move(last);
+        // Once an acknowledgement has arrived, its later copies do not matter.
+        bool const has_arrived = progress.acknowledgement_last &&
+                                 (progress.acknowledgement_last->kind == ObservationKind::pin ||
+                                  progress.acknowledgement_last->kind == ObservationKind::acknowledge);
+        if (one.part == Part::acknowledgement && !has_arrived)
+            progress.acknowledgement_last = std::move(last);
         return;
     }
-    if (one.kind == ObservationKind::deliver && !course.delivered_at) course.delivered_at = one.at;
-    if (one.kind == ObservationKind::duplicate) ++course.again;
-    course.message_last = std::move(last);
+    if (one.kind == ObservationKind::deliver && !progress.delivered_at) progress.delivered_at = one.at;
+    if (one.kind == ObservationKind::duplicate) ++progress.duplicates;
+    progress.message_last = std::move(last);
 }
 
 std::vector<MessageVerdict> MessageVerdicts::all() const {
     std::vector<MessageVerdict> result;
-    result.reserve(courses_.size());
-    for (auto const& course : courses_)
-        result.push_back({course.message, words(course), course.delivered_at.has_value()});
+    result.reserve(progress_.size());
+    for (auto const& progress : progress_)
+        result.push_back({progress.message, words(progress), progress.delivered_at.has_value()});
     for (auto const& event : timeline_.events()) {
         auto const* send = std::get_if<SendMessage>(&event.kind);
-        bool const is_unheard = send != nullptr && !send->count && !places_.contains(send->message);
-        if (is_unheard && (!only_ || send->conversation == *only_)) result.push_back(unheard(*send));
+        bool const has_no_steps = send != nullptr && !send->count && !indexes_.contains(send->message);
+        if (has_no_steps && (!only_ || send->conversation == *only_)) result.push_back(without_steps(*send));
     }
     return result;
 }
 
-MessageVerdict MessageVerdicts::unheard(SendMessage const& send) const {
+MessageVerdict MessageVerdicts::without_steps(SendMessage const& send) const {
     auto const& conversation = timeline_.conversations()[send.conversation];
     if (send.sent_by == SentBy::target)
         return {send.message, "not sent: its sender has received no message of the conversation"};
@@ -55,25 +56,25 @@ MessageVerdict MessageVerdicts::unheard(SendMessage const& send) const {
                                       timeline_.instances()[conversation.initiator.instance].name)};
 }
 
-std::string MessageVerdicts::words(Course const& course) const {
-    if (!course.delivered_at) {
-        if (!course.message_last) return "not sent";
-        return why_not(course, *course.message_last, Part::message);
+std::string MessageVerdicts::words(Progress const& progress) const {
+    if (!progress.delivered_at) {
+        if (!progress.message_last) return "not sent";
+        return why_not(progress, *progress.message_last, Part::message);
     }
-    auto const sent_at = timeline_.events()[course.event].at;
-    auto text = "delivered " + after(course.delivered_at->unix_seconds() - sent_at.unix_seconds());
-    if (course.again == 0) return text;
-    text += ", arrived again " + times(course.again);
-    auto const& last = course.acknowledgement_last;
+    auto const sent_at = timeline_.events()[progress.event].at;
+    auto text = "delivered " + after(progress.delivered_at->unix_seconds() - sent_at.unix_seconds());
+    if (progress.duplicates == 0) return text;
+    text += ", arrived again " + times(progress.duplicates);
+    auto const& last = progress.acknowledgement_last;
     bool const is_lost =
         last && (last->kind == ObservationKind::drop || last->kind == ObservationKind::discard ||
                  last->kind == ObservationKind::unreachable || last->kind == ObservationKind::stray);
-    if (is_lost) text += ": its acknowledgement " + why_not(course, *last, Part::acknowledgement);
+    if (is_lost) text += ": its acknowledgement " + why_not(progress, *last, Part::acknowledgement);
     return text;
 }
 
-std::string MessageVerdicts::why_not(Course const& course, Last const& last, Part part) const {
-    auto const& send = messages_.send(course.event);
+std::string MessageVerdicts::why_not(Progress const& progress, LastStep const& last, Part part) const {
+    auto const& send = messages_.send(progress.event);
     auto const& conversation = timeline_.conversations()[send.conversation];
     bool const to_target = (send.sent_by == SentBy::initiator) == (part == Part::message);
     auto const& service = (to_target ? conversation.to_service_name : conversation.from_service_name).text();

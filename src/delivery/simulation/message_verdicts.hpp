@@ -1,4 +1,4 @@
-// What becomes of each message, in one line.
+// A one-line summary of each message's fate.
 #pragma once
 
 #include <optional>
@@ -20,42 +20,42 @@ struct MessageVerdict {
 
 class MessageVerdicts {
 public:
-    /// Of all conversations, or of one.
+    /// Covers all conversations, unless `only` selects one.
     explicit MessageVerdicts(Timeline const& timeline, std::optional<std::size_t> only = std::nullopt)
         : timeline_(timeline), messages_(timeline), only_(only) {}
 
     void hear(Observation const& one);
-    /// In the order in which they were heard of; then those that nothing was heard of.
+    /// The messages in the order of their first steps, followed by those without any step.
     [[nodiscard]] std::vector<MessageVerdict> all() const;
 
 private:
-    // What was heard last, without its rules.
-    struct Last {
+    // The parts of a step that a summary needs.
+    struct LastStep {
         ObservationKind kind;
         std::string instance;
         std::string object;
         bool may_not_forward = false;
-        /// What the transmission queue says, unless it is that no route matches.
+        /// The status in the transmission queue. Empty if no route matches.
         std::string status = {};
     };
-    struct Course {
+    struct Progress {
         std::string message;
         std::size_t event = 0;
         std::optional<UtcTime> delivered_at = std::nullopt;
-        std::size_t again = 0;
-        std::optional<Last> message_last = std::nullopt;
-        std::optional<Last> acknowledgement_last = std::nullopt;
+        std::size_t duplicates = 0;
+        std::optional<LastStep> message_last = std::nullopt;
+        std::optional<LastStep> acknowledgement_last = std::nullopt;
     };
 
-    [[nodiscard]] std::string words(Course const& course) const;
-    [[nodiscard]] std::string why_not(Course const& course, Last const& last, Part part) const;
-    [[nodiscard]] MessageVerdict unheard(SendMessage const& send) const;
+    [[nodiscard]] std::string words(Progress const& progress) const;
+    [[nodiscard]] std::string why_not(Progress const& progress, LastStep const& last, Part part) const;
+    [[nodiscard]] MessageVerdict without_steps(SendMessage const& send) const;
 
     Timeline const& timeline_;
     MessageIndex messages_;
     std::optional<std::size_t> only_;
-    std::vector<Course> courses_;
-    std::unordered_map<std::string, std::size_t> places_;
+    std::vector<Progress> progress_;
+    std::unordered_map<std::string, std::size_t> indexes_;
 };
 
 }  // namespace ssbroute::delivery

@@ -43,7 +43,7 @@ void Moment::launch(Flight flight) {
 
 void Moment::wait(UtcTime until, WaitingFor what, Flight flight) {
     auto& one = message(flight);
-    // A message that its sender puts aside before it was ever on its way counts from here.
+    // A message that is queued before its first attempt has not been counted as a copy yet.
     if (one.copies == 0) ++one.copies;
     WaitingKey const key(until, state.waited++);
     if (what == WaitingFor::acknowledgement) one.kept = key;
@@ -58,7 +58,7 @@ void Moment::release(MessageNumber number) {
 void Moment::forget_if_done(MessageNumber number) {
     auto const place = state.messages.find(number);
     auto& one = place->second;
-    // What the sender keeps for sending again is not needed any more.
+    // The sender no longer needs its copy of an acknowledged message.
     if (one.acknowledged && one.kept && state.waiting.erase(*one.kept) == 1) --one.copies;
     if (one.acknowledged) one.kept.reset();
     bool const may_be_acknowledged = !one.received_by.empty() && timeline.is_acknowledged_by_event(one.id);
@@ -72,30 +72,30 @@ void Moment::forget(MessageNumber number) {
     auto const found = state.conversations.find(gone.conversation);
     if (found == state.conversations.end()) return;
     std::vector<std::pair<DatabaseNumber, Sender>> waiting;
-    for (auto& [way, received] : found->second.received) {
-        if (way.second != sender_of(gone)) continue;
-        if (!received.has_ended() && !received.has(gone.number)) waiting.push_back(way);
+    for (auto& [stream, received] : found->second.received) {
+        if (stream.second != sender_of(gone)) continue;
+        if (!received.has_ended() && !received.has(gone.number)) waiting.push_back(stream);
         received.forget(gone.number);
     }
-    for (auto const& way : waiting) stop_waiting_for_what_is_gone(gone.conversation, way);
+    for (auto const& stream : waiting) end_stream_if_blocked(gone.conversation, stream);
 }
 
-void Moment::stop_waiting_for_what_is_gone(std::size_t number, std::pair<DatabaseNumber, Sender> const& way) {
+void Moment::end_stream_if_blocked(std::size_t number, std::pair<DatabaseNumber, Sender> const& stream) {
     auto& one = conversation(number);
-    auto& received = one.received.at(way);
-    std::set<std::uint64_t> here;
-    bool is_next_there = false;
+    auto& received = one.received.at(stream);
+    std::set<std::uint64_t> still_live;
+    bool is_next_live = false;
     for (auto const& [message_number, message] : state.messages) {
-        if (message.conversation != number || sender_of(message) != way.second) continue;
-        if (received.has(message.number)) here.insert(message.number);
-        is_next_there = is_next_there || message.number == received.next();
+        if (message.conversation != number || sender_of(message) != stream.second) continue;
+        if (received.has(message.number)) still_live.insert(message.number);
+        is_next_live = is_next_live || message.number == received.next();
     }
-    bool const is_next_sent = received.next() < one.sent[way.second];
-    if (received.has_ended() || is_next_there || !is_next_sent) return;
-    received.end(std::move(here));
+    bool const is_next_sent = received.next() < one.sent[stream.second];
+    if (received.has_ended() || is_next_live || !is_next_sent) return;
+    received.end(std::move(still_live));
     std::vector<MessageNumber> held;
-    auto place = one.held.lower_bound({way, 0});
-    for (; place != one.held.end() && place->first.first == way; place = one.held.erase(place))
+    auto place = one.held.lower_bound({stream, 0});
+    for (; place != one.held.end() && place->first.first == stream; place = one.held.erase(place))
         held.push_back(place->second);
     for (auto const one_held : held) release(one_held);
 }
@@ -106,10 +106,10 @@ void Moment::follow_database(Flight& flight) const {
 
 Observation& Moment::tell(Flight const& flight, ObservationKind kind, std::string object,
                           std::string spelled) {
-    told_.push_back({state.now, timeline.instances()[flight.at].name, message(flight).id, flight.part, kind,
-                     std::move(object), std::move(spelled), decided.table, decided.rules, rules_over_time_});
-    told_.back().events = state.events;
-    return told_.back();
+    steps_.push_back({state.now, timeline.instances()[flight.at].name, message(flight).id, flight.part, kind,
+                      std::move(object), std::move(spelled), decided.table, decided.rules, rules_over_time_});
+    steps_.back().events = state.events;
+    return steps_.back();
 }
 
 Observation& Moment::tell(Flight const& flight, ObservationKind kind,
@@ -117,17 +117,17 @@ Observation& Moment::tell(Flight const& flight, ObservationKind kind,
     return identifier ? tell(flight, kind, identifier->canonical(), identifier->text()) : tell(flight, kind);
 }
 
-void Moment::leave_out_what_was_told(Flight& flight) {
-    std::string now_told;
-    for (auto const& observation : told_)
-        now_told += fmt::format("{} {};", entry(observation.kind).word, observation.object);
-    if (now_told == flight.last_told) told_.clear();
-    flight.last_told = std::move(now_told);
+void Moment::omit_repeated_steps(Flight& flight) {
+    std::string summary;
+    for (auto const& observation : steps_)
+        summary += fmt::format("{} {};", entry(observation.kind).word, observation.object);
+    if (summary == flight.previous_attempt) steps_.clear();
+    flight.previous_attempt = std::move(summary);
 }
 
 History Moment::take() {
-    for (auto& observation : told_) observation.rules_over_time |= rules_over_time_;
-    return std::exchange(told_, {});
+    for (auto& observation : steps_) observation.rules_over_time |= rules_over_time_;
+    return std::exchange(steps_, {});
 }
 
 }  // namespace ssbroute::delivery

@@ -1,4 +1,4 @@
-// A network at one moment, for the steps that it takes: what it is like, what is on its way, what is told.
+// The context of one simulation step: the network, the copies in transit, and the history that it records.
 #pragma once
 
 #include <functional>
@@ -15,7 +15,7 @@
 
 namespace ssbroute::delivery {
 
-/// Hears what happens.
+/// Receives each step of the history.
 using Listener = std::function<void(Observation const&)>;
 
 /// Whether delays are explained by the status that the transmission queue shows.
@@ -27,7 +27,7 @@ public:
            Arbiter& by_arbiter)
         : timeline(of_timeline), profile(with_profile), state(in_state), arbiter(by_arbiter) {}
 
-    // What the network is like.
+    // The state of the network.
     [[nodiscard]] Configuration const& configuration() const { return timeline.after(state.events); }
     [[nodiscard]] Parameters const& parameters() const { return timeline.parameters(); }
     [[nodiscard]] std::optional<BrokerIdentifier> const& identifier_of(Participant const& one) const;
@@ -37,20 +37,19 @@ public:
         return conversation(message(flight).conversation);
     }
     [[nodiscard]] std::optional<UtcTime> lives_until(std::size_t number);
-    /// Its sender has nothing left to do: it is acknowledged, or the sender's part of the conversation is
-    /// over.
+    /// Whether the message is acknowledged, or the conversation has ended for its sender.
     [[nodiscard]] bool is_over(MessageState const& message);
 
-    // What is on its way. A message is forgotten once nobody has to do with it any more.
+    // Copies in transit. They are reference counted, and a message is forgotten after its last copy.
     void launch(Flight flight);
     void wait(UtcTime until, WaitingFor what, Flight flight);
     void release(MessageNumber number);
-    /// The messages of a side that the receiver has, or will not get any more: what it waits for never comes.
-    void stop_waiting_for_what_is_gone(std::size_t number, std::pair<DatabaseNumber, Sender> const& way);
-    /// The flight is where its database is now.
+    /// Ends the stream if the next message in its sequence was lost for good, and releases the held messages.
+    void end_stream_if_blocked(std::size_t number, std::pair<DatabaseNumber, Sender> const& stream);
+    /// Moves an outgoing flight to the instance that now hosts its database.
     void follow_database(Flight& flight) const;
 
-    // What is told.
+    // Recording the history. `tell` adds a step, and `passes` notes a rule that was applied.
     Observation& tell(Flight const& flight, ObservationKind kind, std::string object = {},
                       std::string spelled = {});
     Observation& tell(Flight const& flight, ObservationKind kind, Address const& address) {
@@ -59,9 +58,9 @@ public:
     Observation& tell(Flight const& flight, ObservationKind kind,
                       std::optional<BrokerIdentifier> const& identifier);
     void passes(RuleOverTime rule) { rules_over_time_.insert(rule); }
-    /// Trying again what was tried is told when something else comes of it.
-    void leave_out_what_was_told(Flight& flight);
-    /// Everything that was told.
+    /// Discards the recorded steps if they only repeat the flight's previous attempt.
+    void omit_repeated_steps(Flight& flight);
+    /// Removes and returns the recorded steps.
     [[nodiscard]] History take();
 
     Timeline const& timeline;
@@ -76,10 +75,11 @@ private:
     void forget(MessageNumber number);
 
     RuleOverTimeSet rules_over_time_;
-    History told_;
+    History steps_;
 };
 
-/// A message of its sender, not one that was forwarded, an acknowledgement or an error.
+/// Whether this is the sender's own copy of a message, rather than a forwarded copy, an acknowledgement or an
+/// error.
 inline bool is_outgoing_message(Flight const& flight) {
     return flight.origin && flight.part == Part::message;
 }

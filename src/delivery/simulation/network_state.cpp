@@ -21,7 +21,7 @@ std::string key_of(Flight const& flight) {
                        flight.at, key_of(flight.origin), key_of(flight.to_broker_instance),
                        flight.forwarded.count(), key_of(flight.acknowledged_by),
                        key_of(flight.acknowledged_as), static_cast<int>(flight.occasion), flight.tries,
-                       flight.last_told);
+                       flight.previous_attempt);
 }
 
 std::string key_of(ConversationState const& one) {
@@ -34,8 +34,8 @@ std::string key_of(ConversationState const& one) {
     for (auto const& [sender, delay] : one.delays)
         if (delay.until()) text += fmt::format("{} {};", key_of(sender), delay.until()->text());
     for (auto const& [sender, number] : one.sent) text += fmt::format("{} {};", key_of(sender), number);
-    for (auto const& [way, received] : one.received) {
-        text += fmt::format("{}<{} {}{}", way.first, key_of(way.second), received.next(),
+    for (auto const& [stream, received] : one.received) {
+        text += fmt::format("{}<{} {}{}", stream.first, key_of(stream.second), received.next(),
                             received.has_ended() ? "!" : "");
         for (auto const number : received.others()) text += fmt::format(" {}", number);
     }

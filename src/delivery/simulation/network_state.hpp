@@ -1,4 +1,4 @@
-// All that matters for what can follow in a network.
+// The simulator's state, which determines everything that can happen next.
 #pragma once
 
 #include <array>
@@ -26,58 +26,58 @@ namespace ssbroute::delivery {
 
 using MessageNumber = std::uint64_t;
 
-/// One side of a conversation: its database, and the instance where that was last.
+/// One side of a conversation: its database, and the instance that last hosted it.
 struct Participant {
     DatabaseNumber database = 0;
     InstanceNumber at = 0;
 };
 
-/// Something on its way, at an instance that has to decide about it.
+/// A copy of a message, acknowledgement or error that an instance has to route.
 struct Flight {
     MessageNumber message = 0;
     Part part = Part::message;
-    /// If it is of a database it moves with that.
+    /// The current instance. An outgoing copy moves with its database.
     InstanceNumber at = 0;
-    /// Of which database it is sent; nothing: it has arrived from outside.
+    /// The sending database. Nothing for a copy that arrived from another instance.
     std::optional<DatabaseNumber> origin = std::nullopt;
     std::optional<BrokerIdentifier> to_broker_instance = std::nullopt;
     ForwardingCount forwarded = {};
-    /// Of an acknowledgement: who sent it, and its identifier.
+    /// For an acknowledgement, the database that sent it and that database's identifier.
     std::optional<DatabaseNumber> acknowledged_by = std::nullopt;
     std::optional<BrokerIdentifier> acknowledged_as = std::nullopt;
     Occasion occasion = Occasion::sent;
-    /// How often it was tried: each wait for the next try is longer.
+    /// The number of attempts so far, which determines the retry interval.
     std::size_t tries = 0;
-    /// What was told of the last try.
-    std::string last_told = {};
+    /// A summary of the previous attempt's steps.
+    std::string previous_attempt = {};
 };
 
-/// What is done when its time has come.
+/// The purpose of a timer.
 enum class WaitingFor : std::uint8_t { matching, sending, acknowledgement, lifetime };
 struct Waiting {
     WaitingFor what;
     Flight flight;
     std::size_t conversation = 0;
 };
-/// When, and which of those that wait until then.
+/// The due time, and a serial number that orders timers with the same due time.
 using WaitingKey = std::pair<UtcTime, std::uint64_t>;
 
-/// A message that somebody still has to do with.
+/// A message that still has a copy somewhere, or that an event may still acknowledge.
 struct MessageState {
     std::string id;
     std::size_t conversation = 0;
     SentBy sent_by = SentBy::initiator;
     Participant from = {};
-    /// Its sequence number among what this side has sent in the conversation.
+    /// Its sequence number among this side's messages in the conversation.
     std::uint64_t number = 0;
     std::vector<Participant> received_by = {};
     std::size_t copies = 0;
     bool acknowledged = false;
-    /// What its sender keeps for sending again.
+    /// The sender's resend timer.
     std::optional<WaitingKey> kept = std::nullopt;
 };
 
-/// Who sends: the initiator, or the target that has this database.
+/// A sending side: the initiator, or the target in this database.
 using Sender = std::pair<SentBy, DatabaseNumber>;
 
 struct ConversationState {
@@ -86,34 +86,34 @@ struct ConversationState {
     std::optional<UtcTime> begun_at = std::nullopt;
     ConversationIdentifier identifier = {};
     std::vector<Participant> targets = {};
-    /// Their part of the conversation is over, and does not begin again.
+    /// Targets that were refused. They cannot rejoin the conversation.
     std::vector<DatabaseNumber> refused = {};
     std::map<Sender, ConversationDelay> delays = {};
     std::map<Sender, std::uint64_t> sent = {};
-    /// By who has received and who has sent.
+    /// Keyed by stream: the receiving database and the sender.
     std::map<std::pair<DatabaseNumber, Sender>, ReceivedMessages> received = {};
-    /// The messages that are held back, by their sequence numbers.
+    /// Held messages, by stream and sequence number.
     std::map<std::pair<std::pair<DatabaseNumber, Sender>, std::uint64_t>, MessageNumber> held = {};
     bool ended = false;
 };
 
 struct NetworkState {
     UtcTime now;
-    std::size_t events = 0;      // that have happened
-    std::uint64_t repeated = 0;  // of the event that comes next
+    std::size_t events = 0;      // the number of events applied
+    std::uint64_t repeated = 0;  // the messages already sent by the next event, if it has a count
     std::deque<Flight> flights = {};
     std::map<WaitingKey, Waiting> waiting = {};
     std::uint64_t waited = 0;
     std::map<MessageNumber, MessageState> messages = {};
     MessageNumber sent = 0;
-    /// Those that something was sent in.
+    /// Only the conversations that have begun.
     std::map<std::size_t, ConversationState> conversations = {};
     /// By instance, table and route.
     std::map<std::tuple<InstanceNumber, DatabaseNumber, std::string>, Mirroring> mirrored = {};
     std::map<InstanceNumber, RouteRequests> requests = {};
 };
 
-/// A text that states share exactly when nothing that can follow tells them apart.
+/// A key that is equal for two states exactly when they have the same possible futures.
 std::string key_of(NetworkState const& state);
 
 }  // namespace ssbroute::delivery

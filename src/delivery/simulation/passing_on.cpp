@@ -11,7 +11,7 @@ namespace {
 // FORWARD-2. If message forwarding is enabled, an incoming message whose chosen address is not LOCAL is
 // forwarded to that address.
 //
-// It goes on with its count.
+// Increments the forward count. Returns false if the copy goes no further.
 bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded) {
     now.passes(RuleOverTime::forward_2);
     auto const until = now.lives_until(now.message(flight).conversation);
@@ -28,7 +28,7 @@ bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded
     return false;
 }
 
-// What gets to the instance that answers at `address`.
+// A copy that leaves for the instance at `address`.
 struct Departure {
     ObservationKind kind{};
     Address const& address;
@@ -46,14 +46,14 @@ void depart(Moment& now, Flight const& flight, Departure const& departure) {
     now.launch(std::move(arriving));
 }
 
-// The word for what was heard of an instance that was asked, or that was to get a message.
-ObservationKind told_of(MirrorEventKind heard, MirrorActionKind action) {
-    if (heard == MirrorEventKind::claims) return ObservationKind::claims;
-    if (heard == MirrorEventKind::denies) return ObservationKind::denies;
+// The step that records a partner's response to a query or to an attempt to send.
+ObservationKind step_kind_for(MirrorEventKind response, MirrorActionKind action) {
+    if (response == MirrorEventKind::claims) return ObservationKind::claims;
+    if (response == MirrorEventKind::denies) return ObservationKind::denies;
     return action == MirrorActionKind::ask ? ObservationKind::no_answer : ObservationKind::unreachable;
 }
 
-// One attempt on a mirrored route: what is to be sent, and which partners have been tried.
+// One attempt on a mirrored route: the copy to send, and the partners tried so far.
 struct MirroredAttempt {
     Mirroring& pair;
     ObservationKind kind = {};
@@ -63,7 +63,7 @@ struct MirroredAttempt {
     std::array<bool, 2> tried = {false, false};
 };
 
-// Who was not asked yet is asked first; where a message may be sent to both, either gets it.
+// Queries come first. If both partners may receive the message, the arbiter picks one.
 std::optional<MirrorAction> next_action(Moment& now, MirroredAttempt const& attempt) {
     std::vector<MirrorAction> to_send;
     for (auto const& action : attempt.pair.permitted(now.profile)) {
@@ -77,45 +77,45 @@ std::optional<MirrorAction> next_action(Moment& now, MirroredAttempt const& atte
 }
 
 // One query, or one attempt to send. True if the partner accepted the message.
-bool try_partner(Moment& now, Flight const& flight, MirroredAttempt& wanted, MirrorAction const& action) {
-    auto& pair = wanted.pair;
-    auto const happens_to_pair = [&](MirrorEventKind event) {
+bool try_partner(Moment& now, Flight const& flight, MirroredAttempt& attempt, MirrorAction const& action) {
+    auto& pair = attempt.pair;
+    auto const update_pair = [&](MirrorEventKind event) {
         if (auto const rule = pair.happens({event, action.side}, now.profile)) now.passes(*rule);
     };
     auto const place = static_cast<std::size_t>(action.side);
-    auto const& address = wanted.addresses[place];
-    wanted.tried[place] = true;
+    auto const& address = attempt.addresses[place];
+    attempt.tried[place] = true;
     now.passes(action.rule);
 
     auto const there = now.configuration().reached(flight.at, address);
-    auto heard = MirrorEventKind::unreachable;
+    auto response = MirrorEventKind::unreachable;
     if (there)
-        heard = now.configuration().claims(*there, now.decided.identifier, now.decided.service)
-                    ? MirrorEventKind::claims
-                    : MirrorEventKind::denies;
-    // By the reading role-given-up the last principal gets the message, whatever it says.
-    bool const whatever_it_says = pair.phase() == Mirroring::Phase::retrying &&
-                                  now.profile.answer<RoleGivenUp>() == RoleGivenUp::last_principal;
-    bool const is_taken = action.kind == MirrorActionKind::send && there &&
-                          (heard == MirrorEventKind::claims || whatever_it_says);
-    if (is_taken) {
-        happens_to_pair(MirrorEventKind::delivered);
-        depart(now, flight, {wanted.kind, address, *there, wanted.forwarded, wanted.identifier});
+        response = now.configuration().claims(*there, now.decided.identifier, now.decided.service)
+                       ? MirrorEventKind::claims
+                       : MirrorEventKind::denies;
+    // Under role-given-up=last-principal, the last principal gets the message even if it denies the role.
+    bool const ignores_denial = pair.phase() == Mirroring::Phase::retrying &&
+                                now.profile.answer<RoleGivenUp>() == RoleGivenUp::last_principal;
+    bool const is_accepted = action.kind == MirrorActionKind::send && there &&
+                             (response == MirrorEventKind::claims || ignores_denial);
+    if (is_accepted) {
+        update_pair(MirrorEventKind::delivered);
+        depart(now, flight, {attempt.kind, address, *there, attempt.forwarded, attempt.identifier});
         return true;
     }
-    now.tell(flight, told_of(heard, action.kind), address);
-    happens_to_pair(heard);
+    now.tell(flight, step_kind_for(response, action.kind), address);
+    update_pair(response);
     return false;
 }
 
 void pass_on_to_principal(Moment& now, Flight flight, MirroredAttempt attempt) {
     while (auto const action = next_action(now, attempt)) {
         if (!try_partner(now, flight, attempt, *action)) continue;
-        keep_for_sending_again(now, std::move(flight));
+        schedule_resend(now, std::move(flight));
         return;
     }
-    now.leave_out_what_was_told(flight);
-    try_again(now, std::move(flight));
+    now.omit_repeated_steps(flight);
+    schedule_retry(now, std::move(flight));
 }
 
 }  // namespace
@@ -139,26 +139,26 @@ void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& ad
     }
     if (auto const there = now.configuration().reached(flight.at, address)) {
         depart(now, flight, {kind, address, *there, forwarded, identifier});
-        keep_for_sending_again(now, std::move(flight));
+        schedule_resend(now, std::move(flight));
         return;
     }
     now.tell(flight, ObservationKind::unreachable, address).status =
         TransmissionStatus{9753, "the target broker cannot be reached"};
-    now.leave_out_what_was_told(flight);
-    try_again(now, std::move(flight));
+    now.omit_repeated_steps(flight);
+    schedule_retry(now, std::move(flight));
 }
 
-void keep_for_sending_again(Moment& now, Flight flight) {
+void schedule_resend(Moment& now, Flight flight) {
     if (!is_outgoing_message(flight) || now.parameters().resend_after.empty()) {
         now.release(flight.message);
         return;
     }
-    flight.last_told.clear();
+    flight.previous_attempt.clear();
     auto const seconds = now.parameters().wait_after(flight.tries++);
     now.wait(now.state.now.after_seconds(seconds), WaitingFor::acknowledgement, std::move(flight));
 }
 
-void try_again(Moment& now, Flight flight) {
+void schedule_retry(Moment& now, Flight flight) {
     if (flight.part != Part::message) {
         now.release(flight.message);
         return;

@@ -1,4 +1,4 @@
-// How what is sent or forwarded gets to the next instance, or does not.
+// Transmission to the next instance, with retries and resends.
 #pragma once
 
 #include <optional>
@@ -8,14 +8,14 @@
 
 namespace ssbroute::delivery {
 
-/// `flight` is to go to `address`; with a mirror address, to whichever of the two is the principal.
+/// Transmits `flight` to `address`. On a mirrored route, it goes to the partner that is the principal.
 void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& address,
              std::optional<Address> const& mirror);
 
-/// The message has left: its sender keeps it until it is acknowledged; a forwarder keeps nothing.
-void keep_for_sending_again(Moment& now, Flight flight);
-/// What cannot be passed on now is tried again: by its sender out of the transmission queue, by a forwarder
-/// out of its memory. Only messages are kept.
-void try_again(Moment& now, Flight flight);
+/// After a transmission, the sender keeps its message until it is acknowledged. A forwarder keeps nothing.
+void schedule_resend(Moment& now, Flight flight);
+/// Schedules a retry after a failed attempt. The sender holds a message in its transmission queue, and a
+/// forwarder holds it in memory. Acknowledgements and errors are not retried.
+void schedule_retry(Moment& now, Flight flight);
 
 }  // namespace ssbroute::delivery

@@ -1,4 +1,4 @@
-// Every way of a decision, one after the other.
+// Enumerates the execution paths of a decision.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 
 namespace ssbroute::delivery {
 
-/// Answers readings by the profile, and picks along a path that is moved on to the next.
+/// Answers readings from the profile, and replays one combination of picks in each run.
 class PathArbiter final : public Arbiter {
 public:
     explicit PathArbiter(ProfileOverTime const& profile) : profile_(profile) {}
@@ -22,7 +22,7 @@ public:
     }
     AnswerNumber answer(Reading reading) override { return profile_.answer(reading); }
 
-    /// The next path; false if this was the last one.
+    /// Advances to the next combination of picks. Returns false after the last one.
     bool move_on() {
         asked_ = 0;
         while (!path_.empty()) {

@@ -23,7 +23,7 @@ class Links {
 public:
     explicit Links(Timeline const& timeline) : configuration_(timeline.after(timeline.events().size())) {
         for (InstanceNumber i = 0; i < timeline.instances().size(); ++i)
-            places_.emplace(timeline.instances()[i].name, i);
+            instance_numbers_.emplace(timeline.instances()[i].name, i);
     }
 
     [[nodiscard]] std::set<Link> of(RouteTrace const& trace) const {
@@ -31,41 +31,41 @@ public:
         for (auto const* leg : {&trace.message, &trace.acknowledgement, &trace.reply})
             for (auto const& hop : leg->hops) {
                 if (hop.kind != ObservationKind::send && hop.kind != ObservationKind::forward) continue;
-                auto const from = places_.at(hop.instance);
+                auto const from = instance_numbers_.at(hop.instance);
                 auto const to = configuration_.reached(from, Address(hop.object));
                 if (to && *to != from) links.insert(std::minmax(from, *to));
             }
         return links;
     }
 
-    // Where a forwarder holds a message that it cannot pass on.
+    // The forwarder that holds a message that it cannot pass on, if any.
     [[nodiscard]] std::optional<InstanceNumber> holder(RouteTrace const& trace) const {
         for (auto const* leg : {&trace.message, &trace.reply}) {
             if (leg->arrival != Arrival::waiting || leg->hops.front().instance == leg->hops.back().instance)
                 continue;
-            return places_.at(leg->hops.back().instance);
+            return instance_numbers_.at(leg->hops.back().instance);
         }
         return std::nullopt;
     }
 
 private:
     Configuration const& configuration_;
-    std::map<std::string, InstanceNumber> places_;
+    std::map<std::string, InstanceNumber> instance_numbers_;
 };
 
-// Those that differ only in id and lifetime take the same way.
-std::vector<std::vector<std::size_t>> alike_conversations(Timeline const& timeline) {
-    std::map<std::tuple<Endpoint, ServiceName, ServiceName, std::string>, std::vector<std::size_t>> alike;
+// Groups conversations that differ only in id and lifetime, because they take the same paths.
+std::vector<std::vector<std::size_t>> equivalent_conversations(Timeline const& timeline) {
+    std::map<std::tuple<Endpoint, ServiceName, ServiceName, std::string>, std::vector<std::size_t>> group;
     auto const& conversations = timeline.conversations();
     for (std::size_t i = 0; i < conversations.size(); ++i) {
         auto const& one = conversations[i];
-        alike[{one.initiator, one.from_service_name, one.to_service_name,
+        group[{one.initiator, one.from_service_name, one.to_service_name,
                one.to_broker_instance ? one.to_broker_instance->canonical() : ""}]
             .push_back(i);
     }
     std::vector<std::vector<std::size_t>> result;
-    result.reserve(alike.size());
-    for (auto& [what, places] : alike) result.push_back(std::move(places));
+    result.reserve(group.size());
+    for (auto& [what, places] : group) result.push_back(std::move(places));
     return result;
 }
 
@@ -74,8 +74,8 @@ std::vector<std::vector<std::size_t>> alike_conversations(Timeline const& timeli
 std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile) {
     Links const links(timeline);
     std::map<Link, std::vector<StoppedConversation>> stopped;
-    for (auto const& alike : alike_conversations(timeline)) {
-        auto const& conversation = timeline.conversations()[alike.front()];
+    for (auto const& group : equivalent_conversations(timeline)) {
+        auto const& conversation = timeline.conversations()[group.front()];
         auto const now = trace_route(timeline, conversation, at, profile);
         if (!now || !std::all_of(now->traces.begin(), now->traces.end(), arrives)) continue;
         std::set<Link> used;
@@ -87,7 +87,7 @@ std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, Pro
             if (!then) continue;
             auto const lost = std::find_if_not(then->traces.begin(), then->traces.end(), arrives);
             if (lost == then->traces.end()) continue;
-            for (auto const one : alike) list.push_back({one, links.holder(*lost)});
+            for (auto const one : group) list.push_back({one, links.holder(*lost)});
         }
     }
     std::vector<LinkFailure> result;

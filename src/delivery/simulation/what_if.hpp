@@ -1,4 +1,4 @@
-// What the failure of a link costs.
+// Finds the conversations that each link failure would stop.
 #pragma once
 
 #include <cstddef>
@@ -11,12 +11,11 @@
 
 namespace ssbroute::delivery {
 
-/// A conversation that a link's failure stops: on some permitted way a message, its acknowledgement or the
-/// reply does not arrive any more.
+/// A conversation whose message, acknowledgement or reply no longer arrives on some permitted path.
 struct StoppedConversation {
     std::size_t conversation = 0;
-    /// A forwarder that holds a copy of the message in its memory, and loses it if it stops; nothing: none
-    /// does. The sender has the message until it is acknowledged.
+    /// The forwarder, if any, that holds a copy in memory and would lose it in a restart. The sender keeps
+    /// its own copy until the message is acknowledged.
     std::optional<InstanceNumber> held_by = std::nullopt;
 };
 struct LinkFailure {
@@ -25,7 +24,7 @@ struct LinkFailure {
     std::vector<StoppedConversation> stopped = {};
 };
 
-/// For each link that conversations use, in the network as it is at `at`.
+/// One entry for each link that a conversation uses at time `at`.
 std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile);
 
 }  // namespace ssbroute::delivery

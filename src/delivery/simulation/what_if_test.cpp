@@ -15,7 +15,7 @@ using namespace ssbroute::delivery;
 using namespace ssbroute::test;
 using testing::ElementsAre;
 
-// From here by the middle to there and back; straight to the bank.
+// `here` reaches `there` through the forwarder `middle`, and reaches `bank` directly.
 TimelineParts network() {
     TimelineParts parts{start};
     auto const by_middle = [](std::string name, std::string service) {
@@ -49,18 +49,14 @@ std::vector<std::string> failures(TimelineParts parts) {
     return lines;
 }
 
-TEST(WhatIfTest, EachLinkThatIsUsedStopsItsConversations) {
-    // The middle holds a copy of what it cannot pass on.
+TEST(WhatIfTest, ALinkFailureStopsTheConversationsThatUseTheLink) {
+    // The forwarder holds the message that it cannot pass on.
     EXPECT_THAT(failures(network()), ElementsAre("0-1: 0", "0-3: 1", "1-2: 0@1"));
 }
 
-TEST(WhatIfTest, AnotherWayKeepsAConversationGoing) {
+TEST(WhatIfTest, OmitsLinksThatNoConversationUses) {
     auto parts = network();
-    auto setup = instance(
-        "other", {target(guid_1).routing_by({route("Back").to("Orders").at("TCP://here.example:4022")})});
-    setup.role = MirrorRole::mirror;
     parts.conversations.pop_back();
-    // Only what cannot be reached itself stops.
     parts.events = {{start, LinkReach{0, 3, Reach::down}}};
     EXPECT_THAT(failures(parts), ElementsAre("0-1: 0", "1-2: 0@1"));
 }

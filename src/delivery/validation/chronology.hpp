@@ -53,7 +53,7 @@ struct Incarnation {
     friend auto operator<=>(Incarnation const&, Incarnation const&) = default;
 };
 
-/// What the timeline alone says about a conversation.
+/// The facts about a conversation that follow from the timeline alone.
 struct Dialog {
     Incarnation initiator = {};
     std::optional<BrokerIdentifier> initiator_identifier = std::nullopt;
@@ -82,8 +82,8 @@ public:
     [[nodiscard]] UtcTime time_of(std::size_t event) const { return timeline_.events()[event].at; }
     /// The network after all events up to and including `at`.
     [[nodiscard]] View view_at(UtcTime at) const;
-    /// Every state of the network that a step at `at` may have seen, if `floor` events had certainly
-    /// happened.
+    /// Every state of the network that a step at `at` may have seen. The first `floor` events are known to
+    /// precede the step.
     [[nodiscard]] std::vector<View> views(UtcTime at, std::size_t floor) const;
     [[nodiscard]] std::vector<Phase> const& phases() const { return phases_; }
     /// Equal for two times if no route expires at either or between them.
@@ -101,7 +101,7 @@ public:
     [[nodiscard]] bool may_be_down(InstanceNumber instance, UtcTime from, UtcTime to) const {
         return next_outage(instance, earliest(from)).down <= latest(to);
     }
-    /// Where the database is. Two partners that both are the principal each have it.
+    /// The instances that host the database. There are two if both partners are the principal.
     [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber database, View view) const;
     [[nodiscard]] Incarnation incarnation(DatabaseNumber database, View view) const;
     [[nodiscard]] UtcTime end_of(Incarnation incarnation) const;

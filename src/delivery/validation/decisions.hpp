@@ -1,4 +1,4 @@
-// Asks the routing process for every permitted way of a decision.
+// Enumerates and caches the permitted results of routing decisions.
 #pragma once
 
 #include <cstddef>
@@ -37,11 +37,12 @@ struct Question {
     }
 };
 
+/// One permitted result of a decision.
 struct Way {
     Outcome outcome;
     Decided decided;
-    /// On a mirrored route whose identifier no mirrored database has, a partner may answer for the database
-    /// with the service. This way stands for that answer.
+    /// If no mirrored database has the identifier of a mirrored route, a partner may report the role of the
+    /// database that has the service instead. True if this result assumes that it does.
     bool queries_by_service = false;
 };
 
@@ -50,11 +51,11 @@ struct NextInstance {
     Address address;
     /// Nothing if the address is not reachable.
     std::optional<InstanceNumber> instance;
-    /// It is reachable and, if it is a partner of a mirrored route, the principal.
+    /// True if the address is reachable and, on a mirrored route, belongs to the principal.
     bool accepts = false;
 };
 
-/// A time in which every attempt moves a copy on, while the copy stays at one instance.
+/// A period in which every attempt makes progress, and the copy's location does not change.
 struct OpenPeriod {
     UtcTime begin;
     UtcTime end;
@@ -70,12 +71,12 @@ public:
     [[nodiscard]] Question question(std::size_t conversation, SentBy sent_by,
                                     std::optional<DatabaseNumber> origin, InstanceNumber at) const;
     [[nodiscard]] InstanceNumber location(Question const& question, View view) const;
-    /// The permitted ways. There are none while the instance is down.
+    /// The permitted results. There are none while the instance is down.
     std::shared_ptr<std::vector<Way> const> ways(Question const& question, View view);
     /// One entry for a plain route, two for a mirrored route, and none if the way does not leave `from`.
     [[nodiscard]] std::vector<NextInstance> next_instances(Way const& way, InstanceNumber from,
                                                            View view) const;
-    /// Whether an attempt is certain to leave for one of them.
+    /// Whether an attempt is certain to reach one of these instances.
     [[nodiscard]] bool is_passable(std::vector<NextInstance> const& next) const;
     /// The identifier that a message has at the next instance.
     [[nodiscard]] std::optional<BrokerIdentifier> carried(std::optional<BrokerIdentifier> const& identifier,
@@ -86,7 +87,8 @@ public:
 
     /// Whether every way sends, delivers or drops the copy, or requests a route for it.
     bool is_open(Question const& question, View view);
-    /// The periods in which `is_open` holds, if they are long enough to contain a deadline. In order.
+    /// The periods in which `is_open` holds, in chronological order. Periods too short to contain a deadline
+    /// are omitted.
     std::vector<OpenPeriod> const& open_periods(Question const& question);
 
 private:

@@ -26,7 +26,7 @@ public:
         if (time_.dialog(time_.send(*key).conversation).expires < time_.earliest(step.at))
             return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
 
-        // The step is permitted if it is in any state of the network that it may have seen.
+        // The step is accepted if any network state that it may have seen permits it.
         std::optional<Violation> violation =
             Violation{{id(Rule::locate_1)}, "the database is not available at this instance"};
         std::set<Incarnation> receivers;
@@ -122,7 +122,7 @@ private:
         auto const latest = time_.latest(time_.time_of(reply.event));
         auto result = targets(send.conversation, latest);
         if (result.empty()) return result;
-        // A target that has received nothing can only have been reached by a later message that it holds.
+        // A target without a delivery can reply only if it holds a later message that arrived out of order.
         auto const& sends = time_.dialog(send.conversation).initiator_sends;
         bool const may_hold = time_.last_message_of(sends.front()).number > 1 ||
                               (sends.size() > 1 && time_.time_of(sends[1]) <= latest);
@@ -263,7 +263,7 @@ private:
         auto const begin = first_phase(send.conversation);
         auto const& own = send.sent_by == SentBy::initiator ? outward_paths(send.conversation)
                                                             : return_paths(send.conversation, all.front());
-        // A reply that was sent before it, unnoticed, would block it if it were lost.
+        // An earlier reply may have been sent and lost without a trace, which would block this one.
         auto const since =
             send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
         if (since < own.never_dropped_from) return never();

@@ -86,7 +86,8 @@ private:
         auto& side = ledger_.side(message_);
         if (copies_.is_delayed()) {
             --side.delayed_messages;
-            // A broker with a shorter timeout may be due whenever the next message is sent.
+            // A broker with a shorter timeout may match again at any time, even when the next message is
+            // sent.
             auto const due = copies_.retry->since.after_seconds(ledger_.parameters().match_again_after);
             bool const is_early = ledger_.chronology.latest(copies_.retry->since) < step_.at &&
                                   ledger_.chronology.latest(step_.at) < due;
@@ -178,7 +179,7 @@ private:
         }
     }
 
-    // The step may have been taken by one of these other copies.
+    // Relaxes the obligations of other copies that may have taken the step instead.
     void relieve(Copies& others) const {
         others.unfinished.reset();
         if (!others.is_senders())

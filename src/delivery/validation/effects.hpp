@@ -8,8 +8,8 @@
 
 namespace ssbroute::delivery::validation {
 
-/// Records one step, given all the permitted moves that fit it. The first move's copies take the step.
-/// Whatever any of the moves makes possible stays possible, and only what all of them require is required.
+/// Records one step, given all the permitted moves that match it. The first move's copies take the step. A
+/// later step is permitted if any of the moves permits it, and required only if all of them require it.
 void record_step(Ledger& ledger, MessageRecord& message, std::vector<Move> const& moves,
                  Observation const& step, Logged logged);
 

@@ -1,4 +1,4 @@
-// What the timeline and the history so far establish about messages and conversations.
+// The state of messages and conversations, as far as the timeline and the history determine it.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@
 
 namespace ssbroute::delivery::validation {
 
-/// The contents that a copy may have.
+/// The header fields that a copy may have.
 struct Header {
     std::optional<BrokerIdentifier> identifier = std::nullopt;
     /// For an acknowledgement, the database that sent it and its identifier.
@@ -37,14 +37,14 @@ struct Retry {
     UtcTime since;
 };
 
-/// All copies of one part of a message at one place. A step does not say which of them it uses, so they are
-/// counted rather than told apart.
+/// All copies of a message, its acknowledgement or its error in one place. A step does not identify the copy
+/// that it uses, so the copies are only counted.
 struct Copies {
     Part part;
-    /// The database that they leave from. Nothing for copies in transit.
+    /// The sending database. Nothing for copies in transit.
     std::optional<DatabaseNumber> origin;
     InstanceNumber at;
-    /// Every header that one of them may have. The sender's come from its conversation instead.
+    /// Every header that a copy may have. The sender's copy takes its headers from the conversation instead.
     std::vector<Header> headers = {};
     /// The copies that await their first step, by the time of their arrival or creation.
     std::map<UtcTime, std::size_t> fresh = {};
@@ -55,9 +55,9 @@ struct Copies {
 
     std::optional<Retry> retry = std::nullopt;
     std::size_t attempts = 0;
-    /// When an attempt on a mirrored route began that has to end with sending.
+    /// The start of an attempt on a mirrored route that must end with a send.
     std::optional<UtcTime> unfinished = std::nullopt;
-    /// When a first attempt was delayed that still has to request a route.
+    /// The time of a delayed first attempt that must still request a route.
     std::optional<UtcTime> owes_request = std::nullopt;
     /// The serial number of the request that was pending when they were delayed.
     std::optional<std::size_t> awaited_request = std::nullopt;
@@ -108,7 +108,7 @@ struct MessageRecord {
 struct SideRecord {
     /// The messages whose last attempt was delayed.
     std::size_t delayed_messages = 0;
-    /// When the side was delayed, unless an attempt has got further since.
+    /// When the side was delayed. A later attempt that is not delayed resets it.
     std::optional<UtcTime> delayed_at = std::nullopt;
     /// Whether the delay may have ended without a step: a failing retry need not be logged, and an
     /// acknowledged message is not matched again.
@@ -137,10 +137,10 @@ struct ConversationRecord {
     std::map<std::pair<SentBy, DatabaseNumber>, SideRecord> sides = {};
 };
 
-/// Who may have sent a message.
+/// The possible senders of a message.
 struct Senders {
     std::vector<std::pair<Incarnation, InstanceNumber>> possible;
-    /// One of them certainly did.
+    /// True if the message was certainly sent.
     bool is_certain = false;
 };
 
@@ -182,9 +182,9 @@ public:
     [[nodiscard]] UtcTime end_of_target(std::size_t conversation, Incarnation target) const;
     /// Whether the conversation has ended for the initiator or any target by then.
     [[nodiscard]] bool has_ended_side(std::size_t conversation, UtcTime at) const;
-    /// From when the message's sender may stop.
+    /// The time from which the sender has no obligations.
     [[nodiscard]] UtcTime end_of_sender(MessageRecord const& message) const;
-    /// From when the database that has received the message may stop.
+    /// The time from which the receiving database has no obligations.
     [[nodiscard]] UtcTime end_of_receiver(MessageRecord const& message, Incarnation database) const;
 
     // Routing.

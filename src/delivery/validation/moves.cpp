@@ -226,7 +226,7 @@ private:
         bool const is_delivered = receipt != nullptr && receipt->delivered && !receipt->is_delivery_in_doubt;
         auto const previous = ledger_.predecessor_delivered(message_, database);
         bool const is_early = previous == never();
-        // A step that was left out is filled in later, when the predecessor may already be in the ledger.
+        // An omitted step is inferred later, when the predecessor may already be in the ledger.
         bool const may_be_held = is_early ||
                                  (logged_ == Logged::no && previous && time_.earliest(at_) <= *previous) ||
                                  ledger_.doubtful_predecessor(message_, database) != nullptr;

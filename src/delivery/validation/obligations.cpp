@@ -46,7 +46,7 @@ private:
     }
     [[nodiscard]] UtcTime horizon() const { return now_.value_or(time_.timeline().end()); }
 
-    // From when the copies have no obligations.
+    // The time from which the copies have no obligations.
     [[nodiscard]] UtcTime end() const {
         if (copies_.is_senders()) return ledger_.end_of_sender(message_);
         return std::min(ledger_.dialog(message_).expires,
@@ -173,7 +173,7 @@ private:
         if (auto deadline = missed_match_at_request_end()) return deadline;
         auto const retry = *copies_.retry;
         if (!has_passed(retry.since.after_seconds(grace))) return std::nullopt;
-        // Whichever header the copy has, its deadline must have passed.
+        // The retry is overdue only if the deadline has passed for every possible header.
         auto latest = retry.since;
         for (auto const& header : ledger_.headers(message_, copies_)) {
             latest = std::max(latest, retry_deadline(ledger_.question(message_, copies_, header)));
@@ -222,7 +222,7 @@ private:
         return Deadline{at, id(RuleOverTime::dynamic_1), "matching the message at the end of the request"};
     }
 
-    // Since when the copies have had their current headers.
+    // When the copies got their current headers.
     [[nodiscard]] UtcTime identified_at() const {
         bool const can_change = copies_.is_senders() && message_.sent_by == SentBy::initiator;
         return can_change ? ledger_.conversation(message_).identified_at : time_.timeline().start();
@@ -245,7 +245,7 @@ private:
             if (period.begin < others && profile.answer(Reading::pending_request_for) ==
                                              static_cast<AnswerNumber>(PendingRequestFor::any_service))
                 period.begin = *others;
-            // The request that it waits for stayed behind when its database moved.
+            // The database has moved, but the request that the copy awaits is still at the old instance.
             if (period.instance != copies_.at && copies_.awaited_request && waits_for_request_end())
                 period.begin = never();
         });

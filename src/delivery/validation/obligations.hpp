@@ -10,8 +10,8 @@
 
 namespace ssbroute::delivery::validation {
 
-/// Brings the copies up to `now`, the time of a step at their instance, or to the end of the history if there
-/// is none. Fills in the steps that may be left out, and reports an obligation whose deadline has passed.
+/// Advances the copies to `now`, the time of a step at their instance, or by default to the end of the
+/// history. Infers the optional steps that were omitted, and reports an overdue obligation.
 std::optional<Violation> settle(Ledger& ledger, MessageRecord& message, Copies& copies,
                                 std::optional<UtcTime> now);
 

@@ -1,4 +1,4 @@
-// What a history has shown each instance to know about the partners of its mirrored routes.
+// What each instance knows about the partners of its mirrored routes, according to the history.
 #pragma once
 
 #include <array>

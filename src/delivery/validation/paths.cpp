@@ -84,7 +84,7 @@ private:
                 profile_.answer<RoleGivenUp>() == RoleGivenUp::last_principal);
     }
 
-    // ---- where a message can get
+    // ---- possible deliveries
 
     void spread() {
         std::erase_if(in_transit_,
@@ -133,7 +133,7 @@ private:
         arrivals.emplace_back(phase_, sent);
     }
 
-    // ---- whether a message must get there
+    // ---- required deliveries
 
     void assess() {
         forwards_.clear();
@@ -162,7 +162,7 @@ private:
         return count && *count <= chronology_.timeline().parameters().forward_limit;
     }
 
-    // The most forwards until the delivery, or nothing if the message may not be delivered.
+    // The maximum number of forwards before delivery, or nothing if delivery is not guaranteed.
     std::optional<std::size_t> forwards(Question const& question, Way const& way) {
         auto const instance = decisions_.location(question, view_);
         if (receiver(way, instance)) return 0;
@@ -178,7 +178,7 @@ private:
     }
 
     std::optional<std::size_t> forwards(Question const& question) {
-        // A question that is still being answered is part of a loop.
+        // Reaching a question that is still being evaluated means that the routes loop.
         auto const [known, is_new] = forwards_.try_emplace(question);
         if (!is_new) return known->second;
         std::size_t most = 0;

@@ -1,4 +1,4 @@
-// Where the routes can take one side's messages in the course of a timeline.
+// The databases that one side's messages can reach during a timeline.
 #pragma once
 
 #include <cstddef>
@@ -16,8 +16,8 @@ namespace ssbroute::delivery::validation {
 struct Paths {
     struct Destination {
         InstanceNumber instance = 0;
-        /// Pairs of a phase, and the last phase in which a message that arrives by then can have left its
-        /// sender. Both ascend.
+        /// Pairs of an arrival phase and the latest phase in which such a message can have been sent. Both
+        /// are in ascending order.
         std::vector<std::pair<std::size_t, std::size_t>> arrivals = {};
     };
 
@@ -27,7 +27,7 @@ struct Paths {
     [[nodiscard]] bool may_drop(std::size_t from) const;
 
     std::map<DatabaseNumber, Destination> destinations;
-    // For each condition, the first phase after the last one in which it holds before the timeline ends.
+    // Each member below is the phase from which its condition stays false until the timeline ends.
     /// An attempt may fail to deliver the message.
     std::size_t works_from = 0;
     /// The message may leave its sender and not be delivered.

@@ -10,8 +10,8 @@
 
 namespace ssbroute::delivery::validation {
 
-/// A request. A `request-ended` event within the tolerance of it may have come before it, so its end is a
-/// range.
+/// A route request. A `request-ended` event within the tolerance may belong to this request or to an earlier
+/// one, so the request's end is a range.
 struct Request {
     /// Distinguishes it from earlier requests.
     std::size_t serial = 0;

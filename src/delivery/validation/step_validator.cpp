@@ -13,8 +13,8 @@
 namespace ssbroute::delivery::validation {
 namespace {
 
-// When several copies fit a step, it goes to the one with the most pressing need for it. The sender's copy is
-// never used up, so it goes before other waiting copies.
+// If several copies match a step, the one with the most urgent obligation takes it. The sender's copy is
+// never consumed, so it ranks above other waiting copies.
 int urgency(Copies const& copies) {
     if (!copies.fresh.empty()) return copies.origin ? 2 : 3;
     return copies.is_senders() ? 1 : 0;
@@ -112,7 +112,7 @@ private:
         auto moves = moves_here();
         std::erase_if(moves, [&](Move const& one) { return one.objection || !one.matches(step_); });
         if (moves.empty()) return false;
-        // An event that is a whole tolerance away counts only if nothing else explains the step.
+        // An event at the very end of the tolerance window is used only if nothing else explains the step.
         auto const is_far_ahead = [&](Move const& one) {
             return one.view.version > 0 && time_.time_of(one.view.version - 1) == time_.latest(step_.at);
         };
@@ -131,7 +131,7 @@ private:
 
     // ---- steps that use no copy
 
-    // The database in which this step delivers a held message whose turn has come.
+    // If the step delivers a held message, returns the database that holds it.
     [[nodiscard]] std::optional<std::pair<Incarnation, View>> held_here() const {
         if (step_.kind != ObservationKind::deliver || step_.part != Part::message) return std::nullopt;
         for (auto const view : time_.views(step_.at, message_.key.event)) {

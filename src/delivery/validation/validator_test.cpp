@@ -1,4 +1,4 @@
-// Histories are written by hand from spec/histories.md, never taken from the simulator.
+// The histories are derived from spec/histories.md, never recorded from the simulator.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <initializer_list>
