@@ -1,6 +1,6 @@
 // Every golden case, as a test of its own: what the documents say of it is what the oracle answers, and the
 // rules that it names are those passed on the way to its permitted outcomes.
-#include "json/corpus.hpp"
+#include "test_support/corpus.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>
@@ -95,7 +95,7 @@ int main(int argc, char** argv) {
         std::cerr << "usage: corpus_test GOLDEN\n";
         return 2;
     }
-    auto const corpus = ssbroute::formats::read_corpus({argv[1]});
+    auto const corpus = ssbroute::test::read_corpus({argv[1]});
     if (!corpus) {
         std::cerr << corpus.error().where << ": " << corpus.error().message << "\n";
         return 2;

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "json/corpus.hpp"
 #include "oracle/explanation.hpp"
 #include "oracle/follow.hpp"
 #include "picture/decision_picture.hpp"
 #include "picture/dot.hpp"
 #include "picture/mermaid.hpp"
 #include "picture/svg.hpp"
+#include "test_support/corpus.hpp"
 
 namespace ssbroute {
 namespace {
@@ -77,7 +77,7 @@ void expect_every_route(picture::Picture const& drawn, std::string const& svg,
 }
 
 TEST(Pictures, OfEveryGoldenCaseNameTheRulesAndTheRoutes) {
-    auto const corpus = formats::read_corpus({corpus_directory()});
+    auto const corpus = test::read_corpus({corpus_directory()});
     ASSERT_TRUE(corpus) << corpus.error().where << ": " << corpus.error().message;
     ASSERT_GT(corpus->size(), 100U);
     for (auto const& golden : *corpus) {

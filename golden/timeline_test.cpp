@@ -10,6 +10,7 @@
 #include "delivery/history/judge.hpp"
 #include "json/golden_timeline_json.hpp"
 #include "json/history_json.hpp"
+#include "test_support/corpus.hpp"
 
 namespace {
 
@@ -111,7 +112,7 @@ int main(int argc, char** argv) {
         std::cerr << "usage: timeline-test GOLDEN\n";
         return 2;
     }
-    auto const timelines = ssbroute::formats::read_timelines({argv[1]});
+    auto const timelines = ssbroute::test::read_timelines({argv[1]});
     if (!timelines) {
         std::cerr << timelines.error().where << ": " << timelines.error().message << "\n";
         return 2;

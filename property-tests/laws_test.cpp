@@ -2,6 +2,7 @@
 #include "conformance/laws/laws.hpp"
 
 #include "conformance/laws/law_scenarios.hpp"
+#include "conformance/laws/law_testing.hpp"
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"

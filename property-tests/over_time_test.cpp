@@ -300,6 +300,19 @@ PROPERTY(NoMessageGoesToAPartnerThatHasNotClaimed, "MIRROR-2, MIRROR-3, MIRROR-4
     }
 }
 
+// Appends events that bring everything up and make b or c the principal, followed by a quiet hour.
+TimelineParts settled(TimelineParts parts, InstanceNumber principal) {
+    auto const at = parts.events.empty() ? parts.start : parts.events.back().at;
+    for (auto const number : {at_b, at_c}) {
+        parts.events.push_back({at, LinkReach{at_a, number, Reach::up}});
+        parts.events.push_back({at, InstanceReach{number, Reach::up}});
+        auto const role = number == principal ? MirrorRole::principal : MirrorRole::mirror;
+        parts.events.push_back({at, RoleChanged{number, role}});
+    }
+    parts.events.push_back({at.after_seconds(3600), Advance{}});
+    return parts;
+}
+
 PROPERTY(WhenAPrincipalIsThereInTheEndEveryMessageIsSentInTheEnd, "MIRROR-4, MIRROR-6, DELAY-1",
          at_least(40)) {
     SeededDice dice(*seeds());

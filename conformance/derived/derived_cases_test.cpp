@@ -10,7 +10,7 @@
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "generation/drawing.hpp"
-#include "json/corpus.hpp"
+#include "test_support/corpus.hpp"
 
 namespace ssbroute::conformance::derivation {
 namespace {
@@ -114,7 +114,7 @@ TEST(DerivedId, RulesOutOnlyGlobsWithAnotherPrefix) {
 
 int main(int argc, char** argv) {
     testing::InitGoogleTest(&argc, argv);
-    auto corpus = ssbroute::formats::read_corpus({argv + 1, argv + argc});
+    auto corpus = ssbroute::test::read_corpus({argv + 1, argv + argc});
     if (argc != 2 || !corpus) {
         std::cerr << "usage: derived-tests GOLDEN_DIRECTORY\n";
         return 2;

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <iterator>
 #include <optional>
-#include <stdexcept>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -378,12 +377,6 @@ constexpr std::array all = {
 Outcomes outcomes_of(std::vector<Outcome> const& permitted) { return {permitted.begin(), permitted.end()}; }
 
 std::span<Law const> laws() { return law::all; }
-
-Law const& law_named(std::string_view name) {
-    for (auto const& one : law::all)
-        if (one.name == name) return one;
-    throw std::invalid_argument("no law " + std::string(name));
-}
 
 Expected<Outcomes> evaluate(Prediction const& prediction, Ask const& ask) {
     std::vector<Outcomes> answers;

@@ -45,8 +45,6 @@ struct Law {
 
 /// Applied in this order, the laws reduce any scenario to scenarios of the exhaustive scope.
 std::span<Law const> laws();
-/// Throws std::invalid_argument if there is no such law.
-Law const& law_named(std::string_view name);
 
 /// Returns the outcomes that an implementation permits.
 using Ask = std::function<Expected<Outcomes>(generation::ScenarioParts const&)>;

@@ -7,6 +7,7 @@
 
 #include "conformance/laws/law_check.hpp"
 #include "conformance/laws/law_scenarios.hpp"
+#include "conformance/laws/law_testing.hpp"
 #include "model/ascii.hpp"
 #include "oracle/answer.hpp"
 

@@ -55,9 +55,8 @@ Expectation::Expectation(Scenario const& scenario) {
     RoutingProcess process(scenario);
     met_ = readings_met(process);
     for (auto const answers : combinations_of(met_)) {
-        auto permitted = answer(process, profile_of(answers), OtherReadings::left_out).permitted;
-        auto set = canonical_set(permitted);
-        combinations_.push_back({answers, std::move(permitted), std::move(set)});
+        auto const permitted = answer(process, profile_of(answers), OtherReadings::left_out).permitted;
+        combinations_.push_back({answers, canonical_set(permitted)});
     }
 }
 
@@ -66,8 +65,6 @@ Expectation::Under const& Expectation::under(Answers answers) const {
     return *std::lower_bound(combinations_.begin(), combinations_.end(), wanted,
                              [](Under const& one, Answers other) { return one.answers < other; });
 }
-
-std::vector<Outcome> const& Expectation::permitted(Answers answers) const { return under(answers).permitted; }
 
 bool Expectation::is_right(Response const& response, Answers answers) const {
     return fit_of(claim_of(response), under(answers).canonical) == Fit::right;

@@ -20,8 +20,6 @@ public:
 
     /// The readings that the process meets on any way.
     [[nodiscard]] Answers met() const { return met_; }
-    /// What is permitted if these answers are followed.
-    [[nodiscard]] std::vector<Outcome> const& permitted(Answers answers) const;
 
     /// Whether what was said is right under these answers: an outcome that is permitted, or the whole set.
     [[nodiscard]] bool is_right(Response const& response, Answers answers) const;
@@ -35,7 +33,6 @@ public:
 private:
     struct Under {
         Answers answers;
-        std::vector<Outcome> permitted;
         std::vector<std::string> canonical;  // sorted
     };
     [[nodiscard]] Under const& under(Answers answers) const;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/derived/derived_cases.hpp"
-#include "json/corpus.hpp"
+#include "test_support/corpus.hpp"
 
 int main(int argc, char** argv) {
     using namespace ssbroute;
@@ -18,7 +18,7 @@ int main(int argc, char** argv) {
         std::cerr << "usage: case-strength GOLDEN_DIRECTORY contexts|faults [--no-derived] [--list]\n";
         return 2;
     }
-    auto cases = formats::read_corpus({arguments[0]});
+    auto cases = test::read_corpus({arguments[0]});
     if (!cases) {
         std::cerr << cases.error().where << ": " << cases.error().message << "\n";
         return 2;

@@ -190,16 +190,4 @@ void set_routes(InstanceSetup& setup, std::string_view database, std::vector<Rou
     setup.instance = Instance::create(std::move(parts)).value();
 }
 
-TimelineParts settled(TimelineParts parts, InstanceNumber principal) {
-    auto const at = parts.events.empty() ? parts.start : parts.events.back().at;
-    for (auto const number : {at_b, at_c}) {
-        parts.events.push_back({at, LinkReach{at_a, number, Reach::up}});
-        parts.events.push_back({at, InstanceReach{number, Reach::up}});
-        auto const role = number == principal ? MirrorRole::principal : MirrorRole::mirror;
-        parts.events.push_back({at, RoleChanged{number, role}});
-    }
-    parts.events.push_back({at.after_seconds(3600), Advance{}});
-    return parts;
-}
-
 }  // namespace ssbroute::generation

@@ -42,7 +42,4 @@ delivery::TimelineParts draw_network(Dice& dice, NetworkFocus focus = NetworkFoc
 std::vector<Route> routes_of(Database const& database);
 void set_routes(delivery::InstanceSetup& setup, std::string_view database, std::vector<Route> routes);
 
-/// After all its events b or c is the principal, everything is up, and an hour goes by.
-delivery::TimelineParts settled(delivery::TimelineParts parts, delivery::InstanceNumber principal);
-
 }  // namespace ssbroute::generation

@@ -4,14 +4,9 @@
 #include <set>
 #include <utility>
 
-#include "files/files.hpp"
 #include "json/golden_timeline_json.hpp"
 
 namespace ssbroute::formats {
-
-Expected<std::vector<GoldenCase>> read_corpus(std::vector<std::string> const& paths) {
-    return read_sources(paths).and_then(decisions_of);
-}
 
 Expected<std::vector<GoldenCase>> decisions_of(std::vector<Source> const& sources) {
     std::vector<GoldenCase> corpus;

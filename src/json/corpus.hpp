@@ -1,7 +1,6 @@
-// The golden corpus: groups from files and directories.
+// The golden corpus: the cases of several groups.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "files/source.hpp"
@@ -10,10 +9,7 @@
 
 namespace ssbroute::formats {
 
-/// The cases of every golden group below `paths`, in the order of the files. An Error's place is the file
-/// and, behind a colon, the pointer.
-Expected<std::vector<GoldenCase>> read_corpus(std::vector<std::string> const& paths);
-/// The same of texts that are read already.
+/// The cases of every golden group in `sources`, in order. An Error is located as `file:pointer`.
 Expected<std::vector<GoldenCase>> decisions_of(std::vector<Source> const& sources);
 
 }  // namespace ssbroute::formats

@@ -5,11 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "test_support/corpus.hpp"
 #include "test_support/temporary_directory.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
+using test::read_corpus;
 using test::TemporaryDirectory;
 using testing::ElementsAre;
 using testing::StartsWith;

@@ -4,7 +4,6 @@
 #include <iterator>
 #include <set>
 
-#include "files/files.hpp"
 #include "json/history_json.hpp"
 #include "json/json_patch.hpp"
 #include "json/object_reader.hpp"
@@ -115,10 +114,6 @@ Expected<std::vector<GoldenTimeline>> read_timeline_group(Json const& value) {
         if (!ids.insert(cases[i].id).second)
             return tl::unexpected(Error{fmt::format("/cases/{}/id", i), "expected a unique case id"});
     return cases;
-}
-
-Expected<std::vector<GoldenTimeline>> read_timelines(std::vector<std::string> const& paths) {
-    return read_sources(paths).and_then(timelines_of);
 }
 
 Expected<std::vector<GoldenTimeline>> timelines_of(std::vector<Source> const& sources) {

@@ -43,9 +43,7 @@ bool is_timeline_group(Json const& value);
 /// The cases of a group; an Error's place is the pointer inside it.
 Expected<std::vector<GoldenTimeline>> read_timeline_group(Json const& value);
 
-/// The cases of every group of timelines below `paths`; golden decisions are passed over.
-Expected<std::vector<GoldenTimeline>> read_timelines(std::vector<std::string> const& paths);
-/// The same of texts that are read already.
+/// The cases of every timeline group in `sources`. Groups of golden decisions are skipped.
 Expected<std::vector<GoldenTimeline>> timelines_of(std::vector<Source> const& sources);
 
 /// `{"absent-service-outgoing": "drop", "both-claim": "neither"}`: the profile, and the readings over time in

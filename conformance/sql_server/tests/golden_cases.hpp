@@ -6,13 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "json/corpus.hpp"
+#include "test_support/corpus.hpp"
 
 namespace ssbroute::test {
 
 inline std::vector<formats::GoldenCase> const& golden_cases() {
     char const* const folder = std::getenv("GOLDEN");
-    static auto const cases = formats::read_corpus({folder != nullptr ? folder : "golden"}).value();
+    static auto const cases = test::read_corpus({folder != nullptr ? folder : "golden"}).value();
     return cases;
 }
 
