@@ -30,6 +30,15 @@ TEST_F(Diagnose, TheMirrorPartnerWithTheDatabaseIsThePrincipal) {
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
 }
 
+TEST_F(Diagnose, APartnerWhoseIdentifierWasNotGivenComesBeforeTheKnownMirror) {
+    hosts["spare"].databases["Parts"] = {guid_2};
+    hosts["spare"].databases["Other"] = {guid_3, {"Stock"}};
+    facts("spare", "Parts").role = {{ReplicaRole::mirror}};
+    parts.identifier.clear();
+    sales.routes = {route_via("Stock", "spare").with(guid_2).mirrored_at("TCP://depot:4022")};
+    EXPECT_EQ(answered().path.at(0).next_server, "depot");
+}
+
 TEST_F(Diagnose, AListenerLeadsBackToTheReplicaThatSent) {
     hosts["replica"] = hosts["shop"];
     aliases = {{"group", "replica"}, {"group", "shop"}};

@@ -191,6 +191,18 @@ looks_up() {
     contains "Not compared:" "the endpoint's state"
 }
 
+@test "a failover changes what the former primary delivers" {
+    for role in PRIMARY SECONDARY; do
+        cat >"$role.json" <<JSON
+{"sys": {"databases": [{"name": "Sales", "is_broker_enabled": true, "role_desc": "$role"}], "services": [{"db": "Sales", "name": "Orders"}],
+         "routes": [{"db": "msdb", "name": "AutoCreatedLocal", "address": "LOCAL"}]}}
+JSON
+    done
+    run -1 ssbroute diff PRIMARY.json SECONDARY.json
+    contains Orders Sales
+    run -0 ssbroute diff SECONDARY.json SECONDARY.json
+}
+
 @test "a database that could not be read is not compared" {
     cat >a.json <<'JSON'
 {"sys": {"databases": [{"name": "Sales", "is_broker_enabled": true}], "services": [{"db": "Sales", "name": "Orders"}],

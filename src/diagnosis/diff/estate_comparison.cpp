@@ -37,7 +37,7 @@ EstateComparison::OfServer compare_servers(Server& first, Server& second, UtcTim
                                            ComparisonOptions const& options) {
     EstateComparison::OfServer result{first.name, {}};
     fill_unreadable_databases(first, second, result.not_compared);
-    result.comparison = compare(first.instance, second.instance, now, options);
+    result.comparison = compare(first.active_instance(), second.active_instance(), now, options);
     result.endpoint_changes = compare_endpoints(first, second, result.not_compared);
     result.has_endpoint =
         is_known_to_be(first.endpoint().exists, true) && is_known_to_be(second.endpoint().exists, true);

@@ -20,6 +20,17 @@ std::vector<Site> const& candidate_sites(Estate const& estate, Addressee const& 
 // The evidence that a server answers for the addressee, weakest first.
 enum class Claim : std::uint8_t { none, standby, forwarder, disabled, active, sender };
 
+// Only standbys are known to have the identifier, so a database whose identifier was not given can be the
+// active replica.
+bool may_be_principal(Estate const& estate, ServerId server, Addressee const& addressee) {
+    auto const is_active = [&](Site const& site) {
+        return !estate.server(site.server).is_standby(site.database);
+    };
+    return !any_of(candidate_sites(estate, addressee), is_active) &&
+           any_of(estate.routing(server).databases_with_service(addressee.service),
+                  [&](Database const* one) { return !estate.server(server).knows_identifier(one->name); });
+}
+
 Claim claim_of(Estate const& estate, ServerId server, Addressee const& addressee) {
     if (addressee.site && addressee.site->server == server) return Claim::sender;
     auto claim = Claim::none;
@@ -29,6 +40,7 @@ Claim claim_of(Estate const& estate, ServerId server, Addressee const& addressee
         claim = std::max(claim,
                          estate.server(server).is_standby(site.database) ? Claim::standby : Claim::disabled);
     }
+    if (may_be_principal(estate, server, addressee)) return Claim::active;
     bool const forwards = estate.routing(server).message_forwarding() == MessageForwarding::enabled;
     return claim == Claim::none && forwards ? Claim::forwarder : claim;
 }

@@ -14,20 +14,18 @@ namespace ssbroute::diagnosis {
 namespace {
 
 Instance routing_instance(ServerId id, Server const& server) {
-    bool const differs = any_of(server.instance.databases(), [&](Database const& database) {
-        return !database.service_broker_guid || server.is_standby(database.name);
-    });
-    if (!differs) return server.instance;
-    auto parts = parts_of(server.instance);
+    auto active = server.active_instance();
+    if (!any_of(active.databases(), [](Database const& one) { return !one.service_broker_guid; }))
+        return active;
+    auto parts = parts_of(active);
     std::size_t number = 0;
     for (auto& database : parts.databases) {
-        if (server.is_standby(database.name)) database.broker = Broker::disabled;
         // The leading f keeps these apart from the importer's stand-ins, which count up from 1.
         if (!database.service_broker_guid)
             database.service_broker_guid.emplace(
                 fmt::format("00000000-0000-0000-0000-f{:05x}{:06x}", id, ++number));
     }
-    return Instance::create(std::move(parts)).value_or(server.instance);
+    return Instance::create(std::move(parts)).value_or(active);
 }
 
 std::string route_name_key(std::string_view database, std::string_view route) {

@@ -1,8 +1,10 @@
 #include "diagnosis/estate/server.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 #include "model/built_in_services.hpp"
 
@@ -61,6 +63,15 @@ bool Server::knows_forwarding() const {
 bool Server::is_standby(std::string_view database) const {
     auto const& role = facts(database).role;
     return is_known_to_be(role, ReplicaRole::mirror) || is_known_to_be(role, ReplicaRole::secondary);
+}
+
+Instance Server::active_instance() const {
+    if (!any_of(instance.databases(), [&](Database const& one) { return is_standby(one.name); }))
+        return instance;
+    auto parts = parts_of(instance);
+    for (auto& database : parts.databases)
+        if (is_standby(database.name)) database.broker = Broker::disabled;
+    return Instance::create(std::move(parts)).value_or(instance);
 }
 
 bool Server::knows_identifier(std::string_view database) const {

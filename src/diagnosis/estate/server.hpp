@@ -41,6 +41,8 @@ struct Server {
     [[nodiscard]] bool knows_forwarding() const;
     /// Whether the database is a mirror or a secondary replica, which takes no part in routing.
     [[nodiscard]] bool is_standby(std::string_view database) const;
+    /// The instance with its standby databases disabled.
+    [[nodiscard]] Instance active_instance() const;
     [[nodiscard]] bool knows_identifier(std::string_view database) const;
     /// The name of its computer, and the name for sqlcmd's :connect. Empty if the input gives none.
     [[nodiscard]] std::string host() const;

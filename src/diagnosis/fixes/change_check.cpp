@@ -127,6 +127,10 @@ std::optional<Objection> depends_on_other_instance(Proposal const& proposal) {
 }
 
 std::optional<Objection> breaks_after_failover(Proposal const& proposal) {
+    if (auto const* alter = std::get_if<sql::AlterRoute>(&proposal.change());
+        alter != nullptr && alter->before.mirror_address && !alter->after.mirror_address)
+        return Objection{Condition::cures,
+                         "A LOCAL route has no mirror address, so this breaks again after a failover."};
     auto const* route = resulting_route(proposal.change());
     if (route == nullptr ||
         !any_of(proposal.at.estate.index().hosts.resolve(proposal.site.server, route->address),
@@ -194,16 +198,13 @@ bool names_one_partner_twice(Estate const& estate, ServerId from, Route const& r
 std::string advice_instead_of(Estate const& estate, Site const& site, sql::Fix const& fix) {
     auto const& server = estate.server(site.server);
     if (auto const* route = resulting_route(fix.change)) {
-        if (route->mirror_address && (route->address.is_local() || route->mirror_address->is_local()))
-            return "The target is on this server. Recreate the route with ADDRESS = 'LOCAL' and without "
-                   "MIRROR_ADDRESS. That route does not follow a failover.";
         bool const is_complete = fix.grade != sql::Grade::needs_value;
         if (is_complete && (!refusals(definition_of(*route)).empty() ||
                             names_one_partner_twice(estate, site.server, *route)))
             return route->mirror_address
                        ? "Recreate the route with the target's broker identifier and the addresses of its "
-                         "two mirroring "
-                         "partners, or without MIRROR_ADDRESS if the target is no longer mirrored."
+                         "two mirroring partners, or without MIRROR_ADDRESS if the target is no longer "
+                         "mirrored."
                        : "Create a valid route to the service.";
         if (is_complete && is_managed(server) && !route->address.is_local() &&
             host_and_port(route->address.text()).port != usual_broker_port)
@@ -215,8 +216,7 @@ std::string advice_instead_of(Estate const& estate, Site const& site, sql::Fix c
         return "Azure SQL Managed Instance does not let you enable or disable Service Broker.";
     if (server.facts(site.database).role)
         return "SQL Server cannot enable the broker of a replicated database. Remove the database from "
-               "mirroring or "
-               "from its availability group, enable the broker, and add the database again.";
+               "mirroring or from its availability group, enable the broker, and add the database again.";
     return "";
 }
 

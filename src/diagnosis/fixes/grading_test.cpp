@@ -101,6 +101,26 @@ TEST_F(Grading, ATenantIsOfferedItsOwnTargetAndNotItsNeighbors) {
     EXPECT_THAT(fixes(sql::Grade::your_decision), HasSubstr("TCP://west:4022"));
 }
 
+TEST_F(Grading, StagingThatRoutesToProductionGetsNoReturnRoute) {
+    hosts["production"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
+    parts.routes.clear();
+    EXPECT_THAT(objection(),
+                HasSubstr("also sends to database Parts on depot from database Sales on production"));
+    parts.routes = {route_via("Orders", "shop").until("2025-01-01T00:00:00Z")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
+TEST_F(Grading, AStaleIdentifierMayBelongToTheTargetOfAnotherTenant) {
+    hosts.erase("depot");
+    auto& local_parts = hosts["shop"].databases["Parts"] = {guid_2, {"Stock"}};
+    sales.routes = {route("Here").to("Stock").with(guid_4)};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, {route("Here").to("Stock").with(guid_2)}};
+    EXPECT_THAT(objection(), HasSubstr("may be meant for another database"));
+    local_parts.routes = {route("Back").to("Orders").with(guid_1)};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
 TEST_F(Grading, ANeighborsRouteToAnUnknownServerIsNotCopied) {
     hosts.erase("depot");
     hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, sales.routes};
@@ -168,6 +188,32 @@ TEST_F(Grading, ALoadBalancedSetIsNotWidenedWhileItsSendersAreUnknown) {
     EXPECT_THAT(objection(), HasSubstr("whose services are unknown"));
 }
 
+// Without an identifier, the dialogs of Billing would reach west too (MATCH-3), which cannot answer them.
+TEST_F(Grading, ASendingServiceInSeveralDatabasesIsProtected) {
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, {route_via("Orders", "shop")}};
+    hosts["former"] = {};
+    add_hub() = {route("ToDepot").to("Stock").with(guid_2).at("TCP://depot:4022"),
+                 route("ToWest").to("Stock").with(guid_3).at("TCP://depot:4022"),
+                 route_via("Orders", "shop")};
+    order.message.to_broker_instance.emplace(guid_3);
+    hosts["office"].databases["Billing"] = {guid_4, {"Invoices"}, {route_via("Stock", "hub")}};
+    hosts["former"].databases["Billing"].services = {"Invoices"};
+    parts.routes.push_back(route_via("Invoices", "office"));
+    EXPECT_THAT(fixes(), HasSubstr("SERVICE_NAME = 'Invoices'"));
+}
+
+TEST_F(Grading, MessagesThatArriveGetNoPathWithAnUnknownEnd) {
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://depot:4022"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://depot:4022")};
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["west"].forwards = true;
+    hosts["west"].databases["msdb"].routes = {route_via("Stock", "absent").with(guid_4),
+                                              route("Here").to("Stock").with(guid_3)};
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
 TEST_F(Grading, ARetiredTargetIsNotEnabled) {
     hosts["successor"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     parts.is_enabled = false;
@@ -229,8 +275,11 @@ TEST_F(Grading, AMirroredRouteOnThePrincipalItselfMustBecomeLocal) {
     hosts["depot"].databases["msdb"].routes = {
         route_via("Stock", "shop").with(guid_2).mirrored_at("TCP://depot:4022")};
     order.message.to_broker_instance.emplace(guid_2);
-    EXPECT_EQ(objection(), "no fix");
-    EXPECT_THAT(answered().diagnostics.at(0).advice, HasSubstr("ADDRESS = 'LOCAL'"));
+    EXPECT_THAT(objection(), HasSubstr("breaks again after a failover"));
+    EXPECT_EQ(fixes(sql::Grade::your_decision),
+              std::string("depot: DROP ROUTE ToStock; CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', "
+                          "BROKER_INSTANCE = '") +
+                  guid_2 + "', ADDRESS = 'LOCAL';");
 }
 
 TEST_F(Grading, AStaleMirroredRouteIsFoundAmongSeveralDatabasesWithTheService) {

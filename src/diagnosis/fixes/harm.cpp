@@ -10,6 +10,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/round_trip.hpp"
+#include "model/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -37,6 +38,17 @@ bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
 bool may_arrive(Estate const& estate, Walk const& walk) {
     return !any_of(walk.hops,
                    [&](Hop const& hop) { return hop.is_blocked() && !may_be_delivered(estate, walk, hop); });
+}
+
+// Whether the second walk has a path whose end cannot be determined, and the first does not have that path.
+bool gains_unknown_end(Walk const& was, Walk const& is) {
+    return any_of(is.hops, [&](Hop const& hop) {
+        return (hop.ending == Ending::undecided || hop.ending == Ending::leaves) &&
+               !any_of(was.hops, [&](Hop const& old) {
+                   return old.ending == hop.ending && old.server == hop.server &&
+                          old.decision.outcome == hop.decision.outcome;
+               });
+    });
 }
 
 class HarmSearch {
@@ -128,20 +140,26 @@ private:
         return std::nullopt;
     }
 
-    // A new destination needs a return route to every sender that the old ones can answer. A service in
-    // several databases is taken to be a load-balanced target, unless some message comes from it.
+    // The databases that share the target service are taken to be its targets, unless a message comes from
+    // one.
+    [[nodiscard]] std::set<ServiceName> possible_sending_services(ServiceName const& target) const {
+        std::set<ServiceName> senders;
+        for (auto const& one : before_.index().conversations)
+            if (one.from_service) senders.insert(*one.from_service);
+        for (auto const& [name, sites] : before_.index().services)
+            if (sites.size() == 1 || (name != target.text() && !is_built_in(ServiceName(name))))
+                senders.emplace(name);
+        return senders;
+    }
+
+    // A new destination needs a return route to every sender that the old ones can answer.
     [[nodiscard]] std::optional<Harm> harm_to_senders(ServiceName const& service) const {
         if (auto const unknown = possible_sender())
             return Harm{
                 fmt::format("Dialogs to '{}' could then reach another database. They may come from {}, whose "
                             "services are unknown.",
                             service.text(), site_name(before_, *unknown))};
-        std::set<ServiceName> senders;
-        for (auto const& one : before_.index().conversations)
-            if (one.from_service) senders.insert(*one.from_service);
-        for (auto const& [name, sites] : before_.index().services)
-            if (sites.size() == 1) senders.emplace(name);
-        for (auto const& sender : senders)
+        for (auto const& sender : possible_sending_services(service))
             for (auto const& site : before_.sites_with(sender))
                 if (auto harm =
                         harm_to({site.server, {site.database, SentBy::initiator, service}, sender}, after_))
@@ -175,7 +193,8 @@ private:
             !std::includes(new_ends.exits.begin(), new_ends.exits.end(), old_ends.exits.begin(),
                            old_ends.exits.end()))
             return true;
-        return arrives(was) && any_of(new_ends.sites, [&](Site const& site) {
+        if (!arrives(was)) return false;
+        return gains_unknown_end(was, is) || any_of(new_ends.sites, [&](Site const& site) {
                    return !old_ends.sites.contains(site) &&
                           !is_named_by_route(routed, was.message.to_service_name, site);
                });
@@ -198,7 +217,7 @@ private:
 
     [[nodiscard]] std::string describe(Conversation const& conversation) const {
         auto const& message = conversation.message;
-        return fmt::format("This would divert or block messages for '{}' from {} on {}, which arrive now.",
+        return fmt::format("This could divert or block messages for '{}' from {} on {}, which arrive now.",
                            message.to_service_name.text(), message.origin_database.value_or("other servers"),
                            before_.server(conversation.server).name);
     }

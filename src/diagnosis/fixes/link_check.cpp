@@ -272,6 +272,53 @@ private:
         return nullptr;
     }
 
+    // Another database with the sending service whose network route leads to the receiver. One of the two may
+    // be a restored copy, which has the routes of its original.
+    [[nodiscard]] Site const* rival_sender(Site const& receiver) const {
+        if (!conversation_.from_service || is_built_in(*conversation_.from_service)) return nullptr;
+        for (auto const& other : given_.sites_with(*conversation_.from_service)) {
+            if (other == receiver || is_same_database(given_, sender_, other)) continue;
+            auto const intent = route_intent(given_, other, service_, receiver);
+            if (intent.lead == Lead::there && !intent.route->address.is_local()) return &other;
+        }
+        return nullptr;
+    }
+
+    // A database on the sender's server whose route has the receiver's identifier, while the sender's route
+    // has one that no given database has. The two may be tenants with a target each.
+    [[nodiscard]] Site const* tenant_of(Site const& receiver, RouteIntent const& intent) const {
+        if (intent.lead != Lead::there || intent.names_database || !intent.route->broker_instance)
+            return nullptr;
+        auto const& identifier = *given_.database(receiver).service_broker_guid;
+        for (auto const& table : values_of(given_.index().tables, service_.text()))
+            if (table.server == sender_.server && table != sender_ && table != receiver &&
+                table.database != "msdb" &&
+                !given_.database(table).routes.named(service_.text()).with_identifier(identifier).empty())
+                return &table;
+        return nullptr;
+    }
+
+    // The sender's own routes do not show that it belongs to the receiver if another database has a claim
+    // too.
+    [[nodiscard]] MaybeObjection check_rival_senders(Site const& receiver, RouteIntent const& intent,
+                                                     RouteIntent const& answer) const {
+        if (answer.lead == Lead::there && answer.names_database) return std::nullopt;
+        if (auto const* tenant = is_named_by_message(receiver) ? nullptr : tenant_of(receiver, intent))
+            return Objection{
+                Condition::corroborated,
+                fmt::format("A route in {} has the broker identifier of {}, so route {} in {} may be meant "
+                            "for another database.",
+                            name(*tenant), name(receiver), intent.route->name, name(intent.table))};
+        if (answer.lead == Lead::there || receiver.server == sender_.server) return std::nullopt;
+        if (auto const* rival = rival_sender(receiver))
+            return Objection{
+                Condition::corroborated,
+                fmt::format("Service '{}' also sends to {} from {}, and no return route shows that {} is not "
+                            "a copy.",
+                            conversation_.from_service->text(), name(receiver), name(*rival), name(sender_))};
+        return std::nullopt;
+    }
+
     [[nodiscard]] MaybeObjection check_pair(Hop const& delivery) const {
         Site const receiver{delivery.server, delivery.database};
         auto const intent = outward(receiver);
@@ -279,10 +326,11 @@ private:
         if (intent.lead == Lead::elsewhere && given_.is_live(*intent.route) && !is_named)
             return leads_elsewhere(intent, "Route", receiver);
         if (receiver == sender_) return std::nullopt;
+        auto const answer = back(receiver);
+        if (auto found = check_rival_senders(receiver, intent, answer)) return found;
         // The sender's own messages and routes prove nothing if it may be a restored copy.
         bool const can_vouch = given_.database(sender_).broker == Broker::enabled;
         if (can_vouch && (is_named || intent.lead == Lead::there)) return std::nullopt;
-        auto const answer = back(receiver);
         if (answer.lead != Lead::there && receiver.server != sender_.server)
             return Objection{
                 Condition::corroborated,

@@ -6,6 +6,7 @@
 
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/route_intent.hpp"
 #include "diagnosis/fixes/topology.hpp"
@@ -107,7 +108,7 @@ bool is_address_of(TripHop const& at, Address const& address, Address const& oth
 }
 
 // Changes the address that the hop uses, which can be the mirror address. If the new address is that of the
-// other partner, the two change places.
+// other partner, the two change places. A LOCAL route cannot have a mirror address.
 sql::Change change_address(TripHop const& at, Address address) {
     auto const& before = *at.lookup.route;
     if (before.address.is_transport())
@@ -116,11 +117,15 @@ sql::Change change_address(TripHop const& at, Address address) {
             {new_route_name(at, std::nullopt), at.service(), {}, {}, std::move(address), {}}};
     auto after = before;
     bool const uses_mirror = at.hop.link && at.hop.link->address == before.mirror_address;
-    if (before.mirror_address &&
-        is_address_of(at, address, uses_mirror ? before.address : *before.mirror_address))
+    if (address.is_local()) {
+        after.address = std::move(address);
+        after.mirror_address.reset();
+    } else if (before.mirror_address &&
+               is_address_of(at, address, uses_mirror ? before.address : *before.mirror_address)) {
         std::swap(after.address, *after.mirror_address);
-    else
+    } else {
         (uses_mirror ? *after.mirror_address : after.address) = std::move(address);
+    }
     return sql::AlterRoute{at.table().database, before, std::move(after)};
 }
 
@@ -153,7 +158,7 @@ sql::Fix redirect(TripHop const& at) {
     if (serves_others) return add_route(at);
     sql::Fix fix{sql::EnableBroker{}};
     fix.change = change_address(at, choose_address(at, at.destinations(), fix));
-    if (route.mirror_address)
+    if (resulting_route(fix.change)->mirror_address)
         add_note(fix, "Check that the route's two addresses are then those of the mirroring partners.");
     return fix;
 }
@@ -211,12 +216,12 @@ sql::Fix enable_broker(Estate const& estate, Site const& site) {
             .note =
                 "Warning: this discards all conversations and waiting messages of the database, and lets it "
                 "receive messages meant for the original. Routes to it need its new identifier."};
-    return {.change = sql::EnableBroker{site.database},
-            .note = site.database == "msdb"
-                        ? "Stop SQL Server Agent first: the statement waits for exclusive access to msdb."
-                        : "The statement waits for exclusive access to the database. Do not run it on a "
-                          "restored copy whose "
-                          "original is still in use: the copy would send its old messages."};
+    return {
+        .change = sql::EnableBroker{site.database},
+        .note = site.database == "msdb"
+                    ? "Stop SQL Server Agent first: the statement waits for exclusive access to msdb."
+                    : "The statement waits for exclusive access to the database. Do not run it on a "
+                      "restored copy whose original is still in use: the copy would send its old messages."};
 }
 
 std::optional<Site> likely_destination(TripHop const& at, Destinations const& destinations) {
