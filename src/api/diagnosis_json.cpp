@@ -105,7 +105,7 @@ OrderedJson write_obstacle(MessageAnswer const& answer, Diagnostic const& first,
 OrderedJson write_message_answer(diagnosis::Estate const& estate, MessageAnswer const& answer) {
     OrderedJson value;
     value["instance"] = answer.server;
-    value["message"] = formats::write_message(diagnosis::without_stand_in(answer.scenario.message()));
+    value["message"] = formats::write_message(estate.identifiers().as_given(answer.scenario.message()));
     if (answer.from_service) value["from_service_name"] = answer.from_service->text();
     value["verdict"] = verdict_id(answer.verdict);
     // Create the lists first and fill them later, because adding a member to an ordered object can copy the

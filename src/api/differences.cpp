@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/lookup.hpp"
 #include "json/answer_json.hpp"
 #include "json/scenario_json.hpp"
 
@@ -45,8 +46,9 @@ OrderedJson write_difference(diagnosis::Difference const& one, diagnosis::Estate
                          {"first", formats::write_answer(one.first, profile)},
                          {"second", formats::write_answer(one.second, profile)}};
     if (auto const& identifier = one.witness.to_broker_instance;
-        identifier && one.identifier == StandsFor::itself && result.stand_ins.contains(*identifier))
-        value["identifier_of"] = result.stand_ins.at(*identifier);
+        identifier && one.identifier == StandsFor::itself)
+        if (auto const& owner = diagnosis::values_of(result.stand_ins, *identifier); !owner.empty())
+            value["identifier_of"] = owner;
     return value;
 }
 

@@ -3,7 +3,6 @@
 #include <functional>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "model/match.hpp"
 #include "oracle/exploration.hpp"
@@ -35,23 +34,6 @@ bool is_outcome_of(diagnosis::PathHop const& hop, Outcome const& outcome) {
         outcome);
 }
 
-Expected<Instance> without_stand_ins(Instance const& instance) {
-    auto const hide = [](std::optional<BrokerIdentifier>& identifier) {
-        if (identifier && is_stand_in(*identifier)) identifier.reset();
-    };
-    auto parts = diagnosis::parts_of(instance);
-    for (auto& database : parts.databases) {
-        hide(database.service_broker_guid);
-        std::vector<Route> routes;
-        for (auto const* route : database.routes.as_given())
-            hide(routes.emplace_back(*route).broker_instance);
-        auto table = RoutingTable::create(std::move(routes));
-        if (!table) return tl::unexpected(std::move(table.error()));
-        database.routes = std::move(*table);
-    }
-    return Instance::create(std::move(parts));
-}
-
 }  // namespace
 
 Expected<Picks> picks_for(Oracle const& oracle, Scenario const& scenario, Outcome const& outcome) {
@@ -59,7 +41,8 @@ Expected<Picks> picks_for(Oracle const& oracle, Scenario const& scenario, Outcom
 }
 
 Expected<HopDecision> decision_at(diagnosis::Estate const& estate, diagnosis::PathHop const& hop) {
-    return without_stand_ins(estate.routing(estate.index().servers.at(hop.server)))
+    return estate.identifiers()
+        .as_given(estate.routing(estate.index().servers.at(hop.server)))
         .and_then(
             [&](Instance const& instance) { return Scenario::create(instance, hop.message, estate.now()); })
         .map([&](Scenario const& scenario) {

@@ -15,7 +15,7 @@ namespace ssbroute::api {
 Expected<Picks> picks_for(Oracle const& oracle, Scenario const& scenario, Outcome const& outcome);
 
 struct HopDecision {
-    /// Has no stand-in identifiers.
+    /// Omits the identifiers that were not given.
     Scenario scenario;
     Picks picks;
 };

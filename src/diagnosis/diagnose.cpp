@@ -140,7 +140,8 @@ private:
 
     void add_hop(TripHop const& at) {
         auto const& hop = at.hop;
-        PathHop shown{at.walk.leg, at.server().name, without_stand_in(at.walk.message), at.lookup.table};
+        PathHop shown{at.walk.leg, at.server().name, estate_.identifiers().as_given(at.walk.message),
+                      at.lookup.table};
         if (hop.previous) shown.message.origin_database.reset();
         if (at.lookup.route) shown.route = at.lookup.route->name;
         if (hop.link) shown.address = hop.link->address.text();
@@ -208,12 +209,6 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
 }
 
 }  // namespace
-
-Message without_stand_in(Message message) {
-    if (message.to_broker_instance && is_stand_in(*message.to_broker_instance))
-        message.to_broker_instance.reset();
-    return message;
-}
 
 Expected<Diagnosis> diagnose(Estate const& estate, Question const& question) {
     if (!question.message) {

@@ -1,4 +1,4 @@
-// The entry point of `where`: what happens to messages, why, and what to change.
+// The entry point of `where`: the verdict on each message, its cause and its fix.
 #pragma once
 
 #include <cstddef>
@@ -45,7 +45,7 @@ enum class HopResult : std::uint8_t { passed_on, delivered, blocked, unknown };
 struct PathHop {
     Leg leg = Leg::message;
     std::string server;
-    /// The message as this server sees it, without a stand-in identifier.
+    /// The message as this server sees it. An identifier that was not given is omitted.
     Message message;
     /// The database whose routes decide, and the chosen route. Either can be empty.
     std::string table = {};
@@ -100,9 +100,6 @@ struct Diagnosis {
     std::vector<MessageGroup> groups = {};
     sql::FixPlan plan = {};
 };
-
-/// The message as it can be shown to users.
-Message without_stand_in(Message message);
 
 /// Fails if the question names a database that no server has.
 Expected<Diagnosis> diagnose(Estate const& estate, Question const& question = {});

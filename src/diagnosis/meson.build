@@ -32,6 +32,7 @@ diagnosis_library = static_library(
         'estate/estate.cpp',
         'estate/host_and_port.cpp',
         'estate/host_names.cpp',
+        'estate/identifiers.cpp',
         'estate/listeners.cpp',
         'estate/sending_service.cpp',
         'estate/server.cpp',

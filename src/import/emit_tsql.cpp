@@ -13,6 +13,7 @@
 #include "import/exports/server_identity.hpp"
 #include "model/ascii.hpp"
 #include "model/built_in_services.hpp"
+#include "model/stand_in.hpp"
 #include "model/tsql_text.hpp"
 #include "routing/route_definition.hpp"
 #include "sql/script.hpp"

@@ -170,11 +170,4 @@ struct DialogFacts {
     friend bool operator==(DialogFacts const&, DialogFacts const&) = default;
 };
 
-/// Whether the importer made this identifier up, for a script that reads a GUID that no file gives. A
-/// stand-in is never shown to users or written into T-SQL.
-inline bool is_stand_in(BrokerIdentifier const& identifier) {
-    return identifier.text().starts_with("00000000-0000-0000-0000-") &&
-           !identifier.text().ends_with("000000000000");
-}
-
 }  // namespace ssbroute

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/match.hpp"
+#include "model/stand_in.hpp"
 #include "model/tsql_text.hpp"
 
 namespace ssbroute::sql {

@@ -39,10 +39,10 @@ std::string service_in_words(Difference const& one) {
 using DifferenceGroup = std::vector<Difference const*>;
 
 std::string identifier_in_words(BrokerIdentifier const& identifier, StandIns const& stand_ins) {
-    if (!is_stand_in(identifier)) return "with identifier " + identifier.text();
     auto const owner = stand_ins.find(identifier);
-    return owner == stand_ins.end() ? "with an identifier that the script looks up"
-                                    : "with the identifier of " + owner->second;
+    if (owner == stand_ins.end()) return "with identifier " + identifier.text();
+    return owner->second.empty() ? "with an identifier that the script looks up"
+                                 : "with the identifier of " + owner->second;
 }
 
 std::string identifiers_in_words(DifferenceGroup const& group, StandIns const& stand_ins) {

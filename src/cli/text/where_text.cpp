@@ -154,7 +154,7 @@ std::string example_line(diagnosis::Diagnosis const& found, diagnosis::MessageGr
 }  // namespace
 
 std::string message_in_words(diagnosis::Estate const& estate, MessageAnswer const& answer) {
-    auto const message = diagnosis::without_stand_in(answer.scenario.message());
+    auto const message = estate.identifiers().as_given(answer.scenario.message());
     auto text = estate.size() > 1 ? answer.server + ": " : std::string();
     text += message.to_service_name.text() + " from " + message.origin_database.value_or("outside");
     if (message.to_broker_instance) text += ", identifier " + message.to_broker_instance->text();

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "model/facts.hpp"
+#include "model/stand_in.hpp"
 
 namespace ssbroute::delivery {
 namespace {

@@ -72,7 +72,7 @@ Diagnostic forwarding_loop(TripHop const& at) {
                    ? 1
                    : 2;
     };
-    // The same loop reads the same wherever a message enters it.
+    // Start at the lowest server, so that the text does not depend on where a message enters the loop.
     auto const by_server = [](Hop const* a, Hop const* b) { return a->server < b->server; };
     auto const by_distance = [&](Hop const* a, Hop const* b) { return distance(a) < distance(b); };
     auto const culprit = at.at(**std::min_element(cycle.begin(), cycle.end(), by_distance));
@@ -106,7 +106,7 @@ Diagnostic stray_delivery(TripHop const& at) {
     return found;
 }
 
-// Of several principals with the service, prefers one that no other route of the table names.
+// If several principals have the service, prefers one that no other route of the table names.
 Database const& intended_principal(TripHop const& at, Server const& partner) {
     auto const routes = at.estate.database(at.table()).routes.named(at.service().text());
     auto const rank = [&](Database const* one) {

@@ -17,35 +17,35 @@ namespace {
 
 // Outcomes beyond these are not explained.
 constexpr std::size_t most_outcomes = 8;
-constexpr std::size_t most_alike = 8;
+constexpr std::size_t most_suggestions = 8;
 
-// Whether the route that was chosen last from a table has the name. Of a table there is one at a time in
-// scope.
-class ChoiceOfWanted final : public Observer {
+// Records whether the final choice from any table was the route with the wanted name.
+class ChoiceRecorder final : public Observer {
 public:
-    explicit ChoiceOfWanted(std::string_view wanted) : wanted_(wanted) {}
+    explicit ChoiceRecorder(std::string_view wanted) : wanted_(wanted) {}
 
     void passed(Step const& step) override {
-        if (std::holds_alternative<TableFound>(step.finding)) before_ |= std::exchange(last_, false);
-        // MATCH-6 supposes a route that has no name.
+        if (std::holds_alternative<TableFound>(step.finding))
+            in_earlier_table_ |= std::exchange(in_last_table_, false);
+        // The route that MATCH-6 makes up has no name.
         if (auto const* choice = std::get_if<RouteChosen>(&step.finding))
-            last_ = !wanted_.empty() && choice->route.name == wanted_;
+            in_last_table_ = !wanted_.empty() && choice->route.name == wanted_;
     }
 
-    // For the way that has just ended.
+    // Returns the result for the run that has just ended, and resets it.
     bool take() {
-        bool const chosen = before_ || last_;
-        before_ = last_ = false;
+        bool const chosen = in_earlier_table_ || in_last_table_;
+        in_earlier_table_ = in_last_table_ = false;
         return chosen;
     }
 
 private:
     std::string_view wanted_;
-    bool before_ = false;
-    bool last_ = false;
+    bool in_earlier_table_ = false;
+    bool in_last_table_ = false;
 };
 
-// Which table decides, and why not that of another database.
+// Explains why the routes of `other` do not apply.
 std::string why_this_table(Scenario const& scenario, std::string_view other) {
     auto const* origin = scenario.origin();
     if (origin == nullptr)
@@ -53,7 +53,7 @@ std::string why_this_table(Scenario const& scenario, std::string_view other) {
     return fmt::format("it is in {0}, but messages from {1} use the routes in {1}", other, origin->name);
 }
 
-// The tables that may be in scope: the sender's, and msdb's if a message comes back.
+// The tables that may be in scope: the sender's, and msdb's if the message loops back (LOOP-1).
 std::vector<Database const*> tables_in_scope(Scenario const& scenario, RuleSet passed) {
     std::vector<Database const*> result;
     if (scenario.origin() != nullptr) result.push_back(scenario.origin());
@@ -76,17 +76,17 @@ public:
           scope_(tables_in_scope(scenario, rules_passed(process_))) {}
 
     ExpectedRoute run() {
-        find_out_who_takes_it();
-        explain_where_not();
-        for (auto const& database : scenario_.instance().databases()) look_into(database);
-        bool const nowhere = result_.taken_for.empty() && result_.reasons.empty();
-        if (nowhere) look_for_names();
+        find_outcomes_using_route();
+        explain_other_outcomes();
+        for (auto const& database : scenario_.instance().databases()) explain_out_of_scope(database);
+        bool const is_unknown = result_.taken_for.empty() && result_.reasons.empty();
+        if (is_unknown) suggest_similar_routes();
         return std::move(result_);
     }
 
 private:
-    void find_out_who_takes_it() {
-        ChoiceOfWanted choice(name_);
+    void find_outcomes_using_route() {
+        ChoiceRecorder choice(name_);
         std::set<std::string> outcomes;
         explore(process_, {}, OtherReadings::left_out, choice, [&](WayTaken const& taken) {
             if (choice.take() && outcomes.size() < most_outcomes) outcomes.insert(as_done(taken.outcome));
@@ -94,23 +94,23 @@ private:
         result_.taken_for.assign(outcomes.begin(), outcomes.end());
     }
 
-    void explain_where_not() {
-        std::set<std::pair<std::string, std::string>> told;
+    void explain_other_outcomes() {
+        std::set<std::pair<std::string, std::string>> reported;
         std::size_t explained = 0;
         for (auto const& found : answer_with_ways(process_, {}, OtherReadings::left_out)) {
             if (++explained > most_outcomes) return;
             auto const steps = trace(process_, found, {}, OtherReadings::left_out);
             for (auto const& why : explain(scenario_, found.outcome, steps).why_not)
-                if (why.route == name_ && told.insert({why.table, why.because}).second)
+                if (why.route == name_ && reported.insert({why.table, why.because}).second)
                     result_.reasons.push_back({why.table, why.route, why.rule, why.because});
-            bool const looked_at_no_table = std::none_of(
+            bool const used_no_table = std::none_of(
                 steps.begin(), steps.end(), [](TraceStep const& step) { return step.table.has_value(); });
-            if (looked_at_no_table && told.insert({"", ""}).second) no_table(steps.front().rule);
+            if (used_no_table && reported.insert({"", ""}).second) explain_without_table(steps.front().rule);
         }
     }
 
-    // ENABLED-2, ENABLED-3 and REPLY-1 end the process before any table is looked at.
-    void no_table(Rule rule) {
+    // ENABLED-2, ENABLED-3 and REPLY-1 end the process before any table is searched.
+    void explain_without_table(Rule rule) {
         auto const words =
             rule == Rule::reply_1
                 ? "a reply to a broker identifier on this server is delivered without using any route"
@@ -118,24 +118,23 @@ private:
         result_.reasons.push_back({"", std::string(name_), rule, words});
     }
 
-    // Every route of the name, in whatever table.
-    void look_into(Database const& database) {
+    void explain_out_of_scope(Database const& database) {
         auto const routes = database.routes.as_given();
         auto const found = std::find_if(routes.begin(), routes.end(),
                                         [&](Route const* route) { return route->name == name_; });
         if (found == routes.end()) return;
-        // That its namesake is taken is all there is to say.
+        // If another route with this name is used, this one needs no explanation.
         if (is_among(scope_, database) || !result_.taken_for.empty()) return;
         auto const rule = scenario_.origin() != nullptr ? Rule::scope_1 : Rule::scope_2;
         result_.reasons.push_back(
             {database.name, std::string(name_), rule, why_this_table(scenario_, database.name)});
     }
 
-    void look_for_names() {
+    void suggest_similar_routes() {
         result_.reasons.push_back({"", std::string(name_), std::nullopt, "no route has this name"});
         for (auto const& database : scenario_.instance().databases()) {
             for (auto const* route : database.routes.as_given()) {
-                if (result_.alike.size() == most_alike) return;
+                if (result_.alike.size() == most_suggestions) return;
                 if (only_look_alike(route->name, name_))
                     result_.alike.push_back(
                         {database.name, route->name,

@@ -18,14 +18,14 @@ using testing::StartsWith;
 using ReasonLines = std::vector<std::string>;
 constexpr auto now = "2026-01-01T00:00:00Z";
 
-// `Sales.R: it is for ...`.
+// Formats as `Sales.R: it is for ...`.
 ReasonLines lines_of(std::vector<diagnosis::AlikeRoute> const& alike) {
     ReasonLines result;
     for (auto const& one : alike) result.push_back(one.database + "." + one.route + ": " + one.words);
     return result;
 }
 
-// `Sales.R MATCH-2: ...`.
+// Formats as `Sales.R MATCH-2: ...`.
 ReasonLines lines_of(std::vector<diagnosis::Reason> const& reasons) {
     ReasonLines result;
     for (auto const& one : reasons)
@@ -36,7 +36,7 @@ ReasonLines lines_of(std::vector<diagnosis::Reason> const& reasons) {
 
 Route local() { return route("AutoCreatedLocal"); }
 
-// To OrderParts, from Sales with these routes beside AutoCreatedLocal.
+// A message from Sales to OrderParts. Sales has these routes and AutoCreatedLocal.
 ScenarioBuilder from_sales(std::vector<Route> routes) {
     routes.insert(routes.begin(), local());
     return outgoing("Sales", "OrderParts").now(now).in({database("Sales").routing_by(std::move(routes))});
@@ -59,7 +59,7 @@ TEST(ExpectedRoute, IsTakenSometimes) {
     EXPECT_THAT(lines_of(found.reasons), ElementsAre("Sales.S CHOOSE-3: 'R' was picked among 2"));
 }
 
-TEST(ExpectedRoute, IsNotTakenForItsName) {
+TEST(ExpectedRoute, IsNotTakenIfItsServiceNameDiffers) {
     auto const found = diagnosis::expected_route(from_sales({to("orderparts")}), "R");
     EXPECT_THAT(found.taken_for, IsEmpty());
     EXPECT_THAT(lines_of(found.reasons),
@@ -67,7 +67,7 @@ TEST(ExpectedRoute, IsNotTakenForItsName) {
                             "message is for 'OrderParts': service names are case-sensitive"));
 }
 
-TEST(ExpectedRoute, IsNotTakenBecauseAnotherMatchesBefore) {
+TEST(ExpectedRoute, IsShadowedByAnEarlierMatchingStep) {
     auto const found = diagnosis::expected_route(from_sales({to("OrderParts")}), "AutoCreatedLocal");
     EXPECT_THAT(
         lines_of(found.reasons),
@@ -85,7 +85,7 @@ TEST(ExpectedRoute, IsInTheTableOfAnotherDatabase) {
         ElementsAre("msdb.R SCOPE-1: it is in msdb, but messages from Sales use the routes in Sales"));
 }
 
-TEST(ExpectedRoute, IsNowhere) {
+TEST(ExpectedRoute, SuggestsSimilarRoutesIfNoneHasTheName) {
     auto const found = diagnosis::expected_route(from_sales({to("Stock")}), "r");
     EXPECT_THAT(lines_of(found.reasons), ElementsAre("r: no route has this name"));
     EXPECT_THAT(lines_of(found.alike), ElementsAre("Sales.R: its name differs only in case"));
@@ -99,7 +99,7 @@ TEST(ExpectedRoute, IsNowhere) {
 }
 
 // ENABLED-2, REPLY-1.
-TEST(ExpectedRoute, NoRouteIsLookedAt) {
+TEST(ExpectedRoute, ExplainsDecisionsThatUseNoTable) {
     auto const disabled = diagnosis::expected_route(
         outgoing("Sales", "OrderParts").in({database("Sales").disabled().routing_by({to("OrderParts")})}),
         "R");
@@ -116,7 +116,7 @@ TEST(ExpectedRoute, NoRouteIsLookedAt) {
 }
 
 // LOOP-1: first the table of Sales, then that of msdb.
-TEST(ExpectedRoute, OfMsdbIsTakenWhenAMessageComesBack) {
+TEST(ExpectedRoute, InMsdbIsTakenAfterALoopback) {
     auto const scenario =
         outgoing("Sales", "OrderParts")
             .own_address("TCP://a:1")

@@ -24,7 +24,7 @@ std::optional<Site> local_destination(TripHop const& at) {
 
 bool can_pass_on(TripHop const& at) { return !at.is_incoming() || acts_as_forwarder(at, at.hop.server); }
 
-bool is_unclaimed(TripHop const& at, std::optional<BrokerIdentifier> const& identifier) {
+bool is_ownerless(TripHop const& at, std::optional<BrokerIdentifier> const& identifier) {
     return identifier && at.estate.sites_with(*identifier).empty();
 }
 
@@ -194,23 +194,22 @@ MaybeCause misspelled_route(TripHop const& at) {
 }
 
 Diagnostic stale(TripHop const& at, Route const& route, Site const& site, sql::Fix fix) {
-    auto const shown = [](BrokerIdentifier const& one) {
-        return is_stand_in(one) ? "another one" : one.text();
-    };
-    auto const named = is_stand_in(*route.broker_instance)
-                           ? "a former broker identifier"
-                           : "broker identifier " + route.broker_instance->text();
+    auto const& identifiers = at.estate.identifiers();
+    auto const& current = *at.estate.database(site).service_broker_guid;
+    auto const named = identifiers.is_given(*route.broker_instance)
+                           ? "broker identifier " + route.broker_instance->text()
+                           : "a former broker identifier";
     return blame(at, Kind::route_for_another_identifier, &route,
                  fmt::format("Route {} names {}, but service '{}' is in {}, which has {}.", route.name, named,
                              at.service().text(), site_in_words(at, site),
-                             shown(*at.estate.database(site).service_broker_guid)),
+                             identifiers.is_given(current) ? current.text() : "another one"),
                  std::move(fix));
 }
 
 // LOCATE-1. The identifier that no database has comes from a route, not from the conversation.
 MaybeCause chosen_route_is_stale(TripHop const& at) {
     auto const here = at.estate.routing(at.hop.server).databases_with_service(at.service());
-    bool const is_probe = at.conversation.is_implied && !at.walk.answers && is_unclaimed(at, at.identifier());
+    bool const is_probe = at.conversation.is_implied && !at.walk.answers && is_ownerless(at, at.identifier());
     if (here.empty() || (at.identifier() && !is_probe)) return std::nullopt;
     auto const source = is_probe ? at.at(at.walk.hops.front()) : at;
     auto const& route = source.lookup.route;
@@ -230,9 +229,10 @@ MaybeCause stale_conversation(TripHop const& at) {
     auto const& sites = at.estate.sites_with(at.service());
     if (!at.identifier() || at.walk.intended || sites.empty()) return std::nullopt;
     auto const& identifier = *at.identifier();
+    auto const state = at.estate.identifiers().state_of(identifier);
     auto const destinations = at.destinations();
     bool const may_be_right = any_of(destinations.sites, [&](Site const& site) {
-        return !destinations.is_guess || (identifier.is_guid() && !is_stand_in(identifier) &&
+        return !destinations.is_guess || (identifier.is_guid() && state == IdentifierState::unclaimed &&
                                           !at.estate.server(site.server).knows_identifier(site.database));
     });
     if (may_be_right) return std::nullopt;
@@ -243,7 +243,7 @@ MaybeCause stale_conversation(TripHop const& at) {
     std::string named = "a broker identifier that was replaced by NEW_BROKER";
     if (!owners.empty())
         named = "the broker identifier of " + site_in_words(origin, owners.front());
-    else if (!is_stand_in(identifier))
+    else if (state == IdentifierState::unclaimed)
         named = fmt::format("broker identifier {}, which no given database has", identifier.text());
     auto found =
         blame(origin, Kind::message_to_another_identifier, nullptr,
@@ -387,11 +387,12 @@ MaybeCause dead_end(TripHop const& at) {
 
 // MATCH-1. A route for a database that exists is not at fault, and neither is one to another server.
 MaybeCause route_for_another_identifier(TripHop const& at) {
-    if (!at.identifier() || is_stand_in(*at.identifier())) return std::nullopt;
+    auto const& identifiers = at.estate.identifiers();
+    if (!at.identifier() || !identifiers.is_given(*at.identifier())) return std::nullopt;
     auto const destinations = at.destinations();
     for (auto const& route : at.routes().named(at.service().text()).all()) {
-        if (!is_unclaimed(at, route.broker_instance) || route.broker_instance == at.identifier() ||
-            is_stand_in(*route.broker_instance))
+        if (!route.broker_instance || route.broker_instance == at.identifier() ||
+            identifiers.state_of(*route.broker_instance) != IdentifierState::unclaimed)
             continue;
         if (!destinations.sites.empty() && !destinations.is_guess) {
             if (!stays_in_estate(at, route)) continue;
@@ -443,7 +444,7 @@ std::string near_miss(TripHop const& at) {
                 continue;
             for (auto const& route : at.estate.database(table).routes.named(name).all())
                 if (!at.identifier() || !route.broker_instance || route.broker_instance == at.identifier() ||
-                    is_unclaimed(at, route.broker_instance))
+                    is_ownerless(at, route.broker_instance))
                     return fmt::format(
                         "Check whether route {} in {}, which is for '{}', was meant for these messages.",
                         route.name, table.database, name);

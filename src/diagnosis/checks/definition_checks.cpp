@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "diagnosis/checks/checks.hpp"
+#include "model/stand_in.hpp"
 #include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {

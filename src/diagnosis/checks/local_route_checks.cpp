@@ -9,6 +9,7 @@
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

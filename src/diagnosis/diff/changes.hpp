@@ -1,4 +1,4 @@
-// What changed between two configurations of a server, as far as routing can tell.
+// The changes between two configurations of a server that can affect routing.
 //
 // Asking the oracle about every database, service and identifier takes cubic time. These functions rule out
 // the messages that no change can affect. They may overestimate: the oracle decides what is a difference.

@@ -37,7 +37,7 @@ struct EstateComparison {
     std::vector<std::string> servers_only_in_second;
     std::vector<OfServer> servers;
     std::vector<Caveat> assumptions;
-    /// The database that each stand-in identifier represents.
+    /// The identifiers that were not given, each with its database. That is empty if none has it.
     std::map<BrokerIdentifier, std::string> stand_ins;
 
     [[nodiscard]] bool is_same() const;

@@ -1,11 +1,10 @@
 #include "diagnosis/diff/stand_ins.hpp"
 
 #include <cstdint>
-#include <fmt/format.h>
 #include <optional>
 #include <utility>
 
-#include "model/facts.hpp"
+#include "model/stand_in.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -58,6 +57,15 @@ std::vector<Database const*> databases_with_stand_in(Server const* server) {
     return found;
 }
 
+// A route can keep the stand-in of a database that has since been dropped or has a new identifier.
+void add_ownerless(Server const* server, std::map<BrokerIdentifier, std::string>& owners) {
+    if (server == nullptr) return;
+    for (auto const& database : server->instance.databases())
+        for (auto const* route : database.routes.as_given())
+            if (route->broker_instance && is_stand_in(*route->broker_instance))
+                owners.try_emplace(*route->broker_instance);
+}
+
 }  // namespace
 
 std::map<BrokerIdentifier, std::string> align_stand_ins(std::vector<ServerPair> const& servers) {
@@ -79,8 +87,7 @@ std::map<BrokerIdentifier, std::string> align_stand_ins(std::vector<ServerPair> 
 
     std::uint64_t number = 0;
     auto const unused = [&](BrokerIdentifier wanted) {
-        while (owners.contains(wanted))
-            wanted = BrokerIdentifier(fmt::format("00000000-0000-0000-0000-{:012x}", ++number));
+        while (owners.contains(wanted)) wanted = stand_in_identifier(++number);
         return wanted;
     };
     for (auto const& pair : servers)
@@ -92,6 +99,8 @@ std::map<BrokerIdentifier, std::string> align_stand_ins(std::vector<ServerPair> 
     for (auto const& pair : servers) {
         first.apply_to(pair.first);
         second.apply_to(pair.second);
+        add_ownerless(pair.first, owners);
+        add_ownerless(pair.second, owners);
     }
     return owners;
 }

@@ -16,7 +16,8 @@ struct ServerPair {
 };
 
 /// Gives a database that has a stand-in the same identifier in both configurations, also in routes. That is
-/// its real identifier if one configuration has it. Returns the database name of each remaining stand-in.
+/// its real identifier if one configuration has it. Returns the database name of each remaining stand-in,
+/// which is empty if only routes have it.
 std::map<BrokerIdentifier, std::string> align_stand_ins(std::vector<ServerPair> const& servers);
 
 }  // namespace ssbroute::diagnosis

@@ -49,7 +49,7 @@ bool has_role(std::vector<HostMatch> const& matches, ListenerRole role) {
     return any_of(matches, [&](HostMatch const& one) { return one.role == role; });
 }
 
-// Nothing if the matches are not the replicas behind a listener.
+// Empty if the matches are not the replicas behind a listener.
 std::optional<Link> link_to_primary(Address const& address, std::vector<HostMatch> const& matches) {
     auto const is_primary = [](HostMatch const& one) { return one.role == ListenerRole::primary; };
     auto const primaries = std::count_if(matches.begin(), matches.end(), is_primary);

@@ -12,14 +12,14 @@ struct Addressee {
     ServiceName service;
     /// From the message, or else from the route that it takes.
     std::optional<BrokerIdentifier> identifier = {};
-    /// Known for what goes back to a sender.
+    /// Known for acknowledgements and replies, which go to the sender.
     std::optional<Site> site = {};
 };
 
 struct Destinations {
     /// Databases with a disabled broker are included only if there is no other. Standbys never are.
     std::vector<Site> sites = {};
-    /// They have the service, but none is known to have the identifier.
+    /// The sites have the service, but none is known to have the identifier.
     bool is_guess = false;
 };
 
@@ -38,7 +38,7 @@ struct Link {
 };
 
 /// Where a message goes that is sent to one address, or to a mirrored pair. A listener leads to the
-/// primary replica of its group. Of mirror partners, and of servers that share an alias but have no known
+/// primary replica of its group. Among mirroring partners, or servers that share an alias but have no known
 /// roles, the one with the active database answers. If the input does not say which one that is, each gets a
 /// link.
 std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,

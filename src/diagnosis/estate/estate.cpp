@@ -13,21 +13,6 @@
 namespace ssbroute::diagnosis {
 namespace {
 
-Instance routing_instance(ServerId id, Server const& server) {
-    auto active = server.active_instance();
-    if (!any_of(active.databases(), [](Database const& one) { return !one.service_broker_guid; }))
-        return active;
-    auto parts = parts_of(active);
-    std::size_t number = 0;
-    for (auto& database : parts.databases) {
-        // The leading f keeps these apart from the importer's stand-ins, which count up from 1.
-        if (!database.service_broker_guid)
-            database.service_broker_guid.emplace(
-                fmt::format("00000000-0000-0000-0000-f{:05x}{:06x}", id, ++number));
-    }
-    return Instance::create(std::move(parts)).value_or(active);
-}
-
 std::string route_name_key(std::string_view database, std::string_view route) {
     return std::string(database) + '\0' + folded(route);
 }
@@ -44,6 +29,7 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
             index.conversations[known->second].dialog.count += one.dialog.count;
             continue;
         }
+        index.identifiers.add(one.message);
         index.conversations_to[one.message.to_service_name.text()].push_back(known->second);
         index.conversations.push_back(std::move(one));
     }
@@ -106,13 +92,12 @@ void link_server(ServerId id, Server& server, EstateIndex& index) {
 }
 
 void index_databases(ServerId id, Instance const& instance, EstateIndex& index) {
+    index.identifiers.add(id, instance);
     for (auto const& database : instance.databases()) {
         Site const site{id, database.name};
         auto const add_to = [&](std::vector<Site>& sites) {
             if (sites.empty() || sites.back() != site) sites.push_back(site);
         };
-        if (database.service_broker_guid)
-            add_to(index.identifiers[database.service_broker_guid->canonical()]);
         for (auto const& service : database.services) add_to(index.services[service.text()]);
         for (auto const* route : database.routes.as_given())
             if (route->remote_service_name) add_to(index.tables[route->remote_service_name->text()]);
@@ -151,7 +136,8 @@ std::string conversation_key(Conversation const& one) {
 }
 
 struct Estate::Node {
-    Node(ServerId id, Server given) : server(std::move(given)), routing(routing_instance(id, server)) {
+    Node(ServerId id, Server given)
+        : server(std::move(given)), routing(with_all_identifiers(id, server.active_instance())) {
         for (auto const& one : server.instance.databases())
             for (auto const* route : one.routes.as_given())
                 route_names.insert(route_name_key(one.name, route->name));
@@ -175,6 +161,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     Estate estate(now);
     for (ServerId id = 0; id < servers.size(); ++id) {
         index->servers.emplace(servers[id].name, id);
+        servers[id].identified = identified_databases(servers[id].instance);
         link_server(id, servers[id], *index);
         estate.nodes_.push_back(std::make_shared<Node const>(id, std::move(servers[id])));
         index_databases(id, estate.routing(id), *index);
@@ -210,7 +197,7 @@ std::vector<Site> const& Estate::sites_with(ServiceName const& service) const {
 }
 
 std::vector<Site> const& Estate::sites_with(BrokerIdentifier const& identifier) const {
-    return values_of(index_->identifiers, identifier.canonical());
+    return identifiers().owners(identifier);
 }
 
 bool Estate::has_route_named(Site const& table, std::string_view name) const {

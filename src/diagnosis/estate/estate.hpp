@@ -1,4 +1,4 @@
-// An estate: all the servers that the user gave us, and the conversations between them.
+// An estate: all the servers in the input, and the conversations between them.
 #pragma once
 
 #include <cstddef>
@@ -14,6 +14,7 @@
 
 #include "diagnosis/checks/similar_names.hpp"
 #include "diagnosis/estate/host_names.hpp"
+#include "diagnosis/estate/identifiers.hpp"
 #include "diagnosis/estate/server.hpp"
 #include "model/error.hpp"
 #include "model/message.hpp"
@@ -28,7 +29,7 @@ struct Conversation {
     DialogFacts dialog = {};
     std::optional<std::string> transmission_status = {};
     Place place = {};
-    /// No such message is known; a route suggests that somebody may send one.
+    /// No such message is known; only a route suggests that one may be sent.
     bool is_implied = false;
 };
 
@@ -43,9 +44,9 @@ struct EstateIndex {
     /// Indexes of the conversations with each target service.
     std::unordered_map<std::string, std::vector<std::size_t>> conversations_to = {};
     std::unordered_map<std::string, ServerId> servers = {};
-    /// Databases by their services and by their canonical identifiers, whether or not they are enabled.
+    /// Databases by their services, whether or not they are enabled.
     std::unordered_map<std::string, std::vector<Site>> services = {};
-    std::unordered_map<std::string, std::vector<Site>> identifiers = {};
+    Identifiers identifiers = {};
     /// The services that appear only in the FROM SERVICE clause of a script.
     std::set<std::pair<Site, ServiceName>> assumed_services = {};
     /// The databases that have a route for each service.
@@ -72,6 +73,7 @@ public:
     [[nodiscard]] std::size_t size() const { return nodes_.size(); }
     [[nodiscard]] UtcTime now() const { return now_; }
     [[nodiscard]] EstateIndex const& index() const { return *index_; }
+    [[nodiscard]] Identifiers const& identifiers() const { return index_->identifiers; }
     /// The names of all services, and those that routes mention.
     [[nodiscard]] NameIndex const& service_names() const { return *service_names_; }
 

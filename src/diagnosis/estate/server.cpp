@@ -74,12 +74,7 @@ Instance Server::active_instance() const {
     return Instance::create(std::move(parts)).value_or(instance);
 }
 
-bool Server::knows_identifier(std::string_view database) const {
-    auto const& identifier = instance.database(database)->service_broker_guid;
-    return identifier && !is_stand_in(*identifier);
-}
-
-// The name that the user chose may be a mere label, so it counts only if the input does not contradict it.
+// The name that the user chose may be only a label, so it is used only if the input does not contradict it.
 std::string Server::host() const {
     auto label = host_and_port(name).host;
     if (is_loopback_host(label)) label.clear();
@@ -94,7 +89,7 @@ std::string Server::host() const {
     return label;
 }
 
-// The user's name wins unless it may be a mere label, or lacks the instance name that the server reports.
+// The user's name wins unless it may be only a label, or lacks the instance name that the server reports.
 std::string Server::connection_name() const {
     if (is_live || name.find_first_of("\\,") != std::string::npos) return name;
     auto const& reported = background.facts.server_name;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -23,6 +24,8 @@ struct Server {
     bool is_live = false;
     /// The generated fix scripts that were applied to it, by file name.
     std::set<std::string> fix_scripts = {};
+    /// The databases whose broker identifier was given. The estate fills this in.
+    std::set<std::string, std::less<>> identified = {};
 
     [[nodiscard]] EndpointFacts const& endpoint() const { return background.facts.endpoint; }
     /// All facts are unknown for an object that the input does not describe.
@@ -43,9 +46,12 @@ struct Server {
     [[nodiscard]] bool is_standby(std::string_view database) const;
     /// The instance with its standby databases disabled.
     [[nodiscard]] Instance active_instance() const;
-    [[nodiscard]] bool knows_identifier(std::string_view database) const;
-    /// The name of its computer, and the name for sqlcmd's :connect. Empty if the input gives none.
+    [[nodiscard]] bool knows_identifier(std::string_view database) const {
+        return identified.contains(database);
+    }
+    /// The name of its computer. Empty if the input gives none.
     [[nodiscard]] std::string host() const;
+    /// The name for sqlcmd's :connect. Empty if the input gives none.
     [[nodiscard]] std::string connection_name() const;
 };
 

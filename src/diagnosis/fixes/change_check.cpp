@@ -194,7 +194,7 @@ bool names_one_partner_twice(Estate const& estate, ServerId from, Route const& r
             first.front().has_port && second.front().has_port);
 }
 
-// What to do instead of a statement that the server would reject; empty if it would accept it.
+// The advice that replaces a statement that the server would reject. Empty if it would accept the statement.
 std::string advice_instead_of(Estate const& estate, Site const& site, sql::Fix const& fix) {
     auto const& server = estate.server(site.server);
     if (auto const* route = resulting_route(fix.change)) {

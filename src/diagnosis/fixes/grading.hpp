@@ -10,7 +10,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// What the input must show before a fix is executable, and the file that checks it.
+/// The conditions for an executable fix, each with the file that checks it.
 enum class Condition : std::uint8_t {
     cures,         ///< the round trip then works (planner.cpp)
     harmless,      ///< messages that arrive now still do (harm.cpp)

@@ -1,4 +1,4 @@
-// Estates with copies, tenants and gaps, in which a fix that cures must still not be executed.
+// Estates with copies, tenants and gaps, in which a fix must not be executable even though it works.
 #include "diagnosis/fixes/grading.hpp"
 
 #include <gmock/gmock.h>
@@ -80,7 +80,7 @@ TEST_F(Grading, AServiceNameAloneConnectsNothing) {
     EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
 }
 
-TEST_F(Grading, AReturnRouteToSomebodyElseSpeaksAgainstTheLink) {
+TEST_F(Grading, AReturnRouteToAnotherDatabaseContradictsTheLink) {
     hosts["production"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
     for (auto const& other :
          std::vector<Route>{route_via("Orders", "production"), route_via("Orders", "production").with(guid_3),

@@ -23,8 +23,8 @@ bool arrives(Walk const& walk) {
     });
 }
 
-// Whether a database with unknown services may take a message that its server found no service for. Only the
-// message's own identifier can rule one out, because that of a route does not travel with it.
+// Whether an undeliverable message may be for a database whose services are unknown. Only the message's own
+// identifier can rule a database out, because a route's identifier is not sent with the message.
 bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
     Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
     return hop.previous && hop.decision.misses_service &&
@@ -94,7 +94,7 @@ private:
     [[nodiscard]] std::vector<Message> probes(Site const& table, ServiceName const& service) const {
         auto const& sites = before_.sites_with(service);
         auto const& routes_after = after_.database(table).routes;
-        // A name that only a corrected route had is not shown to exist.
+        // If only a misspelled route had this name, no such service is known to exist.
         if (sites.empty() && routes_after.named(service.text()).empty()) return {};
         std::set<BrokerIdentifier> identifiers;
         for (auto const& site : sites) identifiers.insert(*before_.database(site).service_broker_guid);

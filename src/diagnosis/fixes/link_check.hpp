@@ -1,4 +1,4 @@
-// Whether the input shows that the messages which fixes set moving go where they are meant to go.
+// Checks that the messages that a fix releases reach the database that they are meant for.
 #pragma once
 
 #include <map>

@@ -278,8 +278,8 @@ private:
     std::vector<std::map<std::string, Record>> records_;  // of each conversation, by problem
     std::vector<Objection> objections_;
     std::set<std::string> accepted_;  // effects
-    // Working conversations that must be repaired along with one, because its fixes open a blocked path to
-    // them.
+    // For each conversation, the working ones that its fixes would send down a blocked path. They must be
+    // repaired together.
     std::map<std::size_t, std::map<std::string, Conversation>> exposed_;
     Batch rejected_;
 };

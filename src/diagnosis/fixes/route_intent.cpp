@@ -21,7 +21,7 @@ public:
           to_(to),
           identifier_(*estate.database(to).service_broker_guid) {}
 
-    // Follows the order of the matching steps: routes that match the message hide the others.
+    // Follows the order of the matching steps: routes that match the message shadow the others.
     RouteIntent from(Site const& table) {
         auto const& routes = estate_.database(table).routes;
         std::vector names = {std::string_view(service_.text())};
@@ -42,7 +42,8 @@ public:
                 consider(table, others.all(), found);
         consider(table, routes.unnamed().without_identifier().all(), found);
         if (found.lead == Lead::there) return found;
-        // A merely similar name may be a service of another server, so it cannot speak against this one.
+        // A merely similar name may be a service of another server, so its route is no evidence against the
+        // link.
         for (auto const name : estate_.misspellings(service_)) {
             RouteIntent similar;
             if (!is_service(name)) consider(table, routes.named(name).all(), similar);

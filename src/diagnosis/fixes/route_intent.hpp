@@ -18,10 +18,10 @@ enum class Lead : std::uint8_t {
 
 struct RouteIntent {
     Lead lead = Lead::nowhere;
-    /// The route that shows it, and the database that has this route. Not set for `nowhere`.
+    /// The route that is the evidence, and the database that has this route. Not set for `nowhere`.
     Route const* route = nullptr;
     Site table = {};
-    /// A route on the way has the database's broker identifier.
+    /// A route on the path has the database's broker identifier.
     bool names_database = false;
 };
 

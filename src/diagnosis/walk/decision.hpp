@@ -12,7 +12,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// What was found in one routing table.
+/// The result of searching one routing table.
 struct TableLookup {
     /// Empty if the decision ended before any table was searched.
     std::string table = {};

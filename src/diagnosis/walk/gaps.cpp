@@ -33,7 +33,7 @@ std::vector<std::string> unlisted_candidates(Estate const& estate, Addressee con
     return names;
 }
 
-// The database that would decide the matter is a standby, or could not be read.
+// The addressee may be a database that is a standby, or could not be read.
 std::optional<Gap> inaccessible_database(Estate const& estate, Addressee const& addressee, ServerId id) {
     auto const& server = estate.server(id);
     for (auto const& [name, facts] : server.background.facts.databases) {
@@ -81,8 +81,8 @@ bool depends_on(Decision const& decision, Assumption const& assumption) {
 
 Database const* presumed_database(Estate const& estate, Walk const& walk, Hop const& hop) {
     auto const& identifier = hop.decision.unlocated;
-    if (!identifier || !identifier->is_guid() || is_stand_in(*identifier) ||
-        !estate.sites_with(*identifier).empty())
+    if (!identifier || !identifier->is_guid() ||
+        estate.identifiers().state_of(*identifier) != IdentifierState::unclaimed)
         return nullptr;
     for (auto const* database :
          estate.routing(hop.server).databases_with_service(walk.message.to_service_name))

@@ -1,4 +1,4 @@
-// Where a hop depends on something that the input does not give.
+// Finds the missing input that the outcome of a hop depends on.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// The database that may well have the identifier that a hop could not locate; nullptr if there is none.
+/// The database that presumably has the identifier that a hop could not locate; nullptr if there is none.
 Database const* presumed_database(Estate const& estate, Walk const& walk, Hop const& hop);
 Gap routes_gap(std::string const& database);
 Gap identifier_gap(std::string const& database, BrokerIdentifier const& identifier);

@@ -1,4 +1,5 @@
-// The round trip of a conversation: the message, and what comes back from each database that it can reach.
+// The round trip of a conversation: the message, and the acknowledgement or reply from each database that it
+// can reach.
 #pragma once
 
 #include <optional>

@@ -10,7 +10,7 @@ namespace ssbroute::diagnosis {
 /// Whether the hop's address has the host of a given server, and a port that another instance could use.
 bool may_reach_other_instance(Hop const& hop);
 
-/// What the outcome of the hop assumes about them.
+/// The assumptions about missing servers and views that the outcome of the hop depends on.
 std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Hop const& hop);
 
 }  // namespace ssbroute::diagnosis

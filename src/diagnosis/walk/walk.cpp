@@ -125,7 +125,7 @@ private:
     [[nodiscard]] bool finds_no_principal(Hop const& hop) const {
         auto const& route = hop.decision.lookup.route;
         if (walk_.message.to_broker_instance || !route || !route->mirror_address || !route->broker_instance ||
-            is_stand_in(*route->broker_instance) || !estate_.sites_with(*route->broker_instance).empty())
+            estate_.identifiers().state_of(*route->broker_instance) != IdentifierState::unclaimed)
             return false;
         auto const& partner = estate_.server(hop.link->to->server);
         auto const hosts = partner.instance.databases_with_service(walk_.message.to_service_name);

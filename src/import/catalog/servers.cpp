@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <utility>
 
+#include "model/stand_in.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
@@ -82,8 +84,6 @@ std::vector<std::string> Servers::take_used() {
     return names;
 }
 
-BrokerIdentifier Servers::stand_in() {
-    return BrokerIdentifier(fmt::format("00000000-0000-0000-0000-{:012x}", ++stand_ins_));
-}
+BrokerIdentifier Servers::stand_in() { return stand_in_identifier(++stand_ins_); }
 
 }  // namespace ssbroute::formats
