@@ -95,7 +95,7 @@ Piece operator+(Piece const& a, Piece const& b) { return {a.original + b.origina
 Piece indirect_piece() {
     auto const change = one_text(object_changes);
     auto const quoted = doubled(change, '\'');
-    switch (choice(4)) {
+    switch (choice(7)) {
         case 0: return {fmt::format("BEGIN TRANSACTION; {}; ROLLBACK;\n", change), "PRINT 1;\n"};
         case 1: {
             auto const undoes = data_condition();
@@ -105,6 +105,21 @@ Piece indirect_piece() {
         case 2:
             return {fmt::format("EXEC ('CREATE OR ALTER PROCEDURE Step AS {}'); EXEC Step;\n", quoted),
                     change + ";\n"};
+        case 3:
+            return {fmt::format("EXEC ('CREATE OR ALTER PROCEDURE Step @run bit = 1 AS IF @run = 1 {}'); "
+                                "SET @step = 'dbo.Step'; EXEC @step;\n",
+                                quoted),
+                    change + ";\n"};
+        case 4:
+            return {fmt::format("DECLARE c CURSOR FOR SELECT '{}' FROM dbo.Steps; SET @step = NULL; "
+                                "FETCH c INTO @step; EXEC (@step); DEALLOCATE c;\n",
+                                quoted),
+                    fmt::format("IF {} {};\n", data_condition(), change)};
+        case 5:
+            return same(
+                fmt::format("ALTER QUEUE StockQueue WITH STATUS = OFF; {}; "
+                            "ALTER QUEUE StockQueue WITH STATUS = ON;\n",
+                            choice(2) == 0 ? change : one_text(other_changes)));
         default: {
             // The name of the object is only known at run time.
             auto const name = quoted.find(' ', quoted.find(' ') + 1) + 1;

@@ -167,6 +167,90 @@ TEST(Doubt, CoversProceduresThatAreCalled) {
     });
 }
 
+TEST(Doubt, UsesTheDefaultsOfParameters) {
+    expect_verdicts({
+        {"+++", "CREATE PROC p @all bit = 0 AS IF @all = 1 DROP SERVICE Stock\nGO\nEXEC p EXEC p DEFAULT"},
+        {"?++", "CREATE PROC p @all bit = 0 AS IF @all = 1 DROP SERVICE Stock\nGO\nEXEC p 1"},
+        {"?++", "CREATE PROC p @all bit = 1 AS IF @all = 1 DROP SERVICE Stock\nGO\nEXEC p"},
+        {"?++", "CREATE PROC p @all bit = 0 AS IF @all = 1 DROP SERVICE Stock\nGO\nEXEC ('EXEC p ' + @x)"},
+        {"+++", "CREATE PROC p (@s nvarchar(99) = NULL) AS EXEC (@s)\nGO\nEXEC p"},
+        {"++?", "CREATE PROC p (@n int, @s nvarchar(99) = N'DROP ROUTE Out') AS EXEC (@s)\nGO\nEXEC p 1"},
+    });
+}
+
+TEST(Doubt, FollowsAProcedureNameInAVariable) {
+    expect_verdicts({
+        {"+++", "SET @p = 'dbo.Elsewhere' EXEC @p 1"},
+        {"?++", "CREATE PROC p AS DROP SERVICE Stock\nGO\nSET @p = 'dbo.p' EXEC @status = @p"},
+        {"+-+", "SET @p = 'Books.sys.sp_executesql' SET @s = 'DROP SERVICE Ledger' EXEC @p @s"},
+        {"+?+", "SET @p = QUOTENAME(@x) + '.sys.sp_executesql' EXEC @p N'DROP SERVICE Ledger'"},
+        {"+++", "EXEC @x"},
+        {"?++", "CREATE PROC p AS DROP SERVICE Stock\nGO\nUSE Books EXEC @x"},
+        {"???", "EXEC @x @x"},
+        {"+++", "CREATE PROC p AS DROP SERVICE Stock\nGO\nSET @p = 'load_' + @x EXEC @p 1"},
+        {"?++", "CREATE PROC load_a AS DROP SERVICE Stock\nGO\nSET @p = 'load_' + @x EXEC @p 1"},
+    });
+}
+
+TEST(Doubt, FindsEveryCommandOfASystemProcedure) {
+    expect_verdicts({
+        {"-++", "EXEC sp_executesql @params = N'@a int', @stmt = N'DROP SERVICE Stock', @a = 1"},
+        {"-++", "EXEC sp_sqlexec 'DROP SERVICE Stock'"},
+        {"-+-",
+         "EXEC sp_MSforeachdb @command1 = 'PRINT 1', @command2 = 'DROP SERVICE Stock', "
+         "@postcommand = 'DROP ROUTE Out'"},
+    });
+}
+
+TEST(Doubt, ReadsSqlThatAQueryBuilds) {
+    expect_verdicts({
+        {"+++",
+         "DECLARE @s nvarchar(max) DECLARE c CURSOR LOCAL FOR SELECT 'DROP TABLE ' + name AS cmd, 1 FROM t "
+         "FETCH NEXT FROM c INTO @s, @n WHILE @@FETCH_STATUS = 0 BEGIN EXEC (@s) FETCH c INTO @s, @n END"},
+        {"++?",
+         "DECLARE @s nvarchar(max) DECLARE c CURSOR FOR SELECT 'DROP ROUTE Out' FROM t FETCH c INTO @s "
+         "EXEC (@s)"},
+        {"???",
+         "DECLARE @s nvarchar(max) DECLARE c CURSOR FOR SELECT 'PRINT 1', cmd FROM t FETCH c INTO @n, @s "
+         "EXEC (@s)"},
+        {"???",
+         "DECLARE @s nvarchar(max) DECLARE c CURSOR FOR SELECT 'PRINT 1' FROM t UNION SELECT cmd FROM t "
+         "FETCH c INTO @s EXEC (@s)"},
+        {"+++", "SET @s = (SELECT 'DROP VIEW ' + name + ';' FROM sys.views FOR XML PATH('')) EXEC (@s)"},
+        {"?++", "SET @s = (SELECT TOP 1 'DROP SERVICE Stock' FROM t) EXEC (@s)"},
+        {"???", "SET @s = (SELECT 'PRINT 1' WHERE ? UNION SELECT cmd FROM t) EXEC (@s)"},
+        {"+++", "DECLARE @s nvarchar(max) SELECT @s = STRING_AGG('DROP VIEW ' + name, ';') FROM t EXEC (@s)"},
+    });
+}
+
+TEST(Doubt, FollowsErrorsThatAScriptRaisesIndirectly) {
+    expect_verdicts({
+        {"?++", "BEGIN TRY RAISERROR ('no', @x, 1) END TRY BEGIN CATCH DROP SERVICE Stock END CATCH"},
+        {"?++", "CREATE PROC p AS IF ? THROW 50000, 'no', 1\nGO\nEXEC p DROP SERVICE Stock"},
+        {"-++", "CREATE PROC p @n int AS IF @n = 0 THROW 50000, 'no', 1\nGO\nEXEC p 1 DROP SERVICE Stock"},
+        {"?++",
+         "CREATE PROC p AS RAISERROR ('no', 16, 1)\nGO\nBEGIN TRY EXEC p END TRY BEGIN CATCH DROP SERVICE "
+         "Stock END CATCH"},
+    });
+}
+
+TEST(Doubt, IgnoresARestrictionThatTheSameBranchLifts) {
+    expect_verdicts({
+        {"+++",
+         "IF ? BEGIN ALTER DATABASE Books SET SINGLE_USER ALTER DATABASE Books SET ENABLE_BROKER "
+         "ALTER DATABASE books SET MULTI_USER END"},
+        {"+++",
+         "IF ? BEGIN ALTER QUEUE StockQueue WITH STATUS = OFF DELETE t ALTER QUEUE dbo.StockQueue WITH "
+         "STATUS = ON END"},
+        {"+?+", "IF ? BEGIN ALTER DATABASE Books SET SINGLE_USER ALTER DATABASE Store SET MULTI_USER END"},
+        {"+?+", "IF ? BEGIN ALTER DATABASE Books SET MULTI_USER ALTER DATABASE Books SET SINGLE_USER END"},
+        {"+?+",
+         "IF ? BEGIN ALTER DATABASE Books SET SINGLE_USER IF ? RETURN ALTER DATABASE Books SET MULTI_USER "
+         "END"},
+        {"?++", "IF ? BEGIN ALTER QUEUE StockQueue WITH STATUS = OFF CREATE QUEUE StockQueue END"},
+    });
+}
+
 TEST(Doubt, CoversTheObjectsThatOtherStatementsName) {
     expect_verdicts({
         {"?++", "EXEC sp_rename 'dbo.StockQueue', 'Old'"},

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iterator>
+#include <set>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "import/sets/assignment.hpp"
 #include "import/sets/default_database.hpp"
 #include "import/sets/folders.hpp"
+#include "import/sets/independent_scripts.hpp"
 #include "import/sets/inputs.hpp"
 #include "import/sets/one_server.hpp"
 #include "import/tsql/interpreter.hpp"
@@ -73,7 +75,9 @@ private:
     std::vector<std::string> idle_scripts_;
     std::unordered_set<std::string> useful_folders_;
     std::map<std::pair<std::string, Skipped::Kind>, std::vector<std::string>> skipped_;  // by folder and kind
-    std::vector<std::string> excused_;  // unrelated scripts with errors
+    std::vector<std::string> excused_;          // unrelated scripts with errors
+    std::vector<FolderScript> folder_scripts_;  // without those of named servers
+    std::set<std::string> connected_;           // the servers that scripts ran on, in lowercase
     Import result_;
 };
 
@@ -84,7 +88,6 @@ std::string name_or_local(std::string const& instance) {
 Expected<Import> Importer::run() {
     auto groups = select_inputs(sources_, files_, options_, result_.reported);
     if (!groups) return tl::unexpected(std::move(groups.error()));
-    if (auto fault = unused_database_scope(options_, sources_)) return tl::unexpected(std::move(*fault));
     for (auto const& group : *groups)
         if (auto fault = check_one_server(group, files_, options_, result_.reported))
             return tl::unexpected(std::move(*fault));
@@ -97,6 +100,9 @@ Expected<Import> Importer::run() {
             if (std::holds_alternative<Project>(input.content)) ++projects_;
     for (auto& group : *groups)
         if (auto fault = read(group)) return tl::unexpected(std::move(*fault));
+    if (auto fault = unused_database_scope(options_, sources_, connected_))
+        return tl::unexpected(std::move(*fault));
+    reconcile_independent_scripts(folder_scripts_, servers_, result_.reported);
     report_idle_scripts();
     report_skipped_files();
     return take();
@@ -145,6 +151,8 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
                       : read_script_file({file, std::move(std::get<ScriptText>(input.content).text)}, server,
                                          variables);
     if (project != nullptr || !current().folder.empty()) excuse_unrelated_files(script);
+    if (instance.empty() && !current().folder.empty())
+        folder_scripts_.push_back({file, std::move(script.definitions)});
     return add_script(std::move(script), server);
 }
 
@@ -153,7 +161,12 @@ ScriptResult Importer::read_script_file(Source const& script, std::string const&
     current().read_as = "T-SQL";
     current().is_fix_script = sql::is_fix_script(script.text);
     auto const scoped = scoped_database(options_, server, script.name);
-    ScriptStart const start{server, scoped ? scoped : options_.database, options_.now, files_.as_sqlcmd()};
+    auto const database_on = [&](std::string const& connected) {
+        connected_.insert(ascii::lower(connected));
+        auto const database = scoped_database(options_, connected, script.name);
+        return database ? database : options_.database;
+    };
+    ScriptStart const start{server, database_on(server), options_.now, files_.as_sqlcmd(), database_on};
     if (!scoped) return run_script(script, start, servers_, variables);
     // $(DatabaseName) follows the script's database, and later scripts get the earlier value back.
     auto earlier = variables.extract("DatabaseName");

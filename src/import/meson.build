@@ -14,6 +14,7 @@ import_sources = files(
     'sets/assignment.cpp',
     'sets/default_database.cpp',
     'sets/file_set.cpp',
+    'sets/independent_scripts.cpp',
     'sets/inputs.cpp',
     'sets/one_server.cpp',
     'sets/paths.cpp',

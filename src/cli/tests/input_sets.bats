@@ -110,3 +110,8 @@ migrations() {
     refused "commas.csv: line 2" ssbroute import commas.csv
     [[ $stderr == *"limit of 4,096 columns"* ]]
 }
+
+@test "JSON with too many values is refused with its limit" {
+    { printf '['; yes 0, | head -n 10000000; echo '0]'; } >values.json
+    refused "values.json: the JSON has more than the limit of 10,000,000 values" ssbroute decide values.json
+}

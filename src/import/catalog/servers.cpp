@@ -33,8 +33,13 @@ bool is_this_computer(std::string_view host) {
                        [&](auto name) { return ascii::equal_without_case(host, name); });
 }
 
+std::string_view Servers::without_alias(std::string_view name) const {
+    auto const alias = aliases_.find(server_key(name));
+    return alias == aliases_.end() ? name : std::string_view(alias->second);
+}
+
 Server& Servers::named(std::string_view name) {
-    if (auto const alias = aliases_.find(server_key(name)); alias != aliases_.end()) name = alias->second;
+    name = without_alias(name);
     auto const [place, is_new] = places_.emplace(server_key(name), servers_.size());
     if (is_new) {
         servers_.emplace_back(std::string(name), strictness_);
@@ -70,8 +75,18 @@ std::size_t Servers::doubt_all(Change const& change, Doubt const& cause) {
 
 std::vector<std::shared_ptr<Procedure const>>& Servers::procedures(std::string_view server,
                                                                    std::string_view procedure) {
-    if (auto const alias = aliases_.find(server_key(server)); alias != aliases_.end()) server = alias->second;
-    return procedures_[{server_key(server), ascii::lower(procedure)}];
+    return procedures_[{server_key(without_alias(server)), ascii::lower(procedure)}];
+}
+
+std::vector<std::shared_ptr<Procedure const>> Servers::procedures_starting_with(
+    std::string_view server, std::string_view prefix) const {
+    std::pair const start(server_key(without_alias(server)), ascii::lower(prefix));
+    std::vector<std::shared_ptr<Procedure const>> found;
+    for (auto one = procedures_.lower_bound(start); one != procedures_.end(); ++one) {
+        if (one->first.first != start.first || !one->first.second.starts_with(start.second)) break;
+        found.insert(found.end(), one->second.begin(), one->second.end());
+    }
+    return found;
 }
 
 void Servers::add_alias(std::string_view alias, std::string_view name) {

@@ -54,6 +54,8 @@ public:
     /// The definitions with this name on a server. Does not add the server.
     std::vector<std::shared_ptr<Procedure const>>& procedures(std::string_view server,
                                                               std::string_view procedure);
+    [[nodiscard]] std::vector<std::shared_ptr<Procedure const>> procedures_starting_with(
+        std::string_view server, std::string_view prefix) const;
 
     /// From now on `named(alias)` is `named(name)`.
     void add_alias(std::string_view alias, std::string_view name);
@@ -65,6 +67,8 @@ public:
     BrokerIdentifier stand_in();
 
 private:
+    [[nodiscard]] std::string_view without_alias(std::string_view name) const;
+
     Strictness strictness_;
     std::deque<Server> servers_;
     std::unordered_map<std::string, std::size_t> places_;  // into servers_, by names in lower case

@@ -33,7 +33,8 @@ std::optional<std::string> scoped_database(ImportOptions const& options, std::st
 }
 
 std::optional<Error> unused_database_scope(ImportOptions const& options,
-                                           std::vector<InstanceSources> const& sources) {
+                                           std::vector<InstanceSources> const& sources,
+                                           std::set<std::string> const& connected) {
     for (auto const& scoped : options.scoped_databases) {
         auto const& scope = scoped.first;
         bool const is_used = std::any_of(sources.begin(), sources.end(), [&](InstanceSources const& server) {
@@ -41,10 +42,10 @@ std::optional<Error> unused_database_scope(ImportOptions const& options,
                    std::any_of(server.sources.begin(), server.sources.end(),
                                [&](Source const& source) { return covers_file(scope, source.name); });
         });
-        if (!is_used)
+        if (!is_used && !connected.contains(ascii::lower(scope)))
             return Error{scope,
                          fmt::format("the database {} is given for this, but it is neither the path of "
-                                     "any input nor a server named with {}",
+                                     "any input nor a server named with {} or :connect",
                                      scoped.second, options.option_names.instance)};
     }
     return std::nullopt;

@@ -129,19 +129,30 @@ Expected<std::vector<std::string>> find_matching_files(std::string const& patter
     return matching_entries(pattern).map(only_files);
 }
 
+std::string InputReader::first_name(std::string const& path) {
+    std::error_code fault;
+    auto const canonical = fs::canonical(path, fault);
+    return fault ? path : names_.emplace(canonical.string(), path).first->second;
+}
+
 Expected<Source> InputReader::read_one(std::string const& path) {
     auto sources = read_sources({path}, largest_source);
     if (!sources) return tl::unexpected(std::move(sources.error()));
-    std::error_code fault;
-    auto const canonical = fs::canonical(path, fault);
-    if (!fault) sources->front().name = names_.emplace(canonical.string(), path).first->second;
+    sources->front().name = first_name(path);
     return std::move(sources->front());
 }
 
 Source InputReader::read_in_folder(std::string const& path, std::string const& folder) {
+    if (is_unlistable_folder(path))
+        return {.name = path, .text = "", .folder = folder, .read_error = "cannot read the folder"};
     auto source = has_input_extension(path) ? read_beginning(path, screened_bytes) : Source{path, ""};
     source.folder = folder;
     if (skip_unread(source) || source.text.size() + source.unread_bytes > largest_source) return source;
+    if (source.unread_bytes == 0) {
+        record_input(path);
+        source.name = first_name(path);
+        return source;
+    }
     auto whole = read_one(path);
     if (!whole) return {.name = path, .text = "", .folder = folder, .read_error = whole.error().message};
     whole->folder = folder;

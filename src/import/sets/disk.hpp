@@ -25,6 +25,7 @@ public:
 
 private:
     Expected<Source> read_one(std::string const& path);
+    std::string first_name(std::string const& path);
     Source read_in_folder(std::string const& path, std::string const& folder);
 
     std::map<std::string, std::string> names_;  // by canonical path

@@ -1,8 +1,10 @@
 #include "import/sets/disk.hpp"
 
+#include <filesystem>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
+#include <unistd.h>
 #include <vector>
 
 #include "files/files.hpp"
@@ -73,6 +75,27 @@ TEST_F(IncludedFiles, TellsWhatCannotBeRead) {
 TEST_F(IncludedFiles, AFileThatIncludesItselfEnds) {
     write("main.sql", "USE Sales\n:r main.sql\n");
     EXPECT_THAT(said(import_file("main.sql")), Contains(HasSubstr("error:")));
+}
+
+TEST(InputFolder, SkipsAnUnreadableSubfolderWithAWarning) {
+    namespace fs = std::filesystem;
+    test::TemporaryDirectory directory;
+    directory.write("open/a.sql", "USE Sales CREATE ROUTE A WITH ADDRESS = 'LOCAL'");
+    directory.write("closed/b.sql", "USE Sales CREATE ROUTE B WITH ADDRESS = 'LOCAL'");
+    fs::path const root = directory.path();
+    for (auto const& path : {root, root / "open", root / "open/a.sql"}) fs::permissions(path, fs::perms::all);
+    fs::permissions(root / "closed", fs::perms::none);
+    // Permissions do not apply to root.
+    constexpr uid_t nobody = 65534;
+    auto const user = geteuid();
+    ASSERT_EQ(seteuid(user == 0 ? nobody : user), 0);
+    auto const sources = InputReader().read(directory.path());
+    ASSERT_EQ(seteuid(user), 0);
+    fs::permissions(root / "closed", fs::perms::owner_all);
+
+    auto const result = import({{"", sources.value()}}, test::import_options()).value();
+    EXPECT_THAT(made_routes(result), ElementsAre("A"));
+    EXPECT_THAT(said(result), Contains(HasSubstr("could not be read: closed")));
 }
 
 }  // namespace

@@ -220,6 +220,59 @@ TEST(TwoEndpoints, CanBeOneServer) {
                        test::import_options()));
 }
 
+std::string service(std::string const& name, std::string const& contract = "C") {
+    return "CREATE SERVICE " + name + " ON QUEUE Q (" + contract + ")\n";
+}
+
+// The services and routes in doubt in database Fleet.
+std::vector<std::string> doubted(Import const& result) {
+    auto const& facts = result.instances.front().background.facts.databases.at("Fleet");
+    std::vector<std::string> names;
+    for (auto const* doubts : {&facts.doubted_services, &facts.doubted_routes})
+        for (auto const& one : *doubts) names.push_back(one.first);
+    return names;
+}
+
+TEST(IndependentScripts, GetOneWarningInPlaceOfErrors) {
+    for (std::string const start : {"CREATE DATABASE Fleet\nGO\nUSE Fleet\n", "USE Fleet\n"}) {
+        auto const demo = start + service("A") + service("B") + route("R");
+        auto const result = scan({{"a.sql", demo}, {"b.sql", demo}, {"c.sql", demo}}).value();
+        EXPECT_THAT(failures(result), IsEmpty());
+        EXPECT_THAT(said(result), Contains(AllOf(HasSubstr("repo/a.sql and repo/b.sql each create"),
+                                                 HasSubstr("not one deployment")))
+                                      .Times(1));
+        EXPECT_THAT(doubted(result), IsEmpty());
+    }
+}
+
+TEST(IndependentScripts, PutWhatTheyDisagreeOnInDoubt) {
+    auto const both = "USE Fleet\n" + service("Same");
+    auto const differing =
+        scan({{"a.sql", both + service("A") + route("r")},
+              {"b.sql", both + service("A", "D") + "CREATE ROUTE R WITH ADDRESS = 'LOCAL'"}});
+    EXPECT_THAT(doubted(differing.value()), ElementsAre("A", "r"));
+    auto const& services = differing->instances.front().background.facts.databases.at("Fleet").services;
+    EXPECT_NE(services.at("A").contracts.doubt(), nullptr);
+    EXPECT_TRUE(services.at("Same").contracts);
+    auto const fresh = "USE master DROP DATABASE IF EXISTS Fleet CREATE DATABASE Fleet\nGO\n" + both;
+    auto const replaced = scan({{"a.sql", fresh + service("A")}, {"b.sql", fresh + service("B")}});
+    EXPECT_THAT(doubted(replaced.value()), ElementsAre("A"));
+}
+
+TEST(IndependentScripts, DoNotHideTheMistakesOfADeployment) {
+    auto const first = "USE Fleet\n" + service("A") + route("R");
+    auto const is_duplicate = ElementsAre(HasSubstr("already exists"));
+    EXPECT_THAT(failures(scan({{"1.sql", first}, {"2.sql", "USE Fleet\n" + route("R")}}).value()),
+                is_duplicate);
+    EXPECT_THAT(failures(scan({{"1.sql", first}, {"2.sql", first + service("B") + service("B")}}).value()),
+                is_duplicate);
+    auto const named = in_folder({{"1.sql", first}, {"2.sql", "USE Fleet\n" + service("A")}});
+    EXPECT_THAT(failures(import({{"S", named}}, test::import_options()).value()), is_duplicate);
+    auto const migrated =
+        scan({{"1.sql", first}, {"2.sql", "USE Fleet DROP SERVICE A\n" + service("A", "D")}});
+    EXPECT_THAT(said(migrated.value()), Not(Contains(HasSubstr("not one deployment"))));
+}
+
 TEST(UnpublishedScripts, AreNamedIfTheyHaveBrokerStatements) {
     Source const project{"Fleet.sqlproj", R"(<Project><ItemGroup><Build Include="r.sql"/>)"
                                           R"(<None Include="manual.sql"/></ItemGroup></Project>)"};
@@ -246,6 +299,15 @@ TEST(ScopedDatabases, PreferTheMostSpecificScope) {
         routes(import({{"A", files}, {"B", {rows, {"d.sql", route("D")}}}}, options)),
         ElementsAre("A/Usual/A", "A/Usual/Usual", "A/Staff/B", "A/Pay/Pay", "B/OfServer/C", "B/OfServer/D"));
     EXPECT_THAT(routes(import({{"A", files}}, options)), ElementsAre(StartsWith("b: ")));
+}
+
+TEST(ScopedDatabases, FollowConnect) {
+    auto options = test::import_options();
+    options.database = "Usual";
+    options.scoped_databases = {{"a", "OfA"}, {"b", "OfB"}};
+    Source const script{"s.sql",
+                        route("R") + "GO\n:connect B\n" + route("S") + "GO\n:connect C\n" + route("T")};
+    EXPECT_THAT(routes(import({{"A", {script}}}, options)), ElementsAre("A/OfA/R", "B/OfB/S", "C/Usual/T"));
 }
 
 TEST(NamedServers, LeaveAnExportItsOwnName) {

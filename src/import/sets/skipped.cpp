@@ -85,8 +85,8 @@ std::string_view why_skipped(Skipped::Kind kind) {
 
 std::optional<Skipped> skip_unread(Source const& source) {
     if (source.folder.empty()) return std::nullopt;
-    if (!has_input_extension(source.name)) return Skipped::unrelated("not a script or an export");
     if (!source.read_error.empty()) return Skipped{source.read_error, "", Skipped::Kind::unreadable};
+    if (!has_input_extension(source.name)) return Skipped::unrelated("not a script or an export");
     auto const beginning = std::string_view(source.text).substr(0, screened_bytes);
     auto const size = source.text.size() + source.unread_bytes;
     if (is_generated_script(beginning))

@@ -308,6 +308,28 @@ bool acts_at_run_time(Statement const& statement) {
            (module != nullptr && !module->statements.empty());
 }
 
+// The change of an ALTER that switches a named queue or a mode of a named database.
+std::optional<Change> switched_by(Statement const& statement, std::string const& database) {
+    auto const* setting = std::get_if<Setting>(&statement.what);
+    if (setting == nullptr) return std::nullopt;
+    auto const* queue = std::get_if<Setting::Queue>(&setting->what);
+    if (queue != nullptr ? queue->is_new || !queue->is_enabled.has_value()
+                         : !std::holds_alternative<Setting::Mode>(setting->what))
+        return std::nullopt;
+    auto change = changes_of(statement, database).front();
+    if (change.database.empty() || (queue != nullptr && (change.object.empty() || change.schema.empty())))
+        return std::nullopt;
+    for (auto* name : {&change.database, &change.schema, &change.object}) *name = ascii::lower(*name);
+    return change;
+}
+
+// Whether the statement may skip the next one, or change what its names refer to.
+bool may_divert(Statement const& statement) {
+    return !std::holds_alternative<Setting>(statement.what) &&
+           !std::holds_alternative<AlterDatabase>(statement.what) &&
+           !std::holds_alternative<Assignment>(statement.what);
+}
+
 }  // namespace
 
 Changes changes_of(Statement const& statement, std::string const& database) {
@@ -316,8 +338,13 @@ Changes changes_of(Statement const& statement, std::string const& database) {
 
 bool is_system_procedure(ProcedureCall const& call) {
     auto const name = ascii::lower(known_name(call.procedure));
-    return name.empty() || name == "sp_rename" || name == "sp_renamedb" || name == "sp_detach_db" ||
-           name == "sp_dboption" || name == "sp_attach_db" || name == "sp_attach_single_file_db";
+    // All of these need arguments.
+    if (name.empty()) {
+        auto const start = ascii::lower(known_start(call.procedure).substr(0, 3));
+        return !call.arguments.empty() && std::string_view("sp_").starts_with(start);
+    }
+    return name == "sp_rename" || name == "sp_renamedb" || name == "sp_detach_db" || name == "sp_dboption" ||
+           name == "sp_attach_db" || name == "sp_attach_single_file_db";
 }
 
 Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> const& arguments,
@@ -366,12 +393,35 @@ Changes changes_in_unknown_pieces(std::string_view text, std::string const& data
     return has_unknown_text(text) ? TextClassifier(text, database).of_unknown_pieces() : Changes();
 }
 
+bool may_change_facts(Statement const& statement) {
+    if (auto const* call = std::get_if<ProcedureCall>(&statement.what)) return is_system_procedure(*call);
+    return std::holds_alternative<ExecuteString>(statement.what) || !changes_of(statement, "").empty();
+}
+
 bool concerns_routing(std::vector<Statement> const& statements) {
     return any_statement(statements, [](Statement const& one) {
         auto const changes = changes_of(one, "");
         return std::holds_alternative<UseDatabase>(one.what) || acts_at_run_time(one) ||
                (!changes.empty() && changes.back().aspect != Aspect::queue_name);
     });
+}
+
+bool raises_error(Statement const& statement) {
+    using enum Jump::Kind;
+    auto const* const jump = std::get_if<Jump>(&statement.what);
+    return jump != nullptr && (jump->kind == throw_error || jump->kind == raise_error ||
+                               jump->kind == may_raise_error || jump->kind == end_connection);
+}
+
+bool is_temporary(std::vector<Statement> const& statements, std::size_t index, std::string const& database) {
+    auto reversal = switched_by(statements[index], database);
+    if (!reversal || std::exchange(reversal->action, Action::adds) != Action::removes) return false;
+    constexpr std::size_t lookahead = 32;  // keeps a long list from taking quadratic time
+    for (auto next = index + 1; next < std::min(statements.size(), index + lookahead); ++next) {
+        if (switched_by(statements[next], database) == reversal) return true;
+        if (may_divert(statements[next])) break;
+    }
+    return false;
 }
 
 Purpose purpose_of(Statement const& statement) {

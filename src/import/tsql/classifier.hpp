@@ -1,6 +1,7 @@
 // Says which facts a statement can change. Whether the statement runs is up to the interpreter.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -15,8 +16,8 @@ namespace ssbroute::formats {
 /// current database, or empty if that is only known at run time.
 Changes changes_of(Statement const& statement, std::string const& database);
 
-/// Whether the procedure is a system procedure that changes a database or renames an object, or its name is
-/// unknown.
+/// Whether the call may be to a system procedure that changes a database, renames an object or runs dynamic
+/// SQL. The last applies only to a name that is not fully known.
 bool is_system_procedure(ProcedureCall const& call);
 /// The changes of such a procedure. Arguments that are only known at run time contain `unknown_text`.
 Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> const& arguments,
@@ -26,8 +27,18 @@ Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> cons
 /// text before it calls for one.
 Changes changes_in_unknown_pieces(std::string_view text, std::string const& database);
 
+/// Whether the statement itself changes a fact, or runs dynamic SQL or a system procedure that may.
+bool may_change_facts(Statement const& statement);
+
 /// Whether a statement, or one in it, changes a fact, sends a message, or runs dynamic SQL or USE.
 bool concerns_routing(std::vector<Statement> const& statements);
+
+/// Whether the statement itself is THROW, or RAISERROR with a severity that may be that of an error.
+bool raises_error(Statement const& statement);
+
+/// Whether the statement at `index` disables a queue or restricts a database, and a later one of the list
+/// reverses that before anything can skip it. The caller must rule out that an error skips it.
+bool is_temporary(std::vector<Statement> const& statements, std::size_t index, std::string const& database);
 
 /// Whether a statement, or one in it, only takes things down, or sets something up.
 enum class Purpose : std::uint8_t { neutral, cleanup, setup };

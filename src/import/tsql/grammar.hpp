@@ -194,6 +194,7 @@ struct verb_of_database : seq<word<Verb>, word<"DATABASE">, not_at<special_datab
 struct word_of_service : seq<word<"SERVICE">, not_at<keyword<"MASTER">, _, keyword<"KEY">>> {};
 struct execute_word : seq<sor<word<"EXECUTE">, word<"EXEC">>, not_at<keyword<"AS">>> {};
 
+struct cursor_word : seq<opt<word<"INSENSITIVE">>, opt<word<"SCROLL">>, word<"CURSOR">> {};
 struct master_key_words : seq<word<"MASTER">, word<"KEY">> {};
 struct binding_words : seq<word<"REMOTE">, word<"SERVICE">, word<"BINDING">> {};
 struct begins_setting
@@ -220,7 +221,7 @@ struct recognised_beginning
           verb_of_database<"ALTER">,
           seq<word<"DROP">, sor<keyword<"ROUTE">, keyword<"SERVICE">, keyword<"ENDPOINT">>>,
           verb_of_database<"DROP">, keyword<"USE">, keyword<"BEGIN">, if_word, keyword<"WHILE">,
-          seq<word<"DECLARE">, one<'@'>>,
+          seq<word<"DECLARE">, sor<one<'@'>, seq<token, cursor_word>>>,
           seq<word<"SET">,
               sor<one<'@'>, keyword<"NOEXEC">, keyword<"PARSEONLY">, keyword<"IMPLICIT_TRANSACTIONS">>>,
           select_of_variables, keyword<"COMMIT">, keyword<"SAVE">,
@@ -296,19 +297,30 @@ struct simple_operand : sor<string, number, null, variable, current_database, ch
 
 template <typename End>
 struct sum;
-struct sum_in_parentheses : seq<open_parenthesis, understood<sum<one<')'>>>, close_parenthesis> {};
+struct sum_in_parentheses
+    : seq<open_parenthesis, not_at<keyword<"SELECT">>, understood<sum<one<')'>>>, close_parenthesis> {};
 template <typename End>
 struct end_of_operand : sor<one<'+'>, End> {};
 template <typename End>
 struct other_operand : node<Kind::other_operand, plus<not_at<end_of_operand<End>>, skipped_piece>> {};
 struct end_of_text : sor<one<')'>, one<','>> {};
+struct end_of_piece : sor<end_of_text, keyword<"AS">, keyword<"FROM">, end> {};
+struct text_piece : node<Kind::expression, understood<sum<end_of_piece>>> {};
 struct text_function
-    : seq<node<Kind::text_function, sor<word<"CONCAT">, word<"ISNULL">, word<"COALESCE">, word<"REPLACE">>,
-               open_parenthesis, separated<node<Kind::expression, understood<sum<end_of_text>>>, comma>,
-               one<')'>>,
+    : seq<node<Kind::text_function,
+               sor<word<"CONCAT">, word<"ISNULL">, word<"COALESCE">, word<"REPLACE">, word<"STRING_AGG">>,
+               open_parenthesis, separated<text_piece, comma>, one<')'>>,
           _> {};
+struct select_word
+    : seq<word<"SELECT">, opt<word<"DISTINCT">>, opt<word<"TOP">, sor<enclosed<token>, token>>> {};
+/// The rest of a query without UNION, whose rows therefore all come from its first SELECT.
+struct rest_of_query : seq<star<not_at<sor<end, one<')'>, keyword<"UNION">>>, sor<enclosed<token>, token>>,
+                           not_at<keyword<"UNION">>> {};
+struct subquery : seq<node<Kind::text_function, open_parenthesis, select_word, text_piece, not_at<comma>,
+                           rest_of_query, one<')'>>,
+                      _> {};
 template <typename End>
-struct operand : sor<seq<sor<simple_operand, text_function>, at<end_of_operand<End>>>,
+struct operand : sor<seq<sor<simple_operand, text_function, subquery>, at<end_of_operand<End>>>,
                      seq<sum_in_parentheses, opt<other_operand<End>>>, other_operand<End>> {};
 template <typename End>
 struct sum : separated<operand<End>, symbol<'+'>> {};
@@ -597,6 +609,17 @@ struct select_variables
     : node<Kind::select_variables, select_of_variables, selected_variable, star<comma, selected_variable>,
            opt<node<Kind::reads_rows, not_at<end>, skipped_piece, rest>>> {};
 
+// DECLARE cursor CURSOR ... FOR SELECT value [, ...] ...
+// FETCH [NEXT FROM] cursor INTO @v [, ...]
+//
+// Only the first column is followed, because it is often dynamic SQL.
+
+struct declare_cursor : node<Kind::declare_cursor, word<"DECLARE">, name, cursor_word,
+                             star<not_at<sor<keyword<"FOR">, end>>, token>,
+                             opt<word<"FOR">, select_word, text_piece, rest_of_query>> {};
+struct fetch : node<Kind::fetch, word<"FETCH">, opt<opt<word<"NEXT">>, word<"FROM">>, name, word<"INTO">,
+                    variable, star<comma, touched, _>> {};
+
 // EXEC ('...' + @v) [AT server]
 // EXEC [@v =] [database.schema.]procedure [@parameter =] value [OUTPUT] [, ...]
 
@@ -786,7 +809,7 @@ struct statement
     : sor<use_database, create_route, alter_route, drop_route, create_database, alter_database, drop_database,
           create_service, alter_service, drop_service, create_endpoint, alter_endpoint, drop_endpoint,
           begin_dialog, create_event_notification, declare, set_variable, set_by_method, select_variables,
-          execute, insert, seq<at<if_word>, nested<if_statement>>,
+          declare_cursor, fetch, execute, insert, seq<at<if_word>, nested<if_statement>>,
           seq<at<keyword<"WHILE">>, nested<while_statement>>,
           seq<at<word<"BEGIN">, keyword<"TRY">>, nested<try_and_catch>>, seq<at<begins_block>, nested<block>>,
           setting, jumps, transaction, permission, update, module_body> {};

@@ -209,6 +209,7 @@ private:
 
     bool is_over_ = false;
     bool concerns_routing_ = false;
+    bool changes_facts_ = false;  // anywhere in the script
     ClosingCleanup cleanup_;
     std::string new_database_;  // created since the last USE
 };
@@ -232,6 +233,7 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
         if (batch == nullptr || elements > most_elements) continue;
         auto const& parsed = batches.emplace_back(parse(*batch, most_elements - elements));
         elements += parsed.elements;
+        changes_facts_ = changes_facts_ || any_statement(parsed.statements, may_change_facts);
         for (auto const& one : parsed.harmless_refusals) harmless.insert({one.file, {one.line, one.column}});
     }
     if (elements > most_elements) return refuse_as_too_large(file);
@@ -256,7 +258,8 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
     paths_.arrive(execution_resumes_);
     paths_.arrive(script_end_);
     session_.disconnect();
-    return {dialogs_.take(), remarks_.take(), concerns_routing_ || session_.count_doubted() > 0};
+    return {dialogs_.take(), remarks_.take(), concerns_routing_ || session_.count_doubted() > 0, std::nullopt,
+            session_.take_definitions()};
 }
 
 void Interpreter::connect(Connection const& connection) {
@@ -341,9 +344,12 @@ void Interpreter::run_in_scope(std::vector<Statement> const& statements, Scope i
 }
 
 void Interpreter::run(std::vector<Statement> const& statements) {
-    for (auto const& statement : statements) {
-        if (is_over_) return;
-        run(statement);
+    for (std::size_t i = 0; i < statements.size() && !is_over_; ++i) {
+        // SINGLE_USER ... MULTI_USER leaves no restriction behind, whether or not the two run.
+        bool const runs_through = !catch_block_ && paths_.current().transactions.most == 0;
+        if (paths_.doubt() != nullptr && runs_through && is_temporary(statements, i, scope().database))
+            continue;
+        run(statements[i]);
     }
 }
 
@@ -518,7 +524,9 @@ void Interpreter::run_dynamic(std::string const& text, ExecuteString const& stat
 void Interpreter::run_text(std::string const& text, ExecuteString const& statement,
                            std::string const& database) {
     if (!work_.take(work_of_parsing_a_byte * text.size()) || !paths_.is_reachable()) return;
-    Scope inner{database, {}, scope().database_doubt};
+    Scope inner{database, statement.shares_variables ? scope().variables : Variables(),
+                scope().database_doubt};
+    work_.take(inner.variables.size());
     for (auto const& parameter : statement.parameters)
         inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
     auto const parsed = parse(Batch::of_string(text, statement.text.place));
@@ -542,10 +550,13 @@ void Interpreter::operator()(ProcedureCall const& one) {
         }
         return session_.doubt(changes_of_call(one, arguments, scope().database), cause);
     }
+    // A procedure can also roll back its caller's transaction, or raise an error that skips statements.
+    auto const matters = [&](Statement const& statement) {
+        return may_change_facts(statement) || ((changes_facts_ || catch_block_) && raises_error(statement));
+    };
     for (auto const& procedure : procedures_.find(session_.server_name(), one, scope().database))
-        // It may also roll back its caller's transaction.
         if (session_.has_uncommitted_changes() ||
-            procedures_.can_change_facts(session_.server_name(), procedure))
+            procedures_.reaches(session_.server_name(), procedure, matters))
             perhaps(cause, [&] { run_procedure(procedure, one); });
 }
 
@@ -558,13 +569,18 @@ void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedur
     if (procedure->database == unnamed_database)
         inner.database = call.database ? call.database->text : scope().database;
     if (has_unknown_text(inner.database)) inner.database.clear();
-    for (std::size_t i = 0; i < call.arguments.size() && body.active_calls == 0; ++i) {
+    bool const knows_arguments = body.active_calls == 0;
+    for (auto const& parameter : body.parameters)
+        inner.variables[parameter.name] =
+            knows_arguments && call.is_complete ? parameter.default_value : Value();
+    for (std::size_t i = 0; i < call.arguments.size() && knows_arguments; ++i) {
         auto const& argument = call.arguments[i];
         auto name = key(argument.variable.text);
-        if (name.empty() && i < body.parameters.size()) name = body.parameters[i];
-        inner.variables[name] = evaluation().value(argument.value);
+        if (name.empty() && i < body.parameters.size()) name = body.parameters[i].name;
+        auto const& first = argument.value.operands.front();
+        if (first.kind != Operand::Kind::other || !ascii::equal_without_case(first.text, "DEFAULT"))
+            inner.variables[name] = evaluation().value(argument.value);
     }
-    for (auto const& parameter : body.parameters) inner.variables.try_emplace(parameter);
     ++body.active_calls;
     ++calls_;
     run_in_scope(body.statements, std::move(inner));
@@ -721,6 +737,7 @@ void Interpreter::operator()(Jump const& one) {
         case Jump::Kind::next_round: return jump(frame_.round_end, "CONTINUE");
         case Jump::Kind::go_to: return jump(label(one.label), "GOTO");
         case Jump::Kind::raise_error: return fail(place());
+        case Jump::Kind::may_raise_error: return may_fail(outermost({place(), "RAISERROR"}));
         case Jump::Kind::throw_error: fail(place()); return jump(batch_end_, "THROW");
         case Jump::Kind::end_connection:
             fail(place());

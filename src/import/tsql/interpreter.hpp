@@ -1,11 +1,13 @@
 // Scripts executed: what they do to instances, and the messages that they would send.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "files/source.hpp"
+#include "import/catalog/change.hpp"
 #include "import/catalog/reported.hpp"
 #include "import/catalog/servers.hpp"
 #include "import/tsql/sqlcmd.hpp"
@@ -35,6 +37,19 @@ struct ScriptStart {
     /// What LIFETIME counts from.
     UtcTime now;
     ReadIncluded read_included;
+    /// If set, replaces `database` after `:connect`.
+    std::function<std::optional<std::string>(std::string const& server)> database_on = {};
+};
+
+/// A statement that creates a database, a service or a route, and is known to run.
+struct Definition {
+    std::string server;
+    Change change;
+    Place place;
+    /// Equal for two statements that define the object in the same way.
+    std::vector<std::string> options = {};
+    /// The object already existed.
+    bool is_duplicate = false;
 };
 
 struct ScriptResult {
@@ -47,6 +62,7 @@ struct ScriptResult {
     bool concerns_routing = false;
     /// Set if the script is too large to be run at all.
     std::optional<Error> refusal = std::nullopt;
+    std::vector<Definition> definitions = {};
 };
 
 /// Executes a script in UTF-8, statement by statement.

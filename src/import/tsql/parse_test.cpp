@@ -575,14 +575,15 @@ TEST(Variables, AreOtherWhereTheyAreNotConstant) {
     EXPECT_EQ(assignments_in("SET @a = CASE WHEN 1 = 1 THEN 'x' ELSE 'y' END + 'z'"),
               "@a=?CASE WHEN 1 = 1 THEN 'x' ELSE 'y' END+'z'");
     EXPECT_EQ(assignments_in("SET @a = (SELECT 'x' FROM t) SET @a -= 1"),
-              "@a=?SELECT 'x' FROM t @a=?@a -= 1");
+              "@a=?(SELECT 'x' FROM t) @a=?@a -= 1");
     EXPECT_EQ(assignments_in("SELECT @a = 'x' FROM t WHERE b = 1"), "@a='x' per row");
     EXPECT_EQ(assignments_in("SELECT TOP (1) @a = name, @b = 'x' FROM sys.routes ORDER BY 1"),
               "@a=?name per row @b='x' per row");
 }
 
 TEST(Variables, AreOtherWhereAStatementAssignsThemInPassing) {
-    EXPECT_EQ(assignments_in("FETCH NEXT FROM c INTO @a, @b PRINT @c"), "@a=?@a @b=?@b");
+    EXPECT_EQ(assignments_in("FETCH NEXT FROM c INTO @a, @b PRINT @c"), "@a=c per row @b=?@b");
+    EXPECT_EQ(assignments_in("FETCH PRIOR FROM c INTO @a, @b PRINT @c"), "@a=?@a @b=?@b");
     EXPECT_EQ(assignments_in("UPDATE t SET @a = b = 1, c = @d WHERE e = @f"), "@a=?@a");
     EXPECT_EQ(assignments_in("RECEIVE TOP (1) @a = conversation_handle, @b = message_body FROM q"),
               "@a=?@a @b=?@b");
@@ -632,8 +633,8 @@ TEST(ExecutedString, MayBeTheFirstStatementWithoutExec) {
     EXPECT_EQ(text_of(only<ExecuteString>("sys.sp_executesql N'DROP ROUTE r'").text), "'DROP ROUTE r'");
 }
 
-TEST(ExecutedString, IsOtherWhereTheProcedureIsNotKnown) {
-    EXPECT_EQ(text_of(only<ExecuteString>("EXEC @proc 'a'").text), "?EXEC @proc");
+TEST(ExecutedString, StandsForACallThroughAVariable) {
+    EXPECT_EQ(text_of(only<ExecuteString>("EXEC @proc 'a'").text), "'EXEC '+@proc+' 'a''");
 }
 
 TEST(ExecutedString, MayBeForEachDatabase) {

@@ -4,18 +4,28 @@
 #include <set>
 #include <utility>
 
-#include "import/tsql/classifier.hpp"
 #include "import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
+// `at` follows the `=` of a parameter.
+Value default_at(tsql::Tokens const& tokens, std::size_t at) {
+    auto const token = tokens[at];
+    if (has_unknown_text(token) || token.find("$(") != std::string_view::npos) return {};
+    if (tokens.is(at, {"NULL"})) return {Value::Kind::null};
+    if (token.ends_with('\'')) return {Value::Kind::text, tokens.string(at)};
+    return tokens.is_value(at) ? Value{Value::Kind::number, std::string(token)} : Value();
+}
+
 ProcedureBody parse_procedure(Procedure const& procedure, Work& work) {
     tsql::Tokens const tokens(procedure.text);
     ProcedureBody body;
     for (std::size_t at = 0; at + 1 < tokens.size(); ++at) {
-        if (tokens[at].starts_with('@')) body.parameters.push_back(ascii::lower(tokens[at]));
+        if (tokens[at].starts_with('@')) body.parameters.push_back({ascii::lower(tokens[at])});
+        if (tokens[at] == "=" && !body.parameters.empty())
+            body.parameters.back().default_value = default_at(tokens, at + 1);
         // AS can also precede a parameter's type, or follow EXECUTE.
         if (!tokens.is(at, {"AS"}) || tokens[at - 1].starts_with('@') ||
             tokens.is(at - 1, {"EXEC", "EXECUTE"}))
@@ -51,6 +61,11 @@ void Procedures::define(std::string const& server, Procedure procedure, bool is_
 std::vector<std::shared_ptr<Procedure const>> Procedures::find(std::string const& server,
                                                                ProcedureCall const& call,
                                                                std::string const& database) {
+    if (has_unknown_text(call.procedure)) {
+        auto found = servers_.procedures_starting_with(server, known_start(call.procedure));
+        work_.take(found.size());
+        return found;
+    }
     auto const& wanted = call.database ? call.database->text : database;
     auto const may_be_any = [](std::string const& name) {
         return name.empty() || name == unnamed_database || has_unknown_text(name);
@@ -62,7 +77,8 @@ std::vector<std::shared_ptr<Procedure const>> Procedures::find(std::string const
         bool const is_global = one->database == "master" && ascii::lower(one->name).starts_with("sp_");
         bool const is_visible = is_global || may_be_any(wanted) || may_be_any(one->database) ||
                                 ascii::equal_without_case(one->database, wanted);
-        return !is_visible || (!call.schema.empty() && !ascii::equal_without_case(one->schema, call.schema));
+        return !is_visible ||
+               (!may_be_any(call.schema) && !ascii::equal_without_case(one->schema, call.schema));
     });
     return found;
 }
@@ -73,23 +89,21 @@ ProcedureBody& Procedures::body(std::shared_ptr<Procedure const> const& procedur
     return position->second;
 }
 
-bool Procedures::can_change_facts(std::string const& server,
-                                  std::shared_ptr<Procedure const> const& procedure) {
+bool Procedures::reaches(std::string const& server, std::shared_ptr<Procedure const> const& procedure,
+                         StatementTest const& test) {
     std::set seen = {procedure};
     std::vector pending = {procedure};
     while (!pending.empty()) {
         auto const next = std::move(pending.back());
         pending.pop_back();
-        bool const can_change = any_statement(body(next).statements, [&](Statement const& one) {
+        bool const is_found = any_statement(body(next).statements, [&](Statement const& one) {
             work_.take(1);
-            auto const* call = std::get_if<ProcedureCall>(&one.what);
-            if (call == nullptr)
-                return std::holds_alternative<ExecuteString>(one.what) || !changes_of(one, "").empty();
-            for (auto& callee : find(server, *call, next->database))
-                if (seen.insert(callee).second) pending.push_back(std::move(callee));
-            return is_system_procedure(*call);
+            if (auto const* call = std::get_if<ProcedureCall>(&one.what))
+                for (auto& callee : find(server, *call, next->database))
+                    if (seen.insert(callee).second) pending.push_back(std::move(callee));
+            return test(one);
         });
-        if (can_change) return true;
+        if (is_found) return true;
     }
     return false;
 }

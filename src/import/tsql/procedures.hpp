@@ -13,8 +13,14 @@
 namespace ssbroute::formats {
 
 struct ProcedureBody {
-    /// With the `@`, in lowercase.
-    std::vector<std::string> parameters = {};
+    struct Parameter {
+        /// With the `@`, in lowercase.
+        std::string name;
+        /// Not known if there is none.
+        Value default_value = {};
+    };
+
+    std::vector<Parameter> parameters = {};
     std::vector<Statement> statements = {};
     /// How many calls of it are running.
     int active_calls = 0;
@@ -33,8 +39,9 @@ public:
     std::vector<std::shared_ptr<Procedure const>> find(std::string const& server, ProcedureCall const& call,
                                                        std::string const& database);
     ProcedureBody& body(std::shared_ptr<Procedure const> const& procedure);
-    /// Whether the body, or a procedure that it calls, can change a fact.
-    bool can_change_facts(std::string const& server, std::shared_ptr<Procedure const> const& procedure);
+    /// Whether the test holds for a statement of the procedure, or of one that it calls.
+    bool reaches(std::string const& server, std::shared_ptr<Procedure const> const& procedure,
+                 StatementTest const& test);
 
 private:
     Servers& servers_;

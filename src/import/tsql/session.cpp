@@ -9,6 +9,26 @@
 #include "import/tsql/executor.hpp"
 
 namespace ssbroute::formats {
+namespace {
+
+// Empty unless the statement creates a database, a service or a route.
+std::optional<std::vector<std::string>> defined_options(Statement const& statement) {
+    std::vector<std::string> options;
+    if (auto const* route = std::get_if<CreateRoute>(&statement.what)) {
+        auto const& one = route->options.definition;
+        for (auto const* text : {&one.service_name, &one.broker_instance, &one.address, &one.mirror_address})
+            options.push_back(text->value_or(""));
+        options.push_back(one.lifetime ? std::to_string(*one.lifetime) : "");
+    } else if (auto const* service = std::get_if<CreateService>(&statement.what)) {
+        options.push_back(service->queue.name);
+        for (auto const& contract : service->contracts) options.push_back(contract.text);
+    } else if (!std::holds_alternative<CreateDatabase>(statement.what)) {
+        return std::nullopt;
+    }
+    return options;
+}
+
+}  // namespace
 
 Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks)
     : start_(start), servers_(servers), paths_(paths), work_(work), remarks_(remarks) {
@@ -18,7 +38,8 @@ Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work&
 void Session::connect(std::string server) {
     disconnect();
     server_name_ = std::move(server);
-    paths_.current() = {{start_.database.value_or(std::string(unnamed_database))}};
+    auto const database = start_.database_on ? start_.database_on(server_name_) : start_.database;
+    paths_.current() = {{database.value_or(std::string(unnamed_database))}};
 }
 
 void Session::disconnect() {
@@ -88,6 +109,9 @@ Session::Result Session::apply(Statement const& statement) {
     bool const is_unnamed_duplicate = any_change([&](Change const& one) {
         return one.database == unnamed_database && one.action == Action::adds && catalog.conflicts_with(one);
     });
+    if (auto options = defined_options(statement))
+        definitions_.push_back({catalog.name(), changes.front(), statement.place, std::move(*options),
+                                catalog.conflicts_with(changes.front())});
     result.complaints = execute(statement, catalog, scope().database, start_.now);
     if (is_unnamed_duplicate && has_error(result.complaints))
         result.complaints.back().message +=

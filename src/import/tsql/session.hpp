@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "import/catalog/change.hpp"
@@ -52,6 +53,7 @@ public:
     /// How many statements could not be applied so far.
     [[nodiscard]] std::size_t count_doubted() const { return doubted_; }
     [[nodiscard]] bool has_uncommitted_changes();
+    std::vector<Definition> take_definitions() { return std::move(definitions_); }
 
 private:
     void doubt_named_databases(Change const& change, Place const& place);
@@ -64,6 +66,7 @@ private:
     Remarks& remarks_;
     std::string server_name_;
     std::size_t doubted_ = 0;
+    std::vector<Definition> definitions_;
     // The effects of the statements that ran in a transaction, and positions in that list.
     Changes journal_;
     std::map<std::string, std::size_t> savepoints_;

@@ -25,6 +25,8 @@ inline constexpr std::string_view unknown_text = "\uFDD0";
 inline bool has_unknown_text(std::string_view text) {
     return text.find(unknown_text) != std::string_view::npos;
 }
+/// The text before the first unknown piece.
+inline std::string_view known_start(std::string_view text) { return text.substr(0, text.find(unknown_text)); }
 /// The text for a message, with `...` for each unknown piece.
 std::string shown(std::string text);
 
@@ -52,7 +54,7 @@ struct Operand {
         transaction_state,  ///< XACT_STATE()
         sum,                ///< of `arguments`; each argument of the following functions is one
         concatenation,      ///< CONCAT
-        first_not_null,     ///< ISNULL and COALESCE
+        first_not_null,     ///< ISNULL and COALESCE; also STRING_AGG and a subquery, which repeat their text
         replacement,        ///< REPLACE
         other,              ///< not constant; `text` as it is written, shortened
     };
@@ -282,6 +284,8 @@ struct ProcedureCall {
     std::optional<Name> database = std::nullopt;
     /// The variable's name is empty for an argument that is given by position.
     std::vector<Assignment> arguments = {};
+    /// False if an unknown piece of dynamic SQL may add arguments.
+    bool is_complete = true;
 };
 
 /// EXEC (...), EXEC sp_executesql ... or EXEC sp_MSforeachdb ...
@@ -295,6 +299,8 @@ struct ExecuteString {
     std::optional<Name> linked_server = std::nullopt;
     /// Parameters that are given by name; the text sees these variables and no others.
     std::vector<Assignment> parameters = {};
+    /// The text stands for `EXEC @procedure ...`, whose arguments can use all of the caller's variables.
+    bool shares_variables = false;
 };
 
 // Control of flow.
@@ -336,16 +342,17 @@ struct While {
 /// Leaves the order of the statements.
 struct Jump {
     enum class Kind : std::uint8_t {
-        leave_batch,     ///< RETURN
-        throw_error,     ///< THROW: leaves the batch, or the TRY that it is in
-        raise_error,     ///< RAISERROR with a severity above 10: leaves the TRY that it is in
-        end_connection,  ///< RAISERROR with a severity of 20 or more, or for sqlcmd with the state 127
-        go_to,           ///< GOTO
-        label,           ///< the target of a GOTO
-        leave_loop,      ///< BREAK
-        next_round,      ///< CONTINUE
-        stop_executing,  ///< SET NOEXEC ON, SET PARSEONLY ON: what follows is only compiled
-        go_on_executing  ///< SET NOEXEC OFF, SET PARSEONLY OFF: ends that
+        leave_batch,      ///< RETURN
+        throw_error,      ///< THROW: leaves the batch, or the TRY that it is in
+        raise_error,      ///< RAISERROR with a severity above 10: leaves the TRY that it is in
+        may_raise_error,  ///< RAISERROR with a variable as its severity
+        end_connection,   ///< RAISERROR with a severity of 20 or more, or for sqlcmd with the state 127
+        go_to,            ///< GOTO
+        label,            ///< the target of a GOTO
+        leave_loop,       ///< BREAK
+        next_round,       ///< CONTINUE
+        stop_executing,   ///< SET NOEXEC ON, SET PARSEONLY ON: what follows is only compiled
+        go_on_executing   ///< SET NOEXEC OFF, SET PARSEONLY OFF: ends that
     };
     Kind kind = Kind::leave_batch;
     std::string label = {};

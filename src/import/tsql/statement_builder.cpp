@@ -98,13 +98,6 @@ bool reads_data(std::string_view condition) {
     return false;
 }
 
-bool raises_error(Statement const& statement) {
-    auto const* const jump = std::get_if<Jump>(&statement.what);
-    return jump != nullptr &&
-           (jump->kind == Jump::Kind::throw_error || jump->kind == Jump::Kind::raise_error ||
-            jump->kind == Jump::Kind::end_connection);
-}
-
 // The ON or OFF of a statement.
 std::optional<bool> switch_in(Node const& node) {
     if (children(node).find(Kind::switched_on) != nullptr) return true;
@@ -287,6 +280,8 @@ private:
             case Kind::declare:
             case Kind::set_variable:
             case Kind::select_variables: return add_assignments(node, statements);
+            case Kind::declare_cursor: return add_cursor(node, statements);
+            case Kind::fetch: return add_fetch(node, statements);
             case Kind::touched: return add_touched(node, statements);
             case Kind::execute: return add_execute(node, children(node).front(), statements);
             case Kind::execute_module: return add_execute(node, node, statements);  // without EXEC
@@ -556,6 +551,23 @@ private:
         return result;
     }
 
+    // A cursor is kept as a variable without the `@`, whose value is its first column.
+    void add_cursor(Node const& node, Statements& statements) {
+        auto const* const column = children(node).find(Kind::expression);
+        put(node, statements,
+            Assignment{source_.name(children(node).front()),
+                       column != nullptr ? expressions_.expression(*column) : other(node, "")});
+    }
+
+    void add_fetch(Node const& node, Statements& statements) {
+        auto const cursor = source_.name(children(node).front());
+        put(node, statements,
+            Assignment{source_.variable(*children(node).find(Kind::variable)),
+                       {{{Operand::Kind::variable, cursor.text, cursor.place}}, cursor.place},
+                       true});
+        statements_in(node, statements);
+    }
+
     void add_touched(Node const& node, Statements& statements) {
         put(node, statements, Assignment{source_.variable(node), other(node, source_.text(node))});
     }
@@ -566,35 +578,76 @@ private:
     }
 
     void add_execute(Node const& node, Node const& executed, Statements& statements) {
-        auto statement =
-            executed.kind == Kind::execute_string ? executed_string(executed) : executed_by(executed);
-        if (statement)
-            put(node, statements, std::move(*statement));
+        if (executed.kind == Kind::execute_string)
+            put(node, statements, executed_string(executed));
+        else if (auto const* const variable = children(executed).find(Kind::module_variable))
+            put(node, statements, call_by_variable(executed, *variable));
         else
-            add_call(executed, statements);
+            add_call(node, executed, statements);
         for (auto const& child : children(executed)) {
             if (child.kind == Kind::touched) add_touched(child, statements);
             if (child.kind == Kind::argument) add_output(child, statements);
         }
     }
 
-    void add_call(Node const& call, Statements& statements) {
+    void add_call(Node const& node, Node const& call, Statements& statements) {
         auto const parts = source_.qualified_name(*children(call).find(Kind::qualified_name));
         auto const procedure = ascii::lower(parts.back()->text);
         if (procedure == "sp_changedbowner") return add_owner_procedure(call, database_in(parts), statements);
-        if (parts.size() > 3) return;  // on a linked server
         auto const schema = parts.size() >= 2 ? parts[parts.size() - 2] : std::nullopt;
         ProcedureCall statement{parts.back()->text, schema ? schema->text : "", database_in(parts)};
+        statement.is_complete = !has_unknown_text(source_.text(call));
         for (auto const& child : children(call)) {
             if (child.kind != Kind::argument) continue;
             auto const* const parameter = children(child).find(Kind::argument_name);
             statement.arguments.push_back({parameter != nullptr ? source_.variable(*parameter) : Name(),
                                            expressions_.expression(*children(child).find(Kind::expression))});
         }
-        put(call, statements, std::move(statement));
+        if (procedure == "sp_executesql" || procedure == "sp_sqlexec" || procedure == "sp_msforeachdb")
+            return add_dynamic_sql(node, statement, parts.size() > 3 ? parts[parts.size() - 4] : std::nullopt,
+                                   statements);
+        if (parts.size() <= 3) put(call, statements, std::move(statement));  // not on a linked server
     }
 
-    std::optional<ExecuteString> executed_string(Node const& node) {
+    void add_dynamic_sql(Node const& node, ProcedureCall const& call, std::optional<Name> linked_server,
+                         Statements& statements) {
+        bool const is_foreach = ascii::equal_without_case(call.procedure, "sp_MSforeachdb");
+        ExecuteString statement{{}, false, call.database, std::move(linked_server)};
+        std::vector<std::pair<Expression, bool>> texts;  // and whether each runs for every database
+        for (std::size_t i = 0; i < call.arguments.size(); ++i) {
+            auto const& argument = call.arguments[i];
+            auto const parameter = ascii::lower(argument.variable.text);
+            // The second parameter of sp_MSforeachdb is the placeholder, and more commands follow it.
+            bool const is_command =
+                is_foreach && (parameter.empty() ? i != 1 : parameter.find("command") != std::string::npos);
+            bool const is_statement = parameter == "@stmt" || parameter == "@statement" ||
+                                      (i == 0 && !is_foreach && parameter != "@params");
+            if (is_command || (is_statement && texts.empty()))
+                texts.emplace_back(argument.value,
+                                   is_foreach && parameter != "@precommand" && parameter != "@postcommand");
+            else if (!is_foreach && !is_statement && !parameter.empty() && parameter != "@params")
+                statement.parameters.push_back(argument);
+        }
+        if (texts.empty()) fail(node, fmt::format("{} requires a statement to execute", call.procedure));
+        for (auto& [text, for_each_database] : texts) {
+            statement.text = std::move(text);
+            statement.for_each_database = for_each_database;
+            put(node, statements, statement);
+        }
+    }
+
+    // EXEC @procedure arguments, as the dynamic SQL 'EXEC ' + @procedure + ' arguments'.
+    ExecuteString call_by_variable(Node const& call, Node const& variable) {
+        auto const place = source_.place(variable);
+        auto const arguments = source_.text().substr(variable.end, call.end - variable.end);
+        return {.text = {{{Operand::Kind::constant, "EXEC ", place},
+                          {Operand::Kind::variable, std::string(source_.text(variable)), place},
+                          {Operand::Kind::constant, std::string(arguments), place}},
+                         place},
+                .shares_variables = true};
+    }
+
+    ExecuteString executed_string(Node const& node) {
         ExecuteString statement{expressions_.expression(*children(node).find(Kind::expression))};
         if (auto const* const server = children(node).find(Kind::linked_server))
             statement.linked_server = name_in(*server);
@@ -607,42 +660,6 @@ private:
         auto const& value = *children(argument).find(Kind::expression);
         for (auto const& child : children(value))
             if (child.kind == Kind::variable) add_touched(child, statements);
-    }
-
-    // What a procedure executes, if it is known for executing strings.
-    std::optional<ExecuteString> executed_by(Node const& node) {
-        if (auto const* const variable = children(node).find(Kind::module_variable))
-            return ExecuteString{other(node, fmt::format("EXEC {}", source_.text(*variable)))};
-        auto const parts = source_.qualified_name(*children(node).find(Kind::qualified_name));
-        auto const& procedure = parts.back()->text;
-        bool const for_each_database = ascii::equal_without_case(procedure, "sp_MSforeachdb");
-        if (!for_each_database && !ascii::equal_without_case(procedure, "sp_executesql")) return std::nullopt;
-
-        ExecuteString result;
-        result.for_each_database = for_each_database;
-        // server.database.schema.procedure, from the right; parts may be left out.
-        result.database = database_in(parts);
-        if (parts.size() >= 4) result.linked_server = parts[parts.size() - 4];
-        bool is_first = true;
-        for (auto const& child : children(node)) {
-            if (child.kind != Kind::argument) continue;
-            auto const* const parameter = children(child).find(Kind::argument_name);
-            auto value = expressions_.expression(*children(child).find(Kind::expression));
-            auto const is_called = [&](std::string_view word) {
-                return parameter != nullptr && ascii::equal_without_case(source_.text(*parameter), word);
-            };
-            if (is_first || is_called("@stmt") || is_called("@statement") || is_called("@command1")) {
-                if (result.text.operands.empty()) result.text = std::move(value);
-            } else if (parameter != nullptr && !is_called("@params")) {
-                result.parameters.push_back({source_.variable(*parameter), std::move(value)});
-            }
-            is_first = false;
-        }
-        if (result.text.operands.empty()) {
-            fail(node, fmt::format("{} requires a statement to execute", procedure));
-            return std::nullopt;
-        }
-        return result;
     }
 
     // Control of flow.
@@ -682,7 +699,8 @@ private:
         std::vector<std::int64_t> numbers;
         for (auto const& argument : children(node)) {
             auto const parts = children(argument);
-            numbers.push_back(parts.empty() ? 0 : whole_number(parts.front()));
+            bool const is_number = !parts.empty() && parts.front().kind == Kind::number;
+            numbers.push_back(is_number ? whole_number(parts.front()) : -1);
         }
         auto const severity = numbers.front();
         bool const ends_connection = severity >= 20 || numbers.back() == 127;
@@ -690,6 +708,8 @@ private:
             put(node, statements, Jump{Jump::Kind::end_connection});
         else if (severity > 10)
             put(node, statements, Jump{Jump::Kind::raise_error});
+        else if (severity < 0)
+            put(node, statements, Jump{Jump::Kind::may_raise_error});
     }
 
     void add_if(Node const& node, Statements& statements) {

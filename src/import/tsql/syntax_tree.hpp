@@ -31,7 +31,7 @@ enum class Kind : std::uint8_t {
     identifier_of,
     endpoint_name,
     transaction_state,
-    text_function,  // CONCAT, ISNULL, COALESCE or REPLACE of expressions
+    text_function,  // CONCAT, ISNULL, COALESCE, REPLACE or STRING_AGG of expressions, or a subquery
     other_operand,
     // Routes.
     use_database,
@@ -100,6 +100,8 @@ enum class Kind : std::uint8_t {
     declare,
     set_variable,
     select_variables,
+    declare_cursor,
+    fetch,
     assignment,
     appends,     // +=
     computes,    // -= and the like
