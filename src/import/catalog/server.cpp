@@ -174,11 +174,6 @@ Route const* Server::route(std::string_view database, std::string_view route) co
     return entry == nullptr ? nullptr : entry->routes.find(route);
 }
 
-std::size_t Server::count_routes(std::string_view database) const {
-    auto const* entry = databases_.find(database);
-    return entry == nullptr ? 0 : entry->routes.size();
-}
-
 bool Server::any_route(std::string_view database, std::function<bool(Route const&)> const& test) const {
     auto const* entry = databases_.find(database);
     return entry != nullptr && entry->routes.any(test);

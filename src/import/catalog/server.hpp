@@ -92,8 +92,6 @@ public:
     [[nodiscard]] std::optional<Broker> broker(std::string_view database) const;
     /// A row of sys.routes; nullptr where there is none. It lasts until the table changes.
     [[nodiscard]] Route const* route(std::string_view database, std::string_view route) const;
-    /// How many rows sys.routes and sys.services have.
-    [[nodiscard]] std::size_t count_routes(std::string_view database) const;
     /// Whether a row of sys.routes, or a name in sys.services, passes a test. Looks at them one by one, no
     /// further than it must.
     bool any_route(std::string_view database, std::function<bool(Route const&)> const& test) const;

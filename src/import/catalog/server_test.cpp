@@ -170,7 +170,6 @@ TEST(Server, WhatIsInAnUnknownDatabaseIsRefused) {
     EXPECT_FALSE(server.has_service("X", "a"));
     EXPECT_EQ(server.identifier("X"), std::nullopt);
     EXPECT_EQ(server.broker("X"), std::nullopt);
-    EXPECT_EQ(server.count_routes("X"), 0U);
     EXPECT_FALSE(server.has_service("X", "Orders"));
 }
 
@@ -257,7 +256,6 @@ TEST(Server, ARouteIsMadeWithEveryOption) {
                 ElementsAre(auto_created_local,
                             "R Orders 11111111-1111-1111-1111-111111111111 2026-01-01T00:01:00Z "
                             "TCP://a.example:4022 TCP://b.example:4022"));
-    EXPECT_EQ(server.count_routes("Sales"), 2U);
 }
 
 TEST(Server, Define11ASecondRouteOfOneNameIsRefused) {
@@ -698,7 +696,7 @@ TEST(Server, AHundredThousandRoutesAreNoMatter) {
     for (int i = 0; i < count; ++i)
         server.create_route("Sales", fmt::format("R{}", i), {.lifetime = 60, .address = "LOCAL"}, now);
     for (int i = 0; i < count; i += 2) server.drop_route("Sales", fmt::format("r{}", i));
-    EXPECT_EQ(server.count_routes("Sales"), std::size_t{count / 2 + 1});
+    EXPECT_EQ(routes(server, "Sales").size(), std::size_t{count / 2 + 1});
 }
 
 }  // namespace

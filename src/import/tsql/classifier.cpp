@@ -50,10 +50,10 @@ struct StatementClassifier {
     }
 
     Changes operator()(CreateRoute const& one) const {
-        return {route_change(Action::adds, current, one.route.text, one.options.definition.service_name)};
+        return {route_change(Action::adds, current, one.route.text, one.definition.service_name)};
     }
     Changes operator()(AlterRoute const& one) const {
-        return {route_change(Action::alters, current, one.route.text, one.options.definition.service_name)};
+        return {route_change(Action::alters, current, one.route.text, one.definition.service_name)};
     }
     Changes operator()(DropRoute const& one) const {
         return {route_change(Action::removes, current, one.route.text, std::nullopt)};
@@ -68,11 +68,9 @@ struct StatementClassifier {
     Changes operator()(AlterDatabase const& one) const {
         auto const name = database_of(one.database);
         Changes changes;
-        for (auto const& placed : one.settings) {
-            auto const setting = placed.setting;
-            changes.push_back({Aspect::broker, adds_if(setting != BrokerSetting::disable), name});
-            if (setting == BrokerSetting::renew)
-                changes.push_back({Aspect::identifier, Action::alters, name});
+        for (auto const setting : one.settings) {
+            changes.push_back({Aspect::broker, adds_if(setting != BrokerChange::disable), name});
+            if (setting == BrokerChange::renew) changes.push_back({Aspect::identifier, Action::alters, name});
         }
         if (one.is_trustworthy.has_value())
             changes.push_back({Aspect::trustworthy, adds_if(*one.is_trustworthy), name});

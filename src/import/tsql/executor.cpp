@@ -14,12 +14,6 @@
 namespace ssbroute::formats {
 namespace {
 
-// ERROR_BROKER_CONVERSATIONS ends conversations, keeps the identifier and enables the broker.
-BrokerChange change_for(BrokerSetting setting) {
-    if (setting == BrokerSetting::disable) return BrokerChange::disable;
-    return setting == BrokerSetting::renew ? BrokerChange::renew : BrokerChange::enable;
-}
-
 class Executor {
 public:
     Executor(Statement const& statement, Server& server, std::string const& database, UtcTime now)
@@ -35,14 +29,14 @@ public:
     }
 
     void operator()(CreateRoute const& one) {
-        if (succeeds(server_.create_route(database_, one.route.text, one.options.definition, now_)))
+        if (succeeds(server_.create_route(database_, one.route.text, one.definition, now_)))
             facts_.record_route(one.route);
     }
 
     void operator()(AlterRoute const& one) {
         // A route that no file gave can come into being here, despite the complaint.
         bool const is_new = !server_.has_route(database_, one.route.text);
-        if (succeeds(server_.alter_route(database_, one.route.text, one.options.definition, now_)) || is_new)
+        if (succeeds(server_.alter_route(database_, one.route.text, one.definition, now_)) || is_new)
             facts_.record_route(one.route);
     }
 
@@ -65,13 +59,13 @@ public:
             note(fmt::format(
                 "the contents of attached database '{}' are unknown; treating it as a new database{}",
                 shortened(name), one.settings.empty() ? " with its broker disabled" : ""));
-        for (auto const& setting : one.settings) change_broker(name, change_for(setting.setting));
+        for (auto const setting : one.settings) change_broker(name, setting);
     }
 
     void operator()(AlterDatabase const& one) {
         auto const& name = one.database ? one.database->text : database_;
         if (!succeeds(require_database(server_, name))) return;
-        for (auto const& setting : one.settings) change_broker(name, change_for(setting.setting));
+        for (auto const setting : one.settings) change_broker(name, setting);
         facts_.record(one);
     }
 

@@ -149,7 +149,7 @@ TEST(HostileBatch, MayHaveLongNamesAndStrings) {
     EXPECT_LT(parsed("CREATE ROUTE a " + longest).reported.front().message.size(), 200U);
     EXPECT_LT(parsed("CREATE ROUTE a '" + longest + "'").reported.front().message.size(), 200U);
     auto const created = parsed("CREATE ROUTE a WITH ADDRESS = '" + longest + "'");
-    EXPECT_EQ(std::get<CreateRoute>(created.statements.at(0).what).options.definition.address, longest);
+    EXPECT_EQ(std::get<CreateRoute>(created.statements.at(0).what).definition.address, longest);
     EXPECT_EQ(parsed("DROP ROUTE " + repeated("a.", 5'000) + "a").reported.size(), 1U);
     EXPECT_EQ(parsed("EXEC " + repeated("a.", 5'000) + "sp_executesql 'a'").statements.size(), 1U);
 }

@@ -162,12 +162,11 @@ TEST(CreateRouteStatement, HasAllOptions) {
         "MIRROR_ADDRESS = "
         "'TCP://b:4022';");
     EXPECT_EQ(statement.route.text, "Expenses");
-    EXPECT_EQ(statement.authorization.value().text, "dbo");
-    EXPECT_EQ(statement.options.definition.service_name, "S");
-    EXPECT_EQ(statement.options.definition.broker_instance, "D8D4D268-00A3-4C62-8F91-634B89C1E315");
-    EXPECT_EQ(statement.options.definition.lifetime, 259200);
-    EXPECT_EQ(statement.options.definition.address, "TCP://a:4022");
-    EXPECT_EQ(statement.options.definition.mirror_address, "TCP://b:4022");
+    EXPECT_EQ(statement.definition.service_name, "S");
+    EXPECT_EQ(statement.definition.broker_instance, "D8D4D268-00A3-4C62-8F91-634B89C1E315");
+    EXPECT_EQ(statement.definition.lifetime, 259200);
+    EXPECT_EQ(statement.definition.address, "TCP://a:4022");
+    EXPECT_EQ(statement.definition.mirror_address, "TCP://b:4022");
 }
 
 TEST(CreateRouteStatement, KnowsThePlaces) {
@@ -177,18 +176,15 @@ TEST(CreateRouteStatement, KnowsThePlaces) {
     EXPECT_EQ(statements.front().place, (Place{"a.sql", 2, 3}));
     auto const& create = std::get<CreateRoute>(statements.front().what);
     EXPECT_EQ(create.route.place, (Place{"a.sql", 2, 16}));
-    EXPECT_EQ(create.options.places.service_name, (Place{"a.sql", 3, 23}));
-    EXPECT_EQ(create.options.places.address, (Place{"a.sql", 6, 2}));
-    EXPECT_FALSE(create.options.places.lifetime);
 }
 
 TEST(CreateRouteStatement, TakesTheOptionsInAnyOrderAndKeywordsInAnyCase) {
     auto const statement = only<CreateRoute>(
         "create Route r with address='LOCAL',lifeTime=1,Service_Name='s' , broker_instance='b'");
-    EXPECT_EQ(statement.options.definition.service_name, "s");
-    EXPECT_EQ(statement.options.definition.broker_instance, "b");
-    EXPECT_EQ(statement.options.definition.lifetime, 1);
-    EXPECT_EQ(statement.options.definition.address, "LOCAL");
+    EXPECT_EQ(statement.definition.service_name, "s");
+    EXPECT_EQ(statement.definition.broker_instance, "b");
+    EXPECT_EQ(statement.definition.lifetime, 1);
+    EXPECT_EQ(statement.definition.address, "LOCAL");
 }
 
 TEST(CreateRouteStatement, TakesEveryFormOfName) {
@@ -210,9 +206,9 @@ TEST(CreateRouteStatement, TakesEveryFormOfName) {
 TEST(CreateRouteStatement, TakesQuotesInStrings) {
     auto const statement = only<CreateRoute>(
         "CREATE ROUTE r WITH SERVICE_NAME = 'it''s -- no /* comment', BROKER_INSTANCE = '', ADDRESS = N''''");
-    EXPECT_EQ(statement.options.definition.service_name, "it's -- no /* comment");
-    EXPECT_EQ(statement.options.definition.broker_instance, "");
-    EXPECT_EQ(statement.options.definition.address, "'");
+    EXPECT_EQ(statement.definition.service_name, "it's -- no /* comment");
+    EXPECT_EQ(statement.definition.broker_instance, "");
+    EXPECT_EQ(statement.definition.address, "'");
 }
 
 TEST(CreateRouteStatement, TakesCommentsEverywhere) {
@@ -237,16 +233,15 @@ TEST(CreateRouteStatement, NeedsNothingBeforeTheNextStatement) {
 }
 
 TEST(CreateRouteStatement, TakesALifetimeBeyondAllNumbersForTheLargest) {
-    EXPECT_EQ(
-        only<AlterRoute>("ALTER ROUTE r WITH LIFETIME = 99999999999999999999999").options.definition.lifetime,
-        std::numeric_limits<std::int64_t>::max());
+    EXPECT_EQ(only<AlterRoute>("ALTER ROUTE r WITH LIFETIME = 99999999999999999999999").definition.lifetime,
+              std::numeric_limits<std::int64_t>::max());
 }
 
 TEST(AlterRouteStatement, NamesOnlyWhatIsGiven) {
     auto const statement = only<AlterRoute>("ALTER ROUTE r WITH LIFETIME = 60");
     EXPECT_EQ(statement.route.text, "r");
-    EXPECT_EQ(statement.options.definition.lifetime, 60);
-    EXPECT_FALSE(statement.options.definition.address);
+    EXPECT_EQ(statement.definition.lifetime, 60);
+    EXPECT_FALSE(statement.definition.address);
 }
 
 TEST(DropRouteStatement, IsAccepted) {
@@ -372,35 +367,31 @@ TEST(Database, IsCreated) {
         "8MB) LOG ON "
         "(NAME = N'l', FILENAME = N'l') COLLATE Latin1_General_BIN2 WITH TRUSTWORTHY ON, NEW_BROKER");
     ASSERT_EQ(full.settings.size(), 1U);
-    EXPECT_EQ(full.settings.front().setting, BrokerSetting::renew);
+    EXPECT_EQ(full.settings.front(), BrokerChange::renew);
 
     auto const attached = only<CreateDatabase>(
         "CREATE DATABASE a ON (FILENAME = 'a') FOR ATTACH WITH ENABLE_BROKER, RESTRICTED_USER");
     EXPECT_EQ(attached.origin, DatabaseOrigin::attached);
     ASSERT_EQ(attached.settings.size(), 1U);
-    EXPECT_EQ(attached.settings.front().setting, BrokerSetting::enable);
+    EXPECT_EQ(attached.settings.front(), BrokerChange::enable);
 
     EXPECT_EQ(only<CreateDatabase>("CREATE DATABASE a ON (NAME = b, FILENAME = 'a') AS SNAPSHOT OF b").origin,
               DatabaseOrigin::snapshot);
 }
 
 TEST(Database, IsAltered) {
-    auto const settings_of = [](std::string_view text) {
-        std::vector<BrokerSetting> result;
-        for (auto const& setting : only<AlterDatabase>(text).settings) result.push_back(setting.setting);
-        return result;
-    };
-    EXPECT_THAT(settings_of("ALTER DATABASE a SET ENABLE_BROKER"), ElementsAre(BrokerSetting::enable));
+    auto const settings_of = [](std::string_view text) { return only<AlterDatabase>(text).settings; };
+    EXPECT_THAT(settings_of("ALTER DATABASE a SET ENABLE_BROKER"), ElementsAre(BrokerChange::enable));
     EXPECT_THAT(settings_of("ALTER DATABASE a SET DISABLE_BROKER WITH ROLLBACK IMMEDIATE;"),
-                ElementsAre(BrokerSetting::disable));
+                ElementsAre(BrokerChange::disable));
     EXPECT_THAT(settings_of("ALTER DATABASE a SET NEW_BROKER WITH NO_WAIT"),
-                ElementsAre(BrokerSetting::renew));
+                ElementsAre(BrokerChange::renew));
     EXPECT_THAT(settings_of("ALTER DATABASE a SET ERROR_BROKER_CONVERSATIONS"),
-                ElementsAre(BrokerSetting::error_conversations));
+                ElementsAre(BrokerChange::enable));
     EXPECT_THAT(
         settings_of(
             "ALTER DATABASE a SET AUTO_CLOSE OFF, enable_broker, TRUSTWORTHY ON WITH ROLLBACK AFTER 5"),
-        ElementsAre(BrokerSetting::enable));
+        ElementsAre(BrokerChange::enable));
     EXPECT_EQ(only<AlterDatabase>("ALTER DATABASE [a b] SET ENABLE_BROKER").database.value().text, "a b");
     EXPECT_FALSE(only<AlterDatabase>("ALTER DATABASE CURRENT SET ENABLE_BROKER").database);
     EXPECT_EQ(only<AlterDatabase>("ALTER DATABASE [CURRENT] SET ENABLE_BROKER").database.value().text,
@@ -434,7 +425,7 @@ TEST(Database, IsDropped) {
     EXPECT_EQ(only<DropDatabase>("DROP DATABASE a").absent, Absent::is_refused);
 }
 
-TEST(Database, NeedsACommaBehindABrokerSetting) {
+TEST(Database, NeedsACommaBehindABrokerChange) {
     EXPECT_THAT(reported_in("ALTER DATABASE a SET ENABLE_BROKER ON"),
                 ElementsAre(HasSubstr("expected a comma, WITH or the end of the statement, found ON")));
 }
@@ -509,7 +500,6 @@ TEST(Dialog, IsBegun) {
         "BEGIN DIALOG CONVERSATION @h FROM SERVICE [//i] TO SERVICE N'//t', 'CURRENT DATABASE' ON CONTRACT "
         "[//c] WITH "
         "ENCRYPTION = OFF, LIFETIME = 60, RELATED_CONVERSATION = @g;");
-    EXPECT_EQ(dialog.handle.text, "@h");
     EXPECT_EQ(text_of({dialog.from_service}), "'//i'");
     EXPECT_EQ(text_of({dialog.target.service}), "'//t'");
     EXPECT_EQ(text_of({dialog.target.broker_instance.value()}), "'CURRENT DATABASE'");

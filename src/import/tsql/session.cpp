@@ -15,7 +15,7 @@ namespace {
 std::optional<std::vector<std::string>> defined_options(Statement const& statement) {
     std::vector<std::string> options;
     if (auto const* route = std::get_if<CreateRoute>(&statement.what)) {
-        auto const& one = route->options.definition;
+        auto const& one = route->definition;
         for (auto const* text : {&one.service_name, &one.broker_instance, &one.address, &one.mirror_address})
             options.push_back(text->value_or(""));
         options.push_back(one.lifetime ? std::to_string(*one.lifetime) : "");

@@ -77,30 +77,15 @@ struct UseDatabase {
 
 // Routes.
 
-/// CREATE and ALTER ROUTE. What is not given is not changed by ALTER.
-struct RouteOptions {
-    /// The place of the value of each option that is given.
-    struct Places {
-        std::optional<Place> service_name = std::nullopt;
-        std::optional<Place> broker_instance = std::nullopt;
-        std::optional<Place> lifetime = std::nullopt;
-        std::optional<Place> address = std::nullopt;
-        std::optional<Place> mirror_address = std::nullopt;
-    };
-
-    RouteDefinition definition;
-    Places places = {};
-};
-
 struct CreateRoute {
     Name route;
-    std::optional<Name> authorization;
-    RouteOptions options;
+    RouteDefinition definition;
 };
 
 struct AlterRoute {
     Name route;
-    RouteOptions options;
+    /// Only the options that change.
+    RouteDefinition definition;
 };
 
 /// What a DROP does where there is nothing to drop.
@@ -113,20 +98,13 @@ struct DropRoute {
 
 // Databases.
 
-enum class BrokerSetting : std::uint8_t { enable, disable, renew, error_conversations };
-
-struct PlacedBrokerSetting {
-    BrokerSetting setting = BrokerSetting::enable;
-    Place place;
-};
-
 enum class DatabaseOrigin : std::uint8_t { made, attached, snapshot };
 
 struct CreateDatabase {
     Name database;
     DatabaseOrigin origin = DatabaseOrigin::made;
     /// WITH ENABLE_BROKER | NEW_BROKER | ERROR_BROKER_CONVERSATIONS.
-    std::vector<PlacedBrokerSetting> settings = {};
+    std::vector<BrokerChange> settings = {};
     std::optional<bool> is_trustworthy = std::nullopt;
 };
 
@@ -134,7 +112,7 @@ struct CreateDatabase {
 struct AlterDatabase {
     /// Nothing: CURRENT.
     std::optional<Name> database;
-    std::vector<PlacedBrokerSetting> settings;
+    std::vector<BrokerChange> settings;
     std::optional<bool> is_trustworthy = std::nullopt;
 };
 
@@ -246,8 +224,6 @@ struct Target {
 };
 
 struct BeginDialog {
-    /// The variable that takes the conversation's handle, with the `@`.
-    Name handle;
     /// A constant (a name is one too) or a variable.
     Operand from_service;
     Target target;

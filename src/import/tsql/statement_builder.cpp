@@ -35,16 +35,6 @@ std::string_view option_word(Kind kind) {
     }
 }
 
-std::optional<Place>& place_of(RouteOptions::Places& places, Kind kind) {
-    switch (kind) {
-        case Kind::service_name: return places.service_name;
-        case Kind::broker_instance: return places.broker_instance;
-        case Kind::lifetime: return places.lifetime;
-        case Kind::address: return places.address;
-        default: return places.mirror_address;
-    }
-}
-
 std::optional<std::string>& text_of(RouteDefinition& definition, Kind kind) {
     switch (kind) {
         case Kind::service_name: return definition.service_name;
@@ -54,12 +44,13 @@ std::optional<std::string>& text_of(RouteDefinition& definition, Kind kind) {
     }
 }
 
-std::optional<BrokerSetting> broker_setting(Kind kind) {
+std::optional<BrokerChange> broker_setting(Kind kind) {
     switch (kind) {
-        case Kind::enable_broker: return BrokerSetting::enable;
-        case Kind::disable_broker: return BrokerSetting::disable;
-        case Kind::new_broker: return BrokerSetting::renew;
-        case Kind::error_broker_conversations: return BrokerSetting::error_conversations;
+        // It ends conversations, keeps the identifier and enables the broker.
+        case Kind::error_broker_conversations:
+        case Kind::enable_broker: return BrokerChange::enable;
+        case Kind::disable_broker: return BrokerChange::disable;
+        case Kind::new_broker: return BrokerChange::renew;
         default: return std::nullopt;
     }
 }
@@ -301,20 +292,19 @@ private:
 
     // Routes.
 
-    RouteOptions route_options(Node const& node) {
-        RouteOptions options;
+    RouteDefinition route_options(Node const& node) {
+        RouteDefinition definition;
         for (auto const& option : children(node)) {
             if (!is_option(option.kind)) continue;
-            auto& place = place_of(options.places, option.kind);
-            if (place) fail(option, fmt::format("{} is given twice", option_word(option.kind)));
-            place = source_.place(option);
+            if (children(node).find(option.kind) != &option)
+                fail(option, fmt::format("{} is given twice", option_word(option.kind)));
             auto const& value = children(option).front();
             if (option.kind == Kind::lifetime)
-                options.definition.lifetime = whole_number(value);
+                definition.lifetime = whole_number(value);
             else
-                text_of(options.definition, option.kind) = source_.string(value);
+                text_of(definition, option.kind) = source_.string(value);
         }
-        return options;
+        return definition;
     }
 
     // Of more digits than there are, the largest.
@@ -328,21 +318,20 @@ private:
     }
 
     void add_create_route(Node const& node, Statements& statements) {
-        CreateRoute statement{name_in(node), std::nullopt, route_options(node)};
-        if (auto const* const owner = children(node).find(Kind::authorization))
-            statement.authorization = name_in(*owner);
-        if (!statement.options.places.address)
+        CreateRoute statement{name_in(node), route_options(node)};
+        // The owner plays no part in routing, but its name must be valid.
+        if (auto const* const owner = children(node).find(Kind::authorization)) name_in(*owner);
+        if (!statement.definition.address)
             return reject_batch(node, "message 102: CREATE ROUTE requires the ADDRESS option");
         put(node, statements, std::move(statement));
     }
 
     // Databases.
 
-    std::vector<PlacedBrokerSetting> broker_settings(Node const& node) {
-        std::vector<PlacedBrokerSetting> settings;
+    std::vector<BrokerChange> broker_settings(Node const& node) {
+        std::vector<BrokerChange> settings;
         for (auto const& child : children(node))
-            if (auto const setting = broker_setting(child.kind))
-                settings.push_back({*setting, source_.place(child)});
+            if (auto const setting = broker_setting(child.kind)) settings.push_back(*setting);
         return settings;
     }
 
@@ -499,8 +488,7 @@ private:
 
     void add_begin_dialog(Node const& node, Statements& statements) {
         auto const parts = children(node);
-        BeginDialog statement{source_.variable(*parts.find(Kind::variable)),
-                              expressions_.operand(children(*parts.find(Kind::from_service)).front()),
+        BeginDialog statement{expressions_.operand(children(*parts.find(Kind::from_service)).front()),
                               target(*parts.find(Kind::to_service))};
         if (auto const* const contract = parts.find(Kind::contract))
             statement.contract = expressions_.operand(children(*contract).front());

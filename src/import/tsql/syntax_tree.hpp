@@ -171,7 +171,6 @@ enum class Kind : std::uint8_t {
     row_one_of,
     row_by_name,  // id = (SELECT id FROM view WHERE name = ...)
     row_like,
-    row_other,
     database_id,
 };
 
