@@ -91,7 +91,7 @@ std::string data_condition() { return fmt::format("{{{}}}", choice(condition_cou
 Piece same(std::string const& text) { return {text, text}; }
 Piece operator+(Piece const& a, Piece const& b) { return {a.original + b.original, a.plain + b.plain}; }
 
-// Statements whose effect the importer does not work out. The plain piece has their real effect.
+// Statements that change a fact indirectly. The plain piece has the same effect directly.
 Piece indirect_piece() {
     auto const change = one_text(object_changes);
     auto const quoted = doubled(change, '\'');

@@ -111,7 +111,7 @@ std::optional<std::string> binary_format(std::string_view bytes) {
     return std::nullopt;
 }
 
-// Prose has commas too, but rarely the same number on each line, and it has spaces between words.
+// Prose has commas too, but rarely the same number on each line. Column names rarely contain spaces.
 bool has_rows(std::vector<std::string_view> const& lines) {
     auto const values = values_of(lines.front());
     if (has_data(values)) return true;

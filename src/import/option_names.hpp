@@ -1,4 +1,4 @@
-// What the caller's interface calls the options that error messages suggest.
+// The names of options in the caller's interface, for error messages that suggest them.
 #pragma once
 
 #include <string>

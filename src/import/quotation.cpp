@@ -8,7 +8,7 @@
 namespace ssbroute::formats {
 namespace {
 
-// `1> 2> `: sqlcmd prints it also in front of results.
+// sqlcmd's prompts, such as `1> 2> `. They also precede results.
 std::size_t length_of_prompts(std::string_view line) {
     std::size_t length = 0;
     for (;;) {
@@ -19,7 +19,7 @@ std::size_t length_of_prompts(std::string_view line) {
     }
 }
 
-// `> > `, `>>`.
+// The quote marks of an email, such as `> > ` or `>>`.
 std::size_t length_of_mail_marks(std::string_view line) {
     std::size_t length = 0;
     while (length < line.size() && line[length] == '>') length += line.substr(length + 1, 1) == " " ? 2U : 1U;

@@ -38,7 +38,7 @@ bool is_markdown(std::string const& name, std::string_view text) {
     return !ends_without_case(name, ".sql") && has_fence(text);
 }
 
-// Without comments and blank lines.
+// The lines that are neither blank nor comments.
 std::vector<std::string_view> significant_lines(std::string_view text,
                                                 std::size_t most_lines = std::string_view::npos) {
     std::vector<std::string_view> result;

@@ -23,8 +23,8 @@ std::string ascii_only(std::string_view bytes) {
 
 bool is_word_character(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_'; }
 
-// The words outside comments in lower case, each between single spaces. Strings stay: they may be dynamic
-// SQL.
+// The lowercase words outside comments, each surrounded by single spaces. Strings are included, because they
+// may be dynamic SQL.
 std::string words_of_code(std::string_view bytes) {
     auto const ascii_text = ascii_only(bytes);
     std::string_view const text = ascii_text;
@@ -158,7 +158,8 @@ bool is_result_json(std::string_view bytes) {
         "ssbroute_report", "group",   "scenario", "timeline", "start", "history",
         "histories"};
     bool is_result = false;
-    // The parser reports the members that precede the end of a cut file, or a second line of output.
+    // A callback sees the leading members even if the parse fails, as it does for truncated JSON or JSON
+    // Lines.
     auto const on_event = [&](int depth, Json::parse_event_t event, Json const& value) {
         if (depth == 1 && event == Json::parse_event_t::key)
             is_result = is_result || std::find(members.begin(), members.end(),

@@ -1,4 +1,4 @@
-// Evidence that a file is about Service Broker. A file that the user did not name counts only with it.
+// Tests whether a file is about Service Broker. A file in a folder is skipped unless it is.
 #pragma once
 
 #include <string_view>
@@ -8,7 +8,7 @@
 
 namespace ssbroute::formats {
 
-// The functions on bytes accept any encoding of a script or an export, and a file that is cut off.
+// The functions that take bytes accept any encoding, and truncated files.
 
 /// Whether a statement outside comments defines a Service Broker object or option, or begins a dialog.
 bool has_broker_statement(std::string_view bytes);

@@ -39,7 +39,7 @@ TEST(ScriptFacts, OnlyANewDatabaseHasDefaults) {
         facts("CREATE DATABASE Sales ON (FILENAME = 'f') FOR ATTACH").databases.at("Sales").has_master_key);
 }
 
-TEST(ScriptFacts, SecuritySettingsHaveTheirPlaces) {
+TEST(ScriptFacts, RecordTheLocationsOfSecuritySettings) {
     auto const found = sales(
         "IF NOT EXISTS (SELECT * FROM sys.symmetric_keys WHERE name = '##MS_DatabaseMasterKey##')\n"
         "CREATE MASTER KEY ENCRYPTION BY PASSWORD = 'x' ALTER DATABASE CURRENT SET TRUSTWORTHY ON\n"
@@ -86,7 +86,7 @@ TEST(ScriptFacts, ExplainsADuplicateInScriptsWithoutUse) {
                 testing::Not(says("independent scripts")));
 }
 
-TEST(ScriptFacts, AStatementThatMightRunMakesItsFactsUnknown) {
+TEST(ScriptFacts, AreInDoubtAfterAConditionalStatement) {
     EXPECT_FALSE(sales(perhaps + "CREATE MASTER KEY").has_master_key);
     EXPECT_TRUE(sales(perhaps + "CREATE MASTER KEY").is_trustworthy);
     EXPECT_FALSE(sales("USE master " + perhaps + "EXEC ('USE Sales CREATE MASTER KEY')").has_master_key);
@@ -99,7 +99,7 @@ TEST(ScriptFacts, AStatementThatMightRunMakesItsFactsUnknown) {
     EXPECT_FALSE(facts(gate + perhaps + "ALTER ENDPOINT Gate STATE = STARTED").endpoint.state);
 }
 
-TEST(ScriptFacts, Endpoints) {
+TEST(ScriptFacts, TrackTheEndpoint) {
     EXPECT_THAT(facts(gate).hosts, ElementsAre("db1"));
     EXPECT_FALSE(facts(new_sales).endpoint.exists);
     EXPECT_TRUE(is_known_to_be(facts(gate).endpoint.state, EndpointState::stopped));

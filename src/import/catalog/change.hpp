@@ -8,8 +8,8 @@
 namespace ssbroute::formats {
 
 enum class Aspect : std::uint8_t {
-    // Of a database.
-    everything,  ///< in any database, this includes the endpoint
+    // Properties of a database.
+    everything,  ///< includes the endpoint if no database is named
     database,    ///< whether it exists
     broker,
     identifier,
@@ -20,7 +20,7 @@ enum class Aspect : std::uint8_t {
     trustworthy,
     owner,
     bindings,
-    // Of an object in a database.
+    // Objects in a database.
     route,
     service,  ///< whether it exists
     contracts,
@@ -28,7 +28,7 @@ enum class Aspect : std::uint8_t {
     queue,  ///< whether it exists
     queue_status,
     queue_name,
-    // Of the endpoint.
+    // Properties of the endpoint.
     endpoint,  ///< whether it exists
     endpoint_state,
     port,
@@ -51,7 +51,7 @@ struct Change {
     /// The new schema and name of a queue, where they differ and are known.
     std::string new_schema = {};
     std::string new_name = {};
-    /// `object` only stands in for the name of a new route.
+    /// `object` is a placeholder, because the name of the new route is only known at run time.
     bool is_name_unknown = false;
 
     friend bool operator==(Change const&, Change const&) = default;

@@ -12,7 +12,7 @@
 namespace ssbroute::formats {
 namespace {
 
-bool is_of_endpoint(Aspect aspect) { return aspect >= Aspect::endpoint; }
+bool is_endpoint_aspect(Aspect aspect) { return aspect >= Aspect::endpoint; }
 
 bool covers(std::string_view wanted, std::string_view name) {
     return wanted.empty() || ascii::equal_without_case(wanted, name);
@@ -23,7 +23,8 @@ Doubt const* find_doubt(ByName<Doubt> const& doubts, std::string_view name) {
     return found == doubts.end() ? nullptr : &found->second;
 }
 
-// A fact that is not given blocks nothing, so enabling it makes no difference.
+// `blocking` is the value that blocks messages. A fact that is not given blocks nothing, so enabling it makes
+// no difference.
 template <typename T>
 bool can_change(Fact<T> const& fact, Action action, T const& blocking) {
     if (action == Action::alters || fact.doubt() != nullptr) return true;
@@ -83,7 +84,7 @@ std::string routing_key(std::optional<std::string> const& service) {
 
 Changes Server::effects(Change const& change) const {
     Changes found;
-    if (is_of_endpoint(change.aspect)) {
+    if (is_endpoint_aspect(change.aspect)) {
         if (affects_endpoint(facts_.endpoint, change)) found.push_back(change);
     } else if (change.database.empty()) {
         databases_.for_each([&](DatabaseEntry const& entry) { add_effects(entry, change, found); });
@@ -162,8 +163,8 @@ void Server::add_service_effects(DatabaseEntry const& entry, Change const& chang
 
 // The status of a queue is kept by its name. An export gives it only with the services that use the queue.
 void Server::add_queue_effects(DatabaseEntry const& entry, Change const& change, Changes& found) {
-    // A queue that a service uses cannot be dropped, but dropping a disabled one makes way for an enabled
-    // one.
+    // DROP QUEUE never disables a service, because a queue in use cannot be dropped. It counts as enabling,
+    // because a later CREATE QUEUE can replace a disabled queue.
     auto const action = change.aspect == Aspect::queue ? Action::adds : change.action;
     auto const add_status = [&](std::string const& schema, std::string const& queue,
                                 Fact<bool> const& status) {
@@ -212,7 +213,7 @@ std::size_t Server::cost_of(Change const& change) const {
 }
 
 Doubt const* Server::doubt_on_object(Change const& change) const {
-    if (is_of_endpoint(change.aspect)) return facts_.endpoint.exists.doubt();
+    if (is_endpoint_aspect(change.aspect)) return facts_.endpoint.exists.doubt();
     auto const* entry = databases_.find(change.database);
     if (entry == nullptr) return nullptr;
     switch (change.aspect) {
@@ -251,7 +252,7 @@ bool Server::may_reject(Change const& change) const {
     if (doubt_on_object(change) != nullptr ||
         is_object_in_doubt({Aspect::database, Action::alters, change.database}))
         return true;
-    if (is_of_endpoint(change.aspect))
+    if (is_endpoint_aspect(change.aspect))
         return is_known_to_be(facts_.endpoint.exists, adds && change.aspect == Aspect::endpoint);
     if (change.aspect == Aspect::database)
         return adds ? has_database(change.database) : is_dropped(change.database);
@@ -267,8 +268,10 @@ bool Server::may_reject(Change const& change) const {
 std::size_t Server::doubt(Change const& change, Doubt const& cause) {
     auto const affected = effects(change);
     for (auto const& one : affected) doubt_effect(one, cause);
-    // A database that a script uses later exists, whatever happened to it before.
-    if (!is_of_endpoint(change.aspect) && change.aspect != Aspect::database && !has_database(change.database))
+    // The change also applies to databases that are first mentioned later. Their existence is not in doubt,
+    // because USE is assumed to succeed.
+    if (!is_endpoint_aspect(change.aspect) && change.aspect != Aspect::database &&
+        !has_database(change.database))
         defer(change, cause);
     return cost_of(change) + affected.size();
 }
@@ -301,7 +304,7 @@ void Server::apply_deferred(DatabaseEntry const& entry) {
 }
 
 void Server::doubt_effect(Change const& effect, Doubt const& cause) {
-    if (is_of_endpoint(effect.aspect)) return doubt_endpoint(facts_.endpoint, effect.aspect, cause);
+    if (is_endpoint_aspect(effect.aspect)) return doubt_endpoint(facts_.endpoint, effect.aspect, cause);
     bool const creates_database = effect.aspect == Aspect::database && effect.action == Action::adds;
     bool const was_dropped = is_dropped(effect.database);
     if (creates_database) assume_database(effect.database);
@@ -351,7 +354,7 @@ void Server::doubt_effect(Change const& effect, Doubt const& cause) {
 }
 
 std::vector<Assumption> assumptions_about_doubts(ServerFacts const& facts) {
-    // A statement that concerns several databases is about the whole server.
+    // A statement that affects several databases is listed once, for the server.
     std::map<std::tuple<std::string_view, std::uint64_t, std::string_view>, DoubtAbout> statements;
     for (auto const& one : doubts_in(facts)) {
         auto const& [place, statement] = *one.doubt;

@@ -26,7 +26,8 @@ void Server::drop_queue(std::string_view database, std::string_view schema, std:
         auto const& service = named.second;
         return service.queue && queue_key(service.queue_schema, service.queue->value) == status->first;
     };
-    // The search is needed only to keep a status that blocks messages.
+    // A queue in use cannot be dropped. That matters only if it may be disabled, so skip the search
+    // otherwise.
     auto const& services = entry.facts.services;
     if (is_known_to_be(status->second, true) || std::none_of(services.begin(), services.end(), uses_it))
         status->second.reset();

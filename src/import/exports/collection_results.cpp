@@ -74,7 +74,7 @@ std::optional<std::size_t> common_width(std::string_view text) {
     return common;
 }
 
-// A cut joins the halves of two names, or removes a view.
+// Truncated rows join parts of two names into an unknown one, or lose a whole view.
 bool has_splices(std::vector<Table> const& tables) {
     auto const has = [&](CatalogueView view) {
         return std::any_of(tables.begin(), tables.end(),

@@ -14,7 +14,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-// Every route takes 1,777 characters with its comma, which is what a cut removes from a row.
+// Each route is 1,777 characters long with its comma: exactly what truncation to 256 removes from a row.
 std::string result_of(std::string const& server, int routes = 2) {
     std::string text =
         server.empty() ? "{" : R"({"server_properties":[{"server_name":")" + server + R"("}],)";
@@ -98,7 +98,7 @@ TEST(CutRows, AreRefusedAlthoughTheRemainderIsValid) {
     EXPECT_THAT(servers_in(text), ElementsAre(HasSubstr("is cut off after 256 characters")));
 }
 
-TEST(CutRows, AreRecognizedAtAnyWidthByWhatIsMissing) {
+TEST(CutRows, AreDetectedAtAnyWidthFromMissingViews) {
     auto const spliced = std::string(R"({"sys":{"databases":[{"name":"D","is_broker_enabl)") + "\n\":1}]}}";
     EXPECT_THAT(servers_in(spliced), ElementsAre(HasSubstr("is cut off after 49 characters")));
 }

@@ -17,7 +17,7 @@ inline constexpr std::string_view separators = "\t;|,~^";
 /// The values in a line.
 std::vector<std::string> values_in(std::string_view line, char separator);
 
-/// The same, but values keep the spaces inside their quotes.
+/// Like `values_in`, but values keep the spaces inside their quotes.
 std::vector<std::string> raw_values_in(std::string_view line, char separator);
 
 /// A new header ends the previous table.

@@ -131,7 +131,7 @@ JsonValue read_json(TextLines& lines, NestedRows& rows) {
     value.is_fragment = !value.fault && continues_outer_value(text);
     // WITHOUT_ARRAY_WRAPPER leaves commas between the objects.
     if (text.peek() == ',') text.take();
-    lines.go_to(text.behind());
+    lines.go_to(text.resume_point());
     return value;
 }
 

@@ -1,4 +1,4 @@
-// Rows in JSON: FOR JSON of the server, ConvertTo-Json of PowerShell, 'Save as JSON' of grids.
+// Rows in JSON, from FOR JSON, PowerShell's ConvertTo-Json, or a grid's Save as JSON.
 #pragma once
 
 #include <optional>

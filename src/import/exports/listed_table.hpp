@@ -1,5 +1,4 @@
-// Tables with a line for each value: PowerShell's Format-List, and what mssql-cli prints where a row is too
-// long.
+// Tables with a line for each value: PowerShell's Format-List, and mssql-cli's output for wide rows.
 #pragma once
 
 #include <string>
@@ -10,7 +9,7 @@
 
 namespace ssbroute::formats {
 
-/// The names in the lines from here to the next blank one; none if the line here has no name and value.
+/// The column names of the row that starts on the current line. Empty if that line is not `name : value`.
 std::vector<std::string> names_in_list(TextLines lines);
 
 /// Reads the rows that start on the current line, and advances past them.

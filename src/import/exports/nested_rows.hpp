@@ -1,4 +1,4 @@
-// Rows out of JSON and XML: each object or element with values of its own is a row.
+// Builds rows from JSON and XML: each object or element with values of its own is a row.
 #pragma once
 
 #include <optional>

@@ -13,7 +13,7 @@
 namespace ssbroute::formats {
 namespace {
 
-// The dashes of a column, in characters.
+// The character range of a column's dashes.
 struct Dashes {
     std::size_t begin;
     std::size_t end;
@@ -82,7 +82,7 @@ std::optional<Rule> rule_in(std::string_view line) {
 }
 
 // The byte offset of each display column. A double-width character has two entries.
-std::vector<std::size_t> bytes_by_place(std::string_view line, Measure measure) {
+std::vector<std::size_t> offsets_by_column(std::string_view line, Measure measure) {
     std::vector<std::size_t> bytes;
     bytes.reserve(line.size());
     for (std::size_t i = 0; i < line.size(); ++i) bytes.insert(bytes.end(), width_of(line[i], measure), i);
@@ -90,24 +90,24 @@ std::vector<std::size_t> bytes_by_place(std::string_view line, Measure measure) 
 }
 
 // Splits the lines of one table into cells.
-class Divider {
+class Splitter {
 public:
-    explicit Divider(Rule rule) : rule_(std::move(rule)) {}
+    explicit Splitter(Rule rule) : rule_(std::move(rule)) {}
 
     [[nodiscard]] Rule const& rule() const { return rule_; }
     [[nodiscard]] std::size_t columns() const { return rule_.columns.size(); }
 
     // Splits at the last separator between two columns' dashes, because a right-aligned value can start
     // before its dashes. A line may end early. Fails if a separator is missing.
-    [[nodiscard]] std::optional<Pieces> by_place(std::string_view line, Measure measure) const {
-        auto const bytes = bytes_by_place(line, measure);
+    [[nodiscard]] std::optional<Pieces> by_position(std::string_view line, Measure measure) const {
+        auto const bytes = offsets_by_column(line, measure);
         Pieces pieces;
         std::size_t begin = 0;
         for (std::size_t i = 1; i < columns(); ++i) {
             auto const first = rule_.columns[i - 1].end;
-            auto const behind = rule_.columns[i].begin;
-            if (bytes.size() < behind) break;
-            auto at = behind;
+            auto const next_begin = rule_.columns[i].begin;
+            if (bytes.size() < next_begin) break;
+            auto at = next_begin;
             while (at > first && line[bytes[at - 1]] != rule_.separator) --at;
             if (at == first) return std::nullopt;
             pieces.push_back(line.substr(begin, bytes[at - 1] - begin));
@@ -175,18 +175,18 @@ std::string text_of(std::string_view piece, Rule const& rule) {
     return rule.is_markdown ? without_markdown(piece) : std::string(piece);
 }
 
-std::vector<std::string> names_in(std::string_view header, Divider const& divider) {
-    auto pieces = divider.by_place(header, Measure::characters);
-    if (!pieces || pieces->size() != divider.columns()) pieces = divider.by_separator(header);
+std::vector<std::string> names_in(std::string_view header, Splitter const& splitter) {
+    auto pieces = splitter.by_position(header, Measure::characters);
+    if (!pieces || pieces->size() != splitter.columns()) pieces = splitter.by_separator(header);
     std::vector<std::string> names;
     if (!pieces) return names;
-    for (auto const piece : *pieces) names.push_back(text_of(piece, divider.rule()));
+    for (auto const piece : *pieces) names.push_back(text_of(piece, splitter.rule()));
     return names;
 }
 
 // A header and the rule under it.
 struct Head {
-    Divider divider;
+    Splitter splitter;
     std::vector<std::string> names;
 };
 
@@ -196,17 +196,17 @@ std::optional<Head> head_at(TextLines const& lines) {
     if (header.empty() || header.substr(0, 2) == "--") return std::nullopt;
     auto rule = rule_in(lines.behind().here().text);
     if (!rule || is_rule(header)) return std::nullopt;
-    Divider divider(std::move(*rule));
-    auto names = names_in(lines.here().text, divider);
+    Splitter splitter(std::move(*rule));
+    auto names = names_in(lines.here().text, splitter);
     if (names.empty()) return std::nullopt;
-    return Head{std::move(divider), std::move(names)};
+    return Head{std::move(splitter), std::move(names)};
 }
 
 // Reads the rows of one table.
 class RowReader {
 public:
-    explicit RowReader(Head const& head) : divider_(head.divider) {
-        auto const& columns = divider_.rule().columns;
+    explicit RowReader(Head const& head) : splitter_(head.splitter) {
+        auto const& columns = splitter_.rule().columns;
         for (std::size_t i = 0; i < columns.size(); ++i) {
             bool const touches_next = i + 1 == columns.size() || columns[i + 1].begin == columns[i].end + 1;
             if (width_of(head.names[i]) != columns[i].width() || !touches_next) is_padded_ = true;
@@ -214,64 +214,64 @@ public:
     }
 
     // After a blank line or a row count, a line is a row only if it fits the columns.
-    [[nodiscard]] bool has_form_of_row(std::string_view line) const {
-        if (divider_.columns() == 1) return false;
-        if (divider_.rule().separator != ' ' && divider_.by_separator(line)) return true;
+    [[nodiscard]] bool fits_columns(std::string_view line) const {
+        if (splitter_.columns() == 1) return false;
+        if (splitter_.rule().separator != ' ' && splitter_.by_separator(line)) return true;
         if (!is_padded_) return false;
-        auto const pieces = divider_.by_place(line, Measure::characters);
-        return pieces && pieces->size() == divider_.columns();
+        auto const pieces = splitter_.by_position(line, Measure::characters);
+        return pieces && pieces->size() == splitter_.columns();
     }
 
     [[nodiscard]] bool is_footer(std::string_view line) const {
-        auto const& rule = divider_.rule();
+        auto const& rule = splitter_.rule();
         if (rule.separator != ' ')
             return line.find(rule.separator) == std::string_view::npos && reads_like_footer(line);
-        if (!is_padded_ || divider_.columns() == 1 || !reads_like_footer(line)) return false;
+        if (!is_padded_ || splitter_.columns() == 1 || !reads_like_footer(line)) return false;
         auto const pieces =
-            divider_.by_place(line.substr(0, line.find_last_not_of(' ') + 1), Measure::characters);
+            splitter_.by_position(line.substr(0, line.find_last_not_of(' ') + 1), Measure::characters);
         return !pieces || pieces->size() == 1;
     }
 
     void read(std::vector<TextLine> const& lines, Table& table, std::vector<Fault>& faults) const {
-        auto const divide = best_splitter(lines);
+        auto const split = best_splitter(lines);
         for (auto const& line : lines) {
-            if (auto const pieces = divide(line.text))
+            if (auto const pieces = split(line.text))
                 table.rows.push_back(row_of(*pieces, line, faults));
             else
                 faults.push_back(
                     {line.position(),
                      fmt::format("cannot tell the {} columns apart in '{}'; export them as CSV or JSON",
-                                 divider_.columns(), shortened(line.text))});
+                                 splitter_.columns(), shortened(line.text))});
         }
     }
 
 private:
-    using Divide = std::function<std::optional<Pieces>(std::string_view)>;
+    using Split = std::function<std::optional<Pieces>(std::string_view)>;
 
     // Without padding (sqlcmd -W), dashes are only as wide as the headers, so only separators can split a
     // row.
-    [[nodiscard]] Divide best_splitter(std::vector<TextLine> const& lines) const {
-        std::vector<Divide> ways;
-        auto const by_separator = [this](std::string_view line) { return divider_.by_separator(line); };
-        if (!is_padded_ || divider_.rule().separator != ' ') ways.emplace_back(by_separator);
+    [[nodiscard]] Split best_splitter(std::vector<TextLine> const& lines) const {
+        std::vector<Split> candidates;
+        auto const by_separator = [this](std::string_view line) { return splitter_.by_separator(line); };
+        if (!is_padded_ || splitter_.rule().separator != ' ') candidates.emplace_back(by_separator);
         for (auto const measure : {Measure::characters, Measure::utf_16, Measure::screen})
-            ways.emplace_back(
-                [this, measure](std::string_view line) { return divider_.by_place(line, measure); });
+            candidates.emplace_back(
+                [this, measure](std::string_view line) { return splitter_.by_position(line, measure); });
         std::size_t most = 0;
-        auto best = ways.front();
-        for (auto const& way : ways)
-            if (auto const pieces = pieces_of_all(lines, way); pieces > most) {
+        auto best = candidates.front();
+        for (auto const& candidate : candidates)
+            if (auto const pieces = count_pieces(lines, candidate); pieces > most) {
                 most = pieces;
-                best = way;
+                best = candidate;
             }
         return best;
     }
 
     // Zero if any line cannot be split this way.
-    static std::size_t pieces_of_all(std::vector<TextLine> const& lines, Divide const& way) {
+    static std::size_t count_pieces(std::vector<TextLine> const& lines, Split const& candidate) {
         std::size_t count = 0;
         for (auto const& line : lines) {
-            auto const pieces = way(line.text);
+            auto const pieces = candidate(line.text);
             if (!pieces) return 0;
             count += pieces->size();
         }
@@ -281,7 +281,7 @@ private:
     [[nodiscard]] Row row_of(Pieces const& pieces, TextLine const& line, std::vector<Fault>& faults) const {
         Row row{line.position()};
         for (std::size_t i = 0; i < pieces.size(); ++i) {
-            auto text = text_of(pieces[i], divider_.rule());
+            auto text = text_of(pieces[i], splitter_.rule());
             if (text.empty()) continue;
             auto const before = static_cast<std::size_t>(pieces[i].data() - line.text.data());
             Position const position{line.number, line.before + width_of(line.text.substr(0, before)) + 1};
@@ -299,16 +299,16 @@ private:
     [[nodiscard]] bool is_cut_off(std::string_view text, std::size_t column) const {
         constexpr std::size_t guid_width = 36;
         constexpr std::size_t sysname_width = 128;
-        auto const width = divider_.rule().columns[column].width();
-        if (!is_padded_ || divider_.rule().separator == '|' || width == guid_width ||
+        auto const width = splitter_.rule().columns[column].width();
+        if (!is_padded_ || splitter_.rule().separator == '|' || width == guid_width ||
             width >= sysname_width || width_of(text) != width)
             return false;
-        auto const& columns = divider_.rule().columns;
+        auto const& columns = splitter_.rule().columns;
         return std::count_if(columns.begin(), columns.end(),
                              [&](Dashes const& one) { return one.width() == width; }) >= 3;
     }
 
-    Divider const& divider_;
+    Splitter const& splitter_;
     bool is_padded_ = false;
 };
 
@@ -339,8 +339,8 @@ Table read_ruled(TextLines& lines, std::vector<Fault>& faults) {
         bool const is_border = is_rule(line.text);
         // A frame has a rule under its last row, too.
         bool const begins_another =
-            (after_gap || !head.divider.rule().is_framed) && head_at(lines).has_value();
-        if (begins_another || (after_gap && (is_border || !reader.has_form_of_row(line.text)))) break;
+            (after_gap || !head.splitter.rule().is_framed) && head_at(lines).has_value();
+        if (begins_another || (after_gap && (is_border || !reader.fits_columns(line.text)))) break;
         if (rows.size() == most_rows) {
             faults.push_back({line.position(), too_many_rows});
             lines.go_to({line.number, lines.text().size()});

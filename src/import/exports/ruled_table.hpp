@@ -1,4 +1,4 @@
-// Tables with a rule under their header: as sqlcmd, SSMS, mssql-cli and PowerShell print them, and in
+// Tables with a rule (a line of dashes) under the header, from sqlcmd, SSMS, mssql-cli, PowerShell or
 // Markdown.
 #pragma once
 

@@ -55,7 +55,7 @@ public:
                 server_.facts(bindings.database).bound_services = {bindings.elements, bindings.place};
             });
         }
-        // Waiting messages may be missing, so no answer for this server is an all-clear.
+        // Waiting messages may be missing, so no verdict for this server is definite.
         if (unread_queue_) server_.doubt({Aspect::online, Action::removes}, *unread_queue_);
         return std::move(reported_);
     }

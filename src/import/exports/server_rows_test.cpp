@@ -77,7 +77,7 @@ TEST_F(ExportedFacts, HaveValuesAndLines) {
               (DialogFacts{MessageSource::transmission_queue, 30'000, "C"}));
 }
 
-TEST_F(ExportedFacts, OfALimitedLoginProveNoAbsence) {
+TEST_F(ExportedFacts, AreIncompleteForALimitedLogin) {
     auto const background = load_whole("false");
     EXPECT_FALSE(background.facts.endpoint.exists);
     EXPECT_FALSE(background.facts.databases.at("D").bound_services);
@@ -86,7 +86,7 @@ TEST_F(ExportedFacts, OfALimitedLoginProveNoAbsence) {
     EXPECT_THAT(background.assumptions, Contains(Field(&Assumption::unknown, Unknown::services)));
 }
 
-TEST_F(ExportedFacts, OfAnUnreadableDatabaseAreUnknown) {
+TEST_F(ExportedFacts, AreUnknownForAnUnreadableDatabase) {
     auto const background =
         load_whole("true", R"(,{"name":"U","is_broker_enabled":0,"read_error":"OFFLINE"})");
     EXPECT_TRUE(background.facts.databases.at("U").is_unreadable);
@@ -110,7 +110,7 @@ TEST_F(ExportedFacts, WarnOfAnUnknownDatabaseColumn) {
                 ElementsAre(Field(&Reported::message, HasSubstr("column 'SourceDb' has 'E'"))));
 }
 
-TEST_F(ExportedFacts, HaveCountsAsSpreadsheetsWriteThem) {
+TEST_F(ExportedFacts, AcceptSpreadsheetNumberFormats) {
     for (std::string const count : {"30,000", "30.000", "30\u202F000", "30000.0"}) {
         load("to_service_name;message_count\nS;" + count + "\n");
         EXPECT_EQ(export_.servers[0].messages.at(0).dialog.count, 30'000U) << count;

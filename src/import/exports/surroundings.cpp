@@ -39,13 +39,13 @@ constexpr std::array<std::string_view, 13> unambiguous_keywords = {
     "DBCC",      "DEALLOCATE", "DECLARE",     "EXEC",         "EXECUTE",  "GRANT",  "INSERT",
     "RAISERROR", "REVOKE",     "RECONFIGURE", "SP_CONFIGURE", "TRUNCATE", "WAITFOR"};
 
-// Keywords that can start a sentence, where they are capitalized.
-constexpr std::array<std::string_view, 13> beginning_sentences = {
+// Keywords that can also be the capitalized first word of a sentence.
+constexpr std::array<std::string_view, 13> sentence_starters = {
     "BACKUP", "COMMIT",  "DELETE", "DENY", "FETCH", "KILL",  "MERGE",
     "PRINT",  "RECEIVE", "SELECT", "SET",  "THROW", "UPDATE"};
 
 // Keywords that can also start a line in the middle of a sentence, in lower case.
-constexpr std::array<std::string_view, 11> inside_sentences = {
+constexpr std::array<std::string_view, 11> everyday_words = {
     "BEGIN", "CLOSE", "END", "GET", "IF", "MOVE", "OPEN", "RETURN", "SEND", "WHILE", "WITH"};
 
 // An ambiguous keyword is code if it is in capitals, alone, or followed by punctuation that prose lacks.
@@ -78,8 +78,8 @@ bool is_beginning(std::string_view word, std::string_view rest) {
         return is_one_of(first_word(rest), routing_objects) || is_one_of(first_word(rest), other_objects);
     if (is_one_of(word, unambiguous_keywords)) return true;
     bool const is_lower_case = word == ascii::lower(word);
-    if (is_one_of(word, beginning_sentences)) return is_lower_case || is_code(word, rest);
-    return is_one_of(word, inside_sentences) && is_code(word, rest);
+    if (is_one_of(word, sentence_starters)) return is_lower_case || is_code(word, rest);
+    return is_one_of(word, everyday_words) && is_code(word, rest);
 }
 
 }  // namespace
@@ -136,12 +136,12 @@ bool begins_statement(std::string_view line) {
         auto const rest = trimmed(line.substr(word.size()));
         if (!ascii::equal_without_case(word, "USE")) return is_beginning(word, rest);
         // In T-SQL, only another statement can follow the database name.
-        auto const behind = after_database_name(rest);
-        if (!behind) return false;
-        if (behind->empty() || behind->front() == ';' || behind->substr(0, 2) == "--" ||
-            behind->substr(0, 2) == "/*")
+        auto const after = after_database_name(rest);
+        if (!after) return false;
+        if (after->empty() || after->front() == ';' || after->substr(0, 2) == "--" ||
+            after->substr(0, 2) == "/*")
             return true;
-        line = *behind;
+        line = *after;
     }
 }
 

@@ -7,7 +7,7 @@
 
 namespace ssbroute::formats {
 
-/// `(3 rows affected)`, in the language of the server.
+/// Matches a line such as `(3 rows affected)`, in any language.
 bool is_row_count(std::string_view line);
 
 /// A line that ends a table: a row count, a completion time, a code fence or a comment.
@@ -17,7 +17,7 @@ bool is_remark(std::string_view line);
 /// count, a time, a sentence or a prompt.
 bool reads_like_footer(std::string_view text);
 
-/// `Msg 1222, Level 16, State 1`.
+/// Matches a line such as `Msg 1222, Level 16, State 1`.
 bool is_server_error(std::string_view line);
 
 /// Whether the line that contains this byte is a remark.

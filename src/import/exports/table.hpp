@@ -1,4 +1,4 @@
-// A table as someone printed or saved it: named columns, and rows of texts.
+// A table as someone printed or saved it: named columns, and rows of strings.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@ inline constexpr auto too_many_rows =
 inline constexpr auto too_many_columns =
     "more than the limit of 4,096 columns; export only the Service Broker views";
 inline constexpr auto too_many_tables = "more than the limit of 4,096 tables in one file; split the file";
-/// Added to a complaint about the columns of a table that was printed on a console.
+/// Appended to an error about the columns of a table that was printed on a console.
 inline constexpr auto console_advice =
     "; if the console cut off the table, as PowerShell's Format-Table does, use Export-Csv";
 
@@ -67,7 +67,8 @@ struct Table {
     std::string name = {};
     /// Printed with a line of dashes under the header, so limited by the width of a console.
     bool is_ruled = false;
-    /// The result of the collection query that it is part of, counted from 1 in its file. Otherwise 0.
+    /// Which result of the collection query in the file contains this table, counted from 1. Zero if none
+    /// does.
     std::size_t result = 0;
     /// The server that a client printed beside that result.
     std::string server_label = {};

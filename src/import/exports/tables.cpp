@@ -59,7 +59,7 @@ public:
             auto const line = lines_.here();
             if (!has_only_words(line.text) && !is_rule(line.text))
                 words_begin_ = line.offset + line.text.size();
-            if (!read_something()) lines_.advance();
+            if (!read_next()) lines_.advance();
             if (found_.of_views.size() > most_columns)
                 found_.end = {lines_.here().position(), too_many_tables};
         }
@@ -72,7 +72,7 @@ public:
 
 private:
     // Consumes a table, statement or comment that starts on the current line. False if there is none.
-    bool read_something() {
+    bool read_next() {
         auto const line = trimmed(lines_.here().text);
         if (line.empty()) return false;
         if (is_server_error(line)) {

@@ -30,10 +30,10 @@ struct Tables {
 
 /// Finds tables in UTF-8 text by their headers, ignoring the text around them:
 ///
-/// - values with a separator between them, in quotes or not;
-/// - a header over a rule, as sqlcmd, SSMS, PowerShell and Markdown have it;
+/// - delimited values, quoted or not;
+/// - a header over a line of dashes, as in sqlcmd, SSMS, PowerShell and Markdown;
 /// - lists with a line for each value;
-/// - JSON and XML, also broken into lines, and also in a cell of a grid that was saved.
+/// - JSON and XML, even if broken into lines or saved in a cell of a grid.
 ///
 /// T-SQL comments and statements are skipped.
 Tables find_tables(std::string_view text);

@@ -15,7 +15,7 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-// `name=A address=LOCAL`; a column without a cell is left out.
+// Formats rows as `name=A address=LOCAL`, omitting columns without a cell.
 std::string text(Table const& table, Row const& row) {
     std::vector<std::string> cells;
     for (auto const& cell : row.cells) cells.push_back(table.columns.at(cell.column) + "=" + cell.text);
@@ -28,7 +28,7 @@ std::vector<std::string> texts(Table const& table) {
     return result;
 }
 
-// Of a text with one table and nothing wrong in it.
+// Expects exactly one table and no faults.
 std::vector<std::string> only_rows(std::string const& input) {
     auto const tables = find_tables(input);
     EXPECT_THAT(tables.faults, IsEmpty()) << tables.faults.front().message << input;
@@ -41,7 +41,7 @@ std::string placed(Fault const& fault) {
     return fmt::format("{}:{} {}", fault.position.line, fault.position.column, fault.message);
 }
 
-// `LINE:COLUMN MESSAGE`.
+// Formats faults as `LINE:COLUMN MESSAGE`.
 std::vector<std::string> faults(std::string const& input) {
     std::vector<std::string> result;
     for (auto const& one : find_tables(input).faults) result.push_back(placed(one));
@@ -62,7 +62,7 @@ std::string repeated(std::string_view piece, std::size_t times) {
     return result;
 }
 
-// As sqlcmd and SSMS print what is long.
+// Wraps lines as sqlcmd and SSMS do.
 std::string broken_every(std::size_t length, std::string_view text, std::string_view line_end = "\n") {
     std::string result;
     for (std::size_t at = 0; at < text.size(); at += length)
@@ -70,12 +70,12 @@ std::string broken_every(std::size_t length, std::string_view text, std::string_
     return result;
 }
 
-// What is in each of the following forms.
+// The rows that each of the following layouts contains.
 auto const two_routes = ElementsAre("name=AutoCreatedLocal address=LOCAL", "name=To Parts address=TCP://a:1");
 
-// Values with a separator.
+// Delimited tables.
 
-TEST(DelimitedTable, MayHaveAnySeparator) {
+TEST(DelimitedTable, AcceptsAnySeparator) {
     for (std::string const separator : {",", ";", "\t", "|", "~", "^"})
         EXPECT_THAT(only_rows("name" + separator + "address\r\nAutoCreatedLocal" + separator +
                               "LOCAL\r\nTo Parts" + separator + "TCP://a:1\r\n"),
@@ -83,7 +83,7 @@ TEST(DelimitedTable, MayHaveAnySeparator) {
             << separator;
 }
 
-TEST(DelimitedTable, MayHaveAnythingAboveIt) {
+TEST(DelimitedTable, IgnoresTextAbove) {
     auto const table = std::string("name,address\nAutoCreatedLocal,LOCAL\nTo Parts,TCP://a:1\n");
     for (std::string const above :
          {"sep=,\n", "#TYPE System.Data.DataRow\n", "Routes of Sales, March\n\n", "# taken: today\n", "```\n",
@@ -92,7 +92,7 @@ TEST(DelimitedTable, MayHaveAnythingAboveIt) {
         EXPECT_THAT(only_rows(above + table), two_routes) << above;
 }
 
-TEST(DelimitedTable, MayHaveAnythingBelowIt) {
+TEST(DelimitedTable, IgnoresTextBelow) {
     auto const table = std::string("name,address\nAutoCreatedLocal,LOCAL\nTo Parts,TCP://a:1\n");
     for (std::string const below :
          {"(2 rows affected)\n", "\n(2 rows affected)\n\nCompletion time: 2026-03-02T10:17:58+01:00\n",
@@ -139,7 +139,7 @@ TEST(DelimitedTable, ReportsMalformedRows) {
     EXPECT_THAT(faults("name,address\nA,\"L\"x\nB,L\n"), ElementsAre(HasSubstr("2:6 expected a separator")));
 }
 
-// A header over a rule.
+// Ruled tables.
 
 TEST(RuledTable, IsReadInEachClientsLayout) {
     // sqlcmd and SSMS; without padding; with a separator; PowerShell; mssql-cli; psql and DBeaver; Markdown;
@@ -170,19 +170,19 @@ TEST(RuledTable, IsReadInEachClientsLayout) {
     }
 }
 
-TEST(RuledTable, MayHaveLostItsPadding) {
+TEST(RuledTable, IsReadWithoutPadding) {
     EXPECT_THAT(only_rows("name address mirror\n---- ------- ------\nAutoCreatedLocal LOCAL NULL\nB  x\n"),
                 ElementsAre("name=AutoCreatedLocal address=LOCAL mirror=NULL", "name=B mirror=x"));
 }
 
-TEST(RuledTable, MayHaveColumnsAlignedToTheRight) {
+TEST(RuledTable, AcceptsRightAlignedColumns) {
     EXPECT_THAT(only_rows("name             route_id address\n----             -------- -------\n"
                           "AutoCreatedLocal    65536 LOCAL\nA              1234567890 L\n"),
                 ElementsAre("name=AutoCreatedLocal route_id=65536 address=LOCAL",
                             "name=A route_id=1234567890 address=L"));
 }
 
-TEST(RuledTable, MayEndLinesEarly) {
+TEST(RuledTable, AcceptsShortLines) {
     EXPECT_THAT(only_rows("name       address \n---------- --------\nA\n\nB          L       \n"),
                 ElementsAre("name=A", "name=B address=L"));
 }
@@ -196,13 +196,13 @@ TEST(RuledTable, MeasuresWidthLikeItsClient) {
                     ElementsAre("name=\U0001F600\U0001F600 address=L"));
 }
 
-TEST(RuledTable, ResolvesTheEscapesOfMarkdown) {
+TEST(RuledTable, UnescapesMarkdown) {
     EXPECT_THAT(
         only_rows("| name | remote\\_service\\_name | address |\n|---|---|---|\n| a\\|b | x\\_y | L |\n"),
         ElementsAre("name=a|b remote_service_name=x_y address=L"));
 }
 
-TEST(RuledTable, MayFollowAnother) {
+TEST(RuledTable, IsReadAfterAnotherTable) {
     auto const tables = find_tables(
         "name       address \n---------- --------\nA          L       \n(1 row affected)\n"
         "name       object_id\n---------- ---------\nB                  1\n\n"
@@ -243,7 +243,7 @@ TEST(RuledTable, IsRejectedIfItsLinesAreWrapped) {
             "3:1 expected each row on one line, found lines broken after 20 characters; with -w 65535"));
 }
 
-// A line for each value.
+// Listed tables.
 
 TEST(ListedTable, IsReadInEachClientsLayout) {
     for (std::string const drawn : {
@@ -287,7 +287,7 @@ TEST(JsonTable, SkipsValuesOutsideRows) {
         ElementsAre("RowError= name=A address=L"));
 }
 
-TEST(JsonTable, HasItsEscapesResolved) {
+TEST(JsonTable, UnescapesStrings) {
     EXPECT_THAT(only_rows(R"([{"na\u006de":"\"x\" \\ \u00e9\ud83d\ude00","address":"L"}])"),
                 ElementsAre("name=\"x\" \\ \u00e9\U0001F600 address=L"));
 }
@@ -310,7 +310,7 @@ TEST(JsonTable, IsReadOverLineBreaksAnywhere) {
         R"([{"name":"A  route with spaces","is_on":true,"port":4022},{"address":"TCP:\/\/a:1","x":null}])";
     auto const expected = only_rows(whole);
     ASSERT_THAT(expected, SizeIs(2));
-    // A line of a bracket alone tells too little.
+    // A line with only a bracket is not enough to detect JSON.
     for (std::size_t length = 3; length < whole.size(); ++length) {
         EXPECT_EQ(only_rows(broken_every(length, whole)), expected) << length;
         EXPECT_EQ(only_rows(broken_every(length, whole, "\r\n")), expected) << length;
@@ -384,7 +384,7 @@ TEST(XmlTable, ReportsWhereItIsTruncated) {
     EXPECT_THAT(end_of("<row name=\"A\" address=\"L\"/><row name=\"B\" addr"), HasSubstr("cut off"));
 }
 
-// None.
+// Text that is not a table.
 
 TEST(Tables, AreNotInScripts) {
     for (std::string const script :
@@ -405,16 +405,16 @@ TEST(Tables, ReportAdjacentRoutingStatements) {
               std::nullopt);
 }
 
-// Hostile texts. They are read in linear time, so none takes long.
+// Hostile input, which must be read in linear time.
 
-TEST(HostileTables, MayBeMegabytesOnOneLine) {
+TEST(HostileTables, HandleMegabytesOnOneLine) {
     auto const long_value = std::string(1'000'000, 'x');
     EXPECT_THAT(only_rows("name,address\n" + long_value + ",\"" + long_value + "\"\n"), SizeIs(1));
     EXPECT_THAT(only_rows("[{\"name\":\"" + long_value + "\",\"address\":1}]"), SizeIs(1));
     EXPECT_THAT(faults("name       address \n---------- --------\n" + long_value), SizeIs(1));
 }
 
-TEST(HostileTables, MayExceedTheLimits) {
+TEST(HostileTables, ReportExceededLimits) {
     EXPECT_THAT(faults("name,address\n" + repeated("A,L\n", most_rows + 10)),
                 ElementsAre(HasSubstr("limit of 500,000 rows")));
     EXPECT_THAT(end_of("[" + repeated("{\"name\":1},", most_rows + 10)), HasSubstr("limit of 500,000 rows"));
@@ -422,7 +422,7 @@ TEST(HostileTables, MayExceedTheLimits) {
     EXPECT_THAT(find_tables("name,address" + repeated(",c", most_columns)).of_views, IsEmpty());
 }
 
-TEST(HostileTables, MayNeverEnd) {
+TEST(HostileTables, HandleUnterminatedInput) {
     EXPECT_THAT(find_tables(repeated("USE a ", 20'000)).of_views, IsEmpty());
     EXPECT_THAT(faults("name,address\n" + repeated("\"x,", 20'000)), SizeIs(1));
     EXPECT_THAT(end_of(repeated("[", 20'000)), IsEmpty());
@@ -434,8 +434,8 @@ TEST(HostileTables, MayNeverEnd) {
     EXPECT_THAT(find_tables(repeated("a : b\n", 20'000)).of_views, IsEmpty());
 }
 
-// Changed at random, with a fixed seed, no text brings a reader down.
-TEST(HostileTables, MayBeAnything) {
+// The mutations are random, with a fixed seed.
+TEST(HostileTables, SurviveRandomMutations) {
     std::vector<std::string> const seeds = {
         "name,address\r\nA,\"L, \"\"x\"\"\"\n(1 row affected)\n\nname,service_id\nB,1\n",
         "name       address \n---------- --------\nA          L       \n\n(1 row affected)\n",

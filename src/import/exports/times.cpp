@@ -25,7 +25,7 @@ struct Date {
 
 std::string text_of(Date date) { return fmt::format("{:04}-{:02}-{:02}", date.year, date.month, date.day); }
 
-bool is_there(Date date) { return UtcTime::parse(text_of(date) + "T00:00:00Z").has_value(); }
+bool is_valid_date(Date date) { return UtcTime::parse(text_of(date) + "T00:00:00Z").has_value(); }
 
 std::optional<int> number(std::string_view digits) {
     int value = 0;
@@ -42,9 +42,9 @@ std::optional<int> month_named(std::string_view word) {
 }
 
 // Consumes tokens from the front of a text.
-class TextPieces {
+class TimeScanner {
 public:
-    explicit TextPieces(std::string_view text) : rest_(text) {}
+    explicit TimeScanner(std::string_view text) : rest_(text) {}
 
     std::string_view digits() { return take(std::find_if_not(rest_.begin(), rest_.end(), is_digit)); }
     std::string_view word() {
@@ -72,7 +72,7 @@ private:
 };
 
 // Every date that the text can mean.
-std::vector<Date> dates_in(TextPieces& text) {
+std::vector<Date> dates_in(TimeScanner& text) {
     // `Dec 31 2026`, as CONVERT writes it.
     if (auto const month = month_named(text.word())) {
         text.spaces();
@@ -94,9 +94,9 @@ std::vector<Date> dates_in(TextPieces& text) {
     if (!a || !b || !c) return {};
     if (month) return {{*c, *b, *a}};
     if (std::string_view("-./").find(separator) == std::string_view::npos) return {};
-    constexpr std::size_t digits_of_year = 4;
-    if (first.size() == digits_of_year) return {{*a, *b, *c}};
-    if (third.size() != digits_of_year) return {};
+    constexpr std::size_t year_digits = 4;
+    if (first.size() == year_digits) return {{*a, *b, *c}};
+    if (third.size() != year_digits) return {};
     Date const day_first{*c, *b, *a};
     Date const month_first{*c, *a, *b};
     // In a date with dots, the day always comes first.
@@ -105,7 +105,7 @@ std::vector<Date> dates_in(TextPieces& text) {
 }
 
 // Normalizes `13:00` or `1:00:00.5 PM` to the form `13:00:00.5`. A missing time is midnight.
-std::optional<std::string> time_of_day_in(TextPieces& text) {
+std::optional<std::string> time_of_day_in(TimeScanner& text) {
     if (text.next() == '\0') return "00:00:00";
     auto hour = number(text.digits());
     auto const minute = text.sign(':') ? number(text.digits()) : std::nullopt;
@@ -124,13 +124,13 @@ std::optional<std::string> time_of_day_in(TextPieces& text) {
 }
 
 // `/Date(1924952400000)/`, milliseconds since 1970, as Windows PowerShell writes a time into JSON.
-std::optional<UtcTime> time_of_powershell(std::string_view text) {
+std::optional<UtcTime> powershell_time(std::string_view text) {
     constexpr std::string_view begin = "/Date(";
     if (text.substr(0, begin.size()) != begin) return std::nullopt;
     std::int64_t milliseconds = 0;
     std::from_chars(text.data() + begin.size(), text.data() + text.size(), milliseconds);
-    constexpr std::int64_t behind_last = 253402300800000;
-    if (milliseconds <= -behind_last || milliseconds >= behind_last) return std::nullopt;
+    constexpr std::int64_t year_10000 = 253402300800000;
+    if (milliseconds <= -year_10000 || milliseconds >= year_10000) return std::nullopt;
     return UtcTime::from_unix_seconds(milliseconds / 1000);
 }
 
@@ -138,10 +138,10 @@ std::optional<UtcTime> time_of_powershell(std::string_view text) {
 
 tl::expected<UtcTime, std::string> read_time(std::string_view text) {
     if (auto const time = UtcTime::parse(text)) return *time;
-    if (auto const time = time_of_powershell(text)) return *time;
-    TextPieces pieces(text);
+    if (auto const time = powershell_time(text)) return *time;
+    TimeScanner pieces(text);
     auto dates = dates_in(pieces);
-    dates.erase(std::remove_if(dates.begin(), dates.end(), [](Date date) { return !is_there(date); }),
+    dates.erase(std::remove_if(dates.begin(), dates.end(), [](Date date) { return !is_valid_date(date); }),
                 dates.end());
     if (!pieces.sign('T')) pieces.spaces();
     auto const time_of_day = time_of_day_in(pieces);

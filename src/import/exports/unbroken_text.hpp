@@ -37,7 +37,7 @@ public:
     [[nodiscard]] Position last() const { return last_; }
     [[nodiscard]] std::size_t offset() const { return at_; }
     /// The position at which line-by-line reading resumes.
-    [[nodiscard]] TextLines::Start behind() const { return {here_.line, at_, here_.column - 1}; }
+    [[nodiscard]] TextLines::Start resume_point() const { return {here_.line, at_, here_.column - 1}; }
 
     /// A line that ends inside a string but is shorter than others. Clients wrap at a fixed width, so it has
     /// lost trailing spaces.

@@ -136,8 +136,8 @@ Read<std::optional<UtcTime>> RowValues::time(Column column) const {
     if (!written) return std::nullopt;
     auto const time = read_time(trimmed(*written));
     if (!time) return tl::unexpected(fault(column, fmt::format("{} {}", in_quotes(*written), time.error())));
-    constexpr std::string_view behind_year_1 = "0002";
-    return time->text() < behind_year_1 ? std::nullopt : std::optional(*time);
+    constexpr std::string_view year_2 = "0002";
+    return time->text() < year_2 ? std::nullopt : std::optional(*time);
 }
 
 bool RowValues::has_only_its_database() const {

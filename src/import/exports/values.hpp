@@ -33,7 +33,7 @@ public:
     [[nodiscard]] Read<std::optional<std::uint32_t>> count(Column column) const;
     [[nodiscard]] Read<std::optional<int>> port(Column column) const;
     [[nodiscard]] Read<std::optional<BrokerIdentifier>> guid(Column column) const;
-    /// .NET writes a missing time as year 1.
+    /// A time in year 1 counts as NULL, because .NET writes a missing time that way.
     [[nodiscard]] Read<std::optional<UtcTime>> time(Column column) const;
 
     /// Whether a row of sys.routes or sys.services has nothing but its database name.
@@ -41,7 +41,7 @@ public:
     /// A problem with the whole row: a truncated name or address, or missing columns.
     [[nodiscard]] std::optional<Fault> fault_of_row() const;
 
-    /// `sys.routes, address: MESSAGE`.
+    /// Formats a fault as `sys.routes, address: MESSAGE`.
     [[nodiscard]] Fault fault(Column column, std::string_view message) const;
 
 private:

@@ -61,7 +61,7 @@ Read<ContractRow> contract_row(RowValues const& row, Place const& place);
 /// The remote service that is bound.
 Read<std::string> binding_row(RowValues const& row, Place const& place);
 Read<EndpointFacts> endpoint_row(RowValues const& row, Place const& place);
-/// Without its origin database.
+/// The caller sets the origin database.
 Read<ExportedMessage> message_row(RowValues const& row, Place const& place);
 
 }  // namespace ssbroute::formats

@@ -171,7 +171,7 @@ bool KnownColumns::has_any(std::initializer_list<Column> columns) const {
 
 std::optional<CatalogueView> view_of(KnownColumns const& columns) {
     bool const has_name = columns.has(Column::name);
-    // sys.dm_broker_forwarded_messages has a to_service_name too, of messages that pass through.
+    // sys.dm_broker_forwarded_messages also has to_service_name, but its messages are only being forwarded.
     if (columns.has(Column::to_service_name) && !columns.has(Column::hops_remaining))
         return CatalogueView::transmission_queue;
     if (columns.has(Column::is_message_forwarding_enabled)) return CatalogueView::service_broker_endpoints;

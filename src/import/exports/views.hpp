@@ -24,10 +24,10 @@ enum class CatalogueView : std::uint8_t {
     server_properties,  ///< not a view: values of SERVERPROPERTY
 };
 
-/// `sys.routes`.
+/// The qualified name, such as `sys.routes`.
 std::string_view name(CatalogueView view);
 
-/// `sys.routes` or `routes`, in any case.
+/// Accepts `sys.routes` or `routes`, ignoring case.
 std::optional<CatalogueView> view_named(std::string_view wanted);
 
 /// The columns that are read, followed by those that only identify a view.
@@ -86,11 +86,11 @@ inline constexpr auto column_count = static_cast<std::size_t>(Column::hops_remai
 
 constexpr std::size_t place(Column column) { return static_cast<std::size_t>(column); }
 
-/// `remote_service_name`.
+/// The name in the catalog view, such as `remote_service_name`.
 std::string_view name(Column column);
 
-/// The column that a header means: letter case, spaces, underscores and brackets do not matter, and the
-/// properties of SMO (`RemoteService`) are known too.
+/// The column for a header, ignoring case, spaces, underscores and brackets. Also accepts SMO property names,
+/// such as `RemoteService`.
 std::optional<Column> column_named(std::string_view header);
 
 /// The known columns of a table, and their positions.
@@ -125,7 +125,7 @@ bool is_of_a_view(std::string const& table_name, std::vector<std::string> const&
 /// Whether a line is the header of such a table.
 bool is_header_of_a_view(std::string_view line, char separator);
 
-/// The name that the server gives the one column of FOR JSON and FOR XML.
+/// Whether this is the name that the server generates for the result column of FOR JSON or FOR XML.
 bool is_document(std::string_view header);
 
 }  // namespace ssbroute::formats

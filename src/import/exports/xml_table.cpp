@@ -31,7 +31,7 @@ public:
         return fault_;
     }
 
-    [[nodiscard]] TextLines::Start behind() const { return cursor_.behind(); }
+    [[nodiscard]] TextLines::Start resume_point() const { return cursor_.resume_point(); }
 
 private:
     // Only the parser can tell where the XML ends. Doubling its input keeps a file of many fragments linear.
@@ -105,7 +105,7 @@ bool begins_xml(TextLines const& lines) {
 std::optional<Fault> read_xml(TextLines& lines, NestedRows& rows) {
     XmlReader reader(lines, rows);
     auto fault = reader.read();
-    lines.go_to(reader.behind());
+    lines.go_to(reader.resume_point());
     return fault;
 }
 

@@ -1,4 +1,4 @@
-// Rows in XML: FOR XML of the server, and what grids and DBeaver save.
+// Rows in XML, from FOR XML, DBeaver, or a grid's Save as XML.
 #pragma once
 
 #include <optional>

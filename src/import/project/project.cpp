@@ -75,7 +75,7 @@ private:
         return sources;
     }
 
-    // The files that they include are not objects, even if a wildcard matches them.
+    // Files that a deployment script includes are not objects, even if a wildcard matches them.
     std::vector<Source> read_deployment_scripts(std::vector<std::string> const& listed) {
         auto scripts = read_members(listed);
         auto variables = project_.variables;

@@ -150,7 +150,7 @@ private:
         result_.unbuilt = paths_of("None");
         std::erase_if(result_.unbuilt, [](std::string const& path) { return !has_script_extension(path); });
         result_.parts = paths_of("ProjectReference");
-        // References to .NET projects bring assemblies.
+        // References to .NET projects contribute only assemblies.
         std::erase_if(result_.parts,
                       [](std::string const& path) { return paths::extension(path) != ".sqlproj"; });
     }
@@ -184,7 +184,7 @@ private:
             if (exceptions.find(path) == nullptr) items.add(path, path);
     }
 
-    // `a.sql;Routes\*.sql`.
+    // Expands a list such as `a.sql;Routes\*.sql`.
     std::vector<std::string> files_in(std::string_view list) {
         auto const expanded = expand(list);
         std::vector<std::string> found;

@@ -133,8 +133,8 @@ private:
         add_identity(given, part.server);
     }
 
-    // A listener and its primary replica, for example. Servers in two domains can share a name, but not all
-    // GUIDs.
+    // Rejects one server under two names, such as a listener and its primary replica. The GUIDs are compared
+    // too, because servers in two domains can share a name.
     void refuse_second_name(ExportPart const& part) {
         auto fingerprint = part.rows.name();
         for (auto const& database : part.rows.databases)
@@ -151,7 +151,7 @@ private:
         if (candidates_.insert(server).second) result_.candidates.push_back(server);
     }
 
-    // A name that several servers report, or that another server has, is no alias.
+    // A reported name becomes an alias only if it identifies exactly one server.
     void add_alias(ExportPart const& part) {
         auto const name = part.rows.name();
         if (!named_.contains(name) && servers_matching(ServerIdentity::parse(name)).size() == 1)
@@ -184,7 +184,7 @@ private:
 
     void assign_defaults() {
         auto& candidates = result_.candidates;
-        // Waiting messages alone do not make a server.
+        // A file with only waiting messages does not describe a server of its own.
         if (candidates.empty() && !has_unnamed_configuration_ && named_.size() > 1)
             candidates.assign(named_.begin(), named_.end());
         bool const is_ambiguous = candidates.size() > 1;

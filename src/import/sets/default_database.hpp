@@ -11,7 +11,7 @@
 
 namespace ssbroute::formats {
 
-/// The database that the caller gave for the most specific path that covers the file, or else for its server.
+/// The caller's database for this file. The most specific matching path wins, then the server.
 std::optional<std::string> scoped_database(ImportOptions const& options, std::string_view server,
                                            std::string_view file);
 

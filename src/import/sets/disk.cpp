@@ -36,16 +36,16 @@ fs::path with_actual_case(fs::path const& path) {
     return actual;
 }
 
-// sqlcmd reads a file relative to the folder in which it was started; many scripts mean the folder that they
-// are in. The result has no text yet.
+// sqlcmd resolves a path from its working directory, but many scripts mean their own folder. Does not read
+// the file.
 Source locate_included(std::string path, std::string const& including) {
     std::replace(path.begin(), path.end(), '\\', '/');
     auto const beside = with_actual_case(fs::path(including).parent_path() / path).generic_string();
     path = with_actual_case(path).generic_string();
-    std::error_code no_matter;
-    if (!fs::exists(path, no_matter)) return {fs::exists(beside, no_matter) ? beside : path, ""};
-    bool const are_two = fs::exists(beside, no_matter) && !fs::equivalent(path, beside, no_matter);
-    if (!are_two) return {path, ""};
+    std::error_code ignored;
+    if (!fs::exists(path, ignored)) return {fs::exists(beside, ignored) ? beside : path, ""};
+    bool const is_ambiguous = fs::exists(beside, ignored) && !fs::equivalent(path, beside, ignored);
+    if (!is_ambiguous) return {path, ""};
     return {path, "", {fmt::format("{} is read, as sqlcmd does, and not {}", path, beside)}};
 }
 
@@ -55,18 +55,17 @@ bool is_unlistable_folder(fs::path const& path) {
            static_cast<bool>(fault);
 }
 
-// Files and folders, down to `depth` levels. Links are followed, to each folder once.
+// Lists files and folders down to `depth` levels. Follows links, but visits each folder only once.
 Expected<std::vector<std::string>> entries_below(std::string const& folder, std::size_t depth) {
     std::vector<std::string> entries;
     std::error_code fault;
-    std::error_code no_matter;
-    std::set<fs::path> visited = {fs::canonical(or_current(folder), no_matter)};
+    std::error_code ignored;
+    std::set<fs::path> visited = {fs::canonical(or_current(folder), ignored)};
     fs::recursive_directory_iterator entry(or_current(folder),
                                            fs::directory_options::follow_directory_symlink, fault);
     for (; !fault && entry != fs::recursive_directory_iterator(); entry.increment(fault)) {
         bool const is_ignored = is_ignored_name(entry->path().filename().string());
-        auto const real =
-            entry->is_directory(no_matter) ? fs::canonical(entry->path(), no_matter) : fs::path();
+        auto const real = entry->is_directory(ignored) ? fs::canonical(entry->path(), ignored) : fs::path();
         bool const is_at_limit = static_cast<std::size_t>(entry.depth()) + 1 >= depth;
         if (is_ignored || is_at_limit ||
             (!real.empty() && (!visited.insert(real).second || is_unlistable_folder(real))))
@@ -83,8 +82,8 @@ Expected<std::vector<std::string>> entries_below(std::string const& folder, std:
 
 Expected<std::vector<std::string>> matching_entries(std::string const& pattern) {
     auto const root = with_actual_case(paths::wildcard_root(pattern)).generic_string();
-    std::error_code no_matter;
-    if (!fs::is_directory(or_current(root), no_matter)) return std::vector<std::string>();
+    std::error_code ignored;
+    if (!fs::is_directory(or_current(root), ignored)) return std::vector<std::string>();
     bool const is_recursive = pattern.find("**") != std::string::npos;
     auto entries = entries_below(
         root, is_recursive ? std::string::npos : paths::parts(pattern).size() - paths::parts(root).size());
@@ -93,19 +92,20 @@ Expected<std::vector<std::string>> matching_entries(std::string const& pattern) 
     return entries;
 }
 
-// Devices and pipes may have no end. Broken links and closed folders stay, so that they are reported.
+// Removes folders, and devices and pipes, which may never end. Keeps broken links and unreadable folders, so
+// that they are reported.
 std::vector<std::string> only_files(std::vector<std::string> entries) {
-    std::error_code no_matter;
+    std::error_code ignored;
     std::erase_if(entries, [&](std::string const& path) {
-        return fs::exists(path, no_matter) && !fs::is_regular_file(path, no_matter) &&
+        return fs::exists(path, ignored) && !fs::is_regular_file(path, ignored) &&
                !is_unlistable_folder(path);
     });
     return entries;
 }
 
 Expected<std::vector<std::string>> expand_wildcard(std::string const& path) {
-    std::error_code no_matter;
-    if (!paths::has_wildcard(path) || fs::exists(path, no_matter)) return std::vector{path};
+    std::error_code ignored;
+    if (!paths::has_wildcard(path) || fs::exists(path, ignored)) return std::vector{path};
     auto entries = matching_entries(paths::normalized(path));
     if (entries && entries->empty()) return tl::unexpected(Error{path, "no file matches this wildcard"});
     return entries;
@@ -115,10 +115,10 @@ Expected<std::vector<std::string>> expand_wildcard(std::string const& path) {
 
 Expected<Source> read_included_file(std::string const& path, std::string const& including) {
     auto source = locate_included(path, including);
-    std::error_code no_matter;
-    if (!fs::is_regular_file(source.name, no_matter))
+    std::error_code ignored;
+    if (!fs::is_regular_file(source.name, ignored))
         return tl::unexpected(Error{source.name, "cannot open the file"});
-    // A file of this name; - alone would be standard input.
+    // read_sources would treat `-` as standard input.
     auto sources = read_sources({source.name == "-" ? "./-" : source.name}, largest_source);
     if (!sources) return tl::unexpected(std::move(sources.error()));
     source.text = std::move(sources->front().text);
@@ -164,8 +164,8 @@ Expected<std::vector<Source>> InputReader::read(std::string const& path) {
     if (!entries) return tl::unexpected(entries.error());
     std::vector<Source> sources;
     for (auto const& entry : *entries) {
-        std::error_code no_matter;
-        bool const is_folder = entry != "-" && fs::is_directory(entry, no_matter);
+        std::error_code ignored;
+        bool const is_folder = entry != "-" && fs::is_directory(entry, ignored);
         Expected<std::vector<std::string>> files = std::vector{entry};
         if (is_folder) files = entries_below(entry, std::string::npos).map(only_files);
         if (!files) return tl::unexpected(files.error());

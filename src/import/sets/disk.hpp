@@ -1,4 +1,4 @@
-// Input files on disk. The browser build has none of this.
+// Input files on disk. Not part of the browser build.
 #pragma once
 
 #include <map>
@@ -17,7 +17,7 @@ Expected<Source> read_included_file(std::string const& path, std::string const& 
 /// The files that match a wildcard pattern, in path order.
 Expected<std::vector<std::string>> find_matching_files(std::string const& pattern);
 
-/// Reads the paths of a command line. A file keeps its first name, however it is spelled later.
+/// Reads the paths of a command line. A file that is given by several paths keeps the first as its name.
 class InputReader {
 public:
     /// Reads a file, a folder, the matches of a wildcard, or `-`.

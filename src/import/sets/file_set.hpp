@@ -11,7 +11,7 @@
 
 namespace ssbroute::formats {
 
-/// The file system, if the options give access to one, and then the given sources. Refers to its arguments.
+/// Finds files among the given sources, and on disk if the options allow it. The arguments must outlive it.
 class FileSet {
 public:
     FileSet(std::vector<InstanceSources> const& sources, ImportOptions const& options);

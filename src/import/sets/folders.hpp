@@ -24,7 +24,7 @@ inline bool has_script_extension(std::string_view path) {
 
 inline bool is_project_file(std::string_view path) { return paths::extension(path) == ".sqlproj"; }
 
-/// The content of any other file in a folder is not needed.
+/// Files with other extensions in a folder are not opened.
 inline bool has_input_extension(std::string_view path) {
     constexpr std::array of_exports = {".csv", ".json", ".out", ".rpt", ".tsv", ".txt", ".xml"};
     return has_script_extension(path) || is_project_file(path) ||

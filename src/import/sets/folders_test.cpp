@@ -1,4 +1,4 @@
-// Folders as repositories have them: most files are about something else.
+// Folders like those in real repositories, where most files are unrelated to Service Broker.
 #include "import/sets/folders.hpp"
 
 #include <fmt/format.h>

@@ -38,7 +38,7 @@ bool is_hidden_in_folder(Source const& source) {
     return std::any_of(names.begin(), names.end(), is_ignored_name);
 }
 
-// It is often saved beside its results. Every release has this line in its header.
+// The query is often saved beside its results. Its header has had this line in every release.
 bool is_collection_query(std::string_view script) {
     return script.find("-i queries.sql -o export.json\n--   ssbroute ") != std::string_view::npos;
 }
@@ -68,7 +68,7 @@ std::vector<InputFile> in_reading_order(std::vector<Source> const& sources) {
 // Selects among the files of one group.
 class InputSelector {
 public:
-    // `taken` are the files that other groups have.
+    // `taken` holds the files that belong to other groups.
     InputSelector(InstanceSources const& group, std::set<FileIdentity> taken, FileSet const& files,
                   ImportOptions const& options, std::vector<Reported>& reported)
         : server_(group.name),
@@ -156,7 +156,7 @@ private:
         }
     }
 
-    // Of files that include each other, the first stays.
+    // If files include each other, the first one is run.
     void add_members(std::string const& owner, std::vector<std::string> const& members) {
         if (owners_.contains(paths::key(owner))) return;
         for (auto const& member : members) owners_.emplace(paths::key(member), owner);

@@ -1,4 +1,4 @@
-// The first step of an import: which of the given files count, in which order, and what each one is.
+// The first step of an import: selects, orders and parses the given files.
 #pragma once
 
 #include <string>
@@ -18,8 +18,8 @@ struct InputFile {
     Source const* source = nullptr;
     /// Empty only while the inputs are being selected.
     std::variant<std::monostate, Skipped, ScriptText, Export, Json, Project> content = {};
-    /// Set by assign_servers: one for each server of an export, otherwise one. Empty for rows that are not
-    /// used.
+    /// Set by assign_servers: one name for each server in an export, or a single name for any other file. The
+    /// name is empty for rows that are not used.
     std::vector<std::string> servers = {};
     /// A script in a folder that has no Service Broker statement. It may still create a database or a key.
     bool is_unrelated = false;

@@ -11,7 +11,7 @@
 namespace ssbroute::formats {
 namespace {
 
-// A trial run tells the Service Broker endpoint from other endpoints, and follows `:connect`.
+// A trial run distinguishes the Service Broker endpoint from other endpoints, and follows `:connect`.
 bool creates_endpoint(Source const& script, FileSet const& files, ImportOptions const& options) {
     Servers trial;
     auto& endpoint = trial.named(local_server).facts().endpoint;

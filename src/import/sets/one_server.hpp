@@ -1,4 +1,4 @@
-// Notices that scripts without a server name describe more than one server.
+// Detects that scripts without a server name describe more than one server.
 #pragma once
 
 #include <optional>

@@ -18,7 +18,7 @@ std::string beside(std::string_view file, std::string_view path);
 std::string_view file_name(std::string_view path);
 /// In lower case, with its dot.
 std::string extension(std::string_view path);
-/// Both are normalized.
+/// Both arguments must be normalized.
 bool is_inside(std::string_view path, std::string_view folder);
 
 bool has_wildcard(std::string_view path);

@@ -51,7 +51,7 @@ std::string create(std::string const& route) {
 }
 std::string script(std::string const& route) { return "USE D\n" + create(route); }
 
-// As earlier releases wrote it: only an endpoint names the machine.
+// An export in the format of earlier releases, in which only the endpoint row names the machine.
 Source exported(std::string const& route, std::string const& machine, int port = 4022) {
     auto const endpoint = fmt::format(
         R"("service_broker_endpoints":[{{"is_message_forwarding_enabled":0,"port":{},"machine_name":"{}"}}],)",

@@ -35,10 +35,10 @@ struct Skipped {
 /// The number of bytes that skip_unread needs.
 inline constexpr std::size_t screened_bytes = 64U << 10U;
 
-/// Decides from its name, size and beginning that a file in a folder need not be read.
+/// Skips a file in a folder if its name, size or first bytes show that it need not be read.
 std::optional<Skipped> skip_unread(Source const& source);
 
-/// The files that were given together with one that is being judged. Refers to its argument.
+/// The other files of the input, as context for deciding whether to skip one. The sources must outlive it.
 class Neighbors {
 public:
     explicit Neighbors(std::vector<Source> const& sources) : sources_(sources) {}
@@ -56,12 +56,12 @@ private:
     std::optional<bool> has_export_;
 };
 
-/// Decides from its content that a file in a folder is unrelated. A damaged export is not.
+/// Skips a file in a folder if its content is unrelated. A damaged export is not skipped.
 std::optional<Skipped> skip_recognised(Source const& source,
                                        tl::expected<Recognised, Unrecognised> const& recognised,
                                        Neighbors& neighbors);
 
-/// `a.txt, b.csv and 12 more`.
+/// A short list of file names, such as `a.txt, b.csv and 12 more`.
 std::string some_file_names(std::vector<std::string> const& paths);
 
 /// The warning about all files of one kind that were skipped in a folder.

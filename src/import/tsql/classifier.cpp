@@ -17,7 +17,7 @@ namespace {
 
 using tsql::Tokens;
 
-// The endpoint belongs to no database. Its changes name this one, because no name would mean any.
+// The endpoint belongs to no database, but an empty name in a Change means every database.
 constexpr auto server_level = "master";
 
 // Empty if a part of the name is only known at run time.
@@ -33,7 +33,7 @@ Action adds_if(bool is_added) { return is_added ? Action::adds : Action::removes
 Change route_change(Action action, std::string const& database, std::string const& route,
                     std::optional<std::string> const& service) {
     if (service && known_name(*service).empty()) return {Aspect::route, Action::adds, database};
-    // A new route with an unknown name replaces no other, so its name serves as it is.
+    // CREATE ROUTE cannot replace another route, so a partly unknown name is kept as a placeholder.
     Change change{Aspect::route, action, database, action == Action::adds ? shown(route) : known_name(route)};
     change.is_name_unknown = known_name(route).empty();
     if (service || action == Action::adds) change.services.push_back(routing_key(service));
@@ -149,7 +149,7 @@ struct StatementClassifier {
     }
 };
 
-// --- Text that was not parsed: it can change the objects that it names ---
+// --- Unparsed text, which can change any object that it names ---
 
 class TextClassifier {
 public:
@@ -336,7 +336,7 @@ Changes changes_of(Statement const& statement, std::string const& database) {
 
 bool is_system_procedure(ProcedureCall const& call) {
     auto const name = ascii::lower(known_name(call.procedure));
-    // All of these need arguments.
+    // The system procedures all begin with sp_ and need arguments.
     if (name.empty()) {
         auto const start = ascii::lower(known_start(call.procedure).substr(0, 3));
         return !call.arguments.empty() && std::string_view("sp_").starts_with(start);

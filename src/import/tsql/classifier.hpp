@@ -1,4 +1,4 @@
-// Says which facts a statement can change. Whether the statement runs is up to the interpreter.
+// Determines which facts a statement can change. The interpreter decides whether the statement runs.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,7 @@
 
 namespace ssbroute::formats {
 
-/// The changes that a statement itself makes, without those of the statements in it. `database` is the
+/// The changes that a statement itself makes, excluding nested statements. `database` is the
 /// current database, or empty if that is only known at run time.
 Changes changes_of(Statement const& statement, std::string const& database);
 
@@ -23,14 +23,14 @@ bool is_system_procedure(ProcedureCall const& call);
 Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> const& arguments,
                         std::string const& database);
 
-/// The changes that the unknown pieces of dynamic SQL can add. A piece is taken for a name or value where the
-/// text before it calls for one.
+/// The changes that the unknown pieces of dynamic SQL can add. A piece is assumed to be a name or value if
+/// the preceding text requires one.
 Changes changes_in_unknown_pieces(std::string_view text, std::string const& database);
 
 /// Whether the statement itself changes a fact, or runs dynamic SQL or a system procedure that may.
 bool may_change_facts(Statement const& statement);
 
-/// Whether a statement, or one in it, changes a fact, sends a message, or runs dynamic SQL or USE.
+/// Whether any statement, including nested ones, changes a fact, sends a message, or runs dynamic SQL or USE.
 bool concerns_routing(std::vector<Statement> const& statements);
 
 /// Whether the statement itself is THROW, or RAISERROR with a severity that may be that of an error.
@@ -40,7 +40,7 @@ bool raises_error(Statement const& statement);
 /// reverses that before anything can skip it. The caller must rule out that an error skips it.
 bool is_temporary(std::vector<Statement> const& statements, std::size_t index, std::string const& database);
 
-/// Whether a statement, or one in it, only takes things down, or sets something up.
+/// A statement is cleanup if it, with its nested statements, only drops or disables things.
 enum class Purpose : std::uint8_t { neutral, cleanup, setup };
 Purpose purpose_of(Statement const& statement);
 

@@ -31,8 +31,8 @@ void Dialogs::add(BeginDialog const& statement, Context context) {
         std::move(dialog), context);
 }
 
-// Conversations of a notification ON SERVER begin in msdb, wherever it is created (Configure Dialog Security
-// for Event Notifications, step 3).
+// A notification ON SERVER sends its messages from msdb, whichever database is current (Configure Dialog
+// Security for Event Notifications, step 3).
 void Dialogs::add(CreateEventNotification const& statement, Context context) {
     bool const is_of_server = statement.scope == CreateEventNotification::Scope::server;
     add(statement.target, is_of_server ? "msdb" : context.server.spelled(context.database),

@@ -15,7 +15,7 @@
 
 namespace ssbroute::formats {
 
-/// The broker identifier of a database. If no file gives it, the database gets a stand-in, with a note.
+/// The broker identifier of a database. If no file gives it, assigns a placeholder and adds a note.
 BrokerIdentifier identifier_of(Servers& servers, Server& server, std::string const& database,
                                Place const& place, Remarks& remarks);
 

@@ -34,7 +34,7 @@ public:
     }
 
     void operator()(AlterRoute const& one) {
-        // A route that no file gave can come into being here, despite the complaint.
+        // ALTER ROUTE on a route that no file gave reports an error, but can still define the route.
         bool const is_new = !server_.has_route(database_, one.route.text);
         if (succeeds(server_.alter_route(database_, one.route.text, one.definition, now_)) || is_new)
             facts_.record_route(one.route);
@@ -73,7 +73,7 @@ public:
         auto const& name = one.database.text;
         if (one.absent == Absent::is_passed_over && !server_.has_database(name)) return;
         if (ascii::equal_without_case(name, database_))
-            return refuse(
+            return reject(
                 fmt::format("message 3702: database {} is in use and cannot be dropped", in_quotes(name)));
         succeeds(server_.drop_database(name, statement_.place));
     }
@@ -124,7 +124,7 @@ private:
         return has_effect;
     }
     void note(std::string message) { complaints_.push_back({Severity::note, std::move(message)}); }
-    void refuse(std::string message) { complaints_.push_back({Severity::error, std::move(message)}); }
+    void reject(std::string message) { complaints_.push_back({Severity::error, std::move(message)}); }
 
     void doubt_changes(std::string const& description) {
         for (auto const& change : changes_of(statement_, database_))
@@ -138,7 +138,7 @@ private:
     bool can_create(SetEndpoint const& one) {
         auto const& endpoint = server_.facts().endpoint;
         if (endpoint.name && endpoint.exists) {
-            refuse(fmt::format(
+            reject(fmt::format(
                 "message 7862: Service Broker endpoint '{}' already exists, and a server can have only one",
                 shortened(endpoint.name->value)));
             return false;
@@ -172,7 +172,7 @@ private:
         // Without FOR SERVICE_BROKER, the statement may be meant for another kind of endpoint.
         bool const needs_start = endpoint.state && endpoint.state->value != EndpointState::started;
         if (is_for_broker)
-            refuse("message 15151: " + problem);
+            reject("message 15151: " + problem);
         else
             complaints_.push_back({needs_start ? Severity::warning : Severity::note, problem});
         return false;

@@ -9,10 +9,10 @@
 
 namespace ssbroute::formats {
 
-/// Returns what the server would say, and notes on what had to be assumed. `database` is the current one.
+/// Returns the server's errors, and notes about assumptions. `database` is the current one.
 Complaints execute(Statement const& statement, Server& server, std::string const& database, UtcTime now);
 
-/// Assumes that the database exists, with a note. The complaint is an error if it was dropped.
+/// Assumes that the database exists, with a note. Returns an error if a script dropped it.
 Complaints require_database(Server& server, std::string const& database);
 Complaints note_on_assumed(std::string const& database);
 

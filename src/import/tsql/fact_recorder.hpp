@@ -1,4 +1,4 @@
-// What T-SQL statements establish about a server, beyond its routing tables.
+// Records the facts that T-SQL statements establish, other than the routing tables.
 #pragma once
 
 #include <optional>
@@ -16,7 +16,7 @@ namespace ssbroute::formats {
 /// Whether a name in ALTER or DROP ENDPOINT refers to the Service Broker endpoint.
 Truth is_broker_endpoint(EndpointFacts const& endpoint, Name const& name);
 
-/// The name as written, except that DEFAULT is always in capitals.
+/// The name as written, except that DEFAULT is always uppercase.
 std::string spelled_contract(std::string_view contract);
 
 /// Updates a server's facts for one statement.

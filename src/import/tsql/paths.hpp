@@ -15,9 +15,9 @@
 
 namespace ssbroute::formats {
 
-/// The part of a session that ends with a procedure or with dynamic SQL.
+/// The session state that is restored when a procedure or dynamic SQL returns.
 struct Scope {
-    /// Empty if it is only known at run time, because of `database_doubt`.
+    /// Empty if it is only known at run time. `database_doubt` then names the statement responsible.
     std::string database;
     Variables variables = {};
     Doubt database_doubt = {};

@@ -16,7 +16,7 @@ struct ProcedureBody {
     struct Parameter {
         /// With the `@`, in lowercase.
         std::string name;
-        /// Not known if there is none.
+        /// Unknown if the parameter has no default.
         Value default_value = {};
     };
 
@@ -26,14 +26,14 @@ struct ProcedureBody {
     int active_calls = 0;
 };
 
-/// Takes the work for text that was parsed while the script runs. Returns whether that much was left.
+/// Charges the work budget for text parsed at run time. Returns false if the budget is exhausted.
 bool charge_parsing(Parsed const& parsed, Work& work);
 
 class Procedures {
 public:
     Procedures(Servers& servers, Work& work) : servers_(servers), work_(work) {}
 
-    /// A definition that may not have run is kept beside the earlier ones.
+    /// A definition that may not have run is added to the earlier ones instead of replacing them.
     void define(std::string const& server, Procedure procedure, bool is_certain);
     /// The definitions that a call may refer to.
     std::vector<std::shared_ptr<Procedure const>> find(std::string const& server, ProcedureCall const& call,

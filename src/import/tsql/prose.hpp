@@ -5,8 +5,8 @@
 
 namespace ssbroute::formats::tsql {
 
-/// If the line is a sentence with an apostrophe, which would open a string: the line, up to any statement
-/// that follows the sentence. Otherwise empty.
+/// Detects a sentence whose apostrophe would otherwise open a string. Returns the line up to any statement
+/// that follows the sentence, or nothing if the line is not such a sentence.
 std::string_view leading_prose(std::string_view line);
 
 }  // namespace ssbroute::formats::tsql

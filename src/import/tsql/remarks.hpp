@@ -1,4 +1,4 @@
-// What is told about a script, by place, each thing once.
+// Collects the errors, warnings and notes for a script, without duplicates.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,7 @@ namespace ssbroute::formats {
 class Remarks {
 public:
     void add(Reported remark);
-    /// By place; files in the order in which something was said of them.
+    /// Sorted by position within each file. Files are in the order of their first remark.
     std::vector<Reported> take();
 
 private:

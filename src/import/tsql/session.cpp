@@ -122,7 +122,7 @@ Session::Result Session::apply(Statement const& statement) {
     return result;
 }
 
-// The unnamed database may be one of the others.
+// A change in the unnamed database may apply to any other user database.
 void Session::doubt_named_databases(Change const& change, Place const& place) {
     if (change.database != unnamed_database) return;
     for (auto& complaint : require_database(server(), change.database))
@@ -131,7 +131,7 @@ void Session::doubt_named_databases(Change const& change, Place const& place) {
 }
 
 void Session::doubt(Changes changes, Doubt const& cause) {
-    // Most objects that are renamed are not queues.
+    // Ignore a rename unless it can apply to a known queue.
     std::erase_if(changes, [&](Change one) {
         if (one.aspect != Aspect::queue_name) return false;
         if (one.database == unnamed_database) one.database.clear();

@@ -47,7 +47,7 @@ public:
 
     /// Reports the statement, and doubts the facts that the changes affect.
     void doubt(Changes changes, Doubt const& cause);
-    /// The same on every server that was read so far.
+    /// Like `doubt`, but on every server read so far.
     void doubt_on_all_servers(Changes const& changes, Doubt const& cause);
 
     /// How many statements could not be applied so far.
@@ -67,7 +67,7 @@ private:
     std::string server_name_;
     std::size_t doubted_ = 0;
     std::vector<Definition> definitions_;
-    // The effects of the statements that ran in a transaction, and positions in that list.
+    // The effects of the statements that ran in a transaction. A savepoint is an index into them.
     Changes journal_;
     std::map<std::string, std::size_t> savepoints_;
     Place transaction_start_;

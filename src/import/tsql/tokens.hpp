@@ -18,13 +18,14 @@ public:
     [[nodiscard]] std::size_t size() const { return tokens_.size(); }
     std::string_view operator[](std::size_t at) const { return at < tokens_.size() ? tokens_[at] : ""; }
 
-    /// Whether the token is one of these, in any case.
+    /// Whether the token is one of these words, ignoring case.
     [[nodiscard]] bool is(std::size_t at, std::initializer_list<std::string_view> words) const;
     /// Whether the token is a string, a number or a variable.
     [[nodiscard]] bool is_value(std::size_t at) const;
     [[nodiscard]] bool begins_line(std::size_t at) const;
-    /// Without delimiters. Empty if the token is not an identifier, or not a string, respectively.
+    /// The identifier without its delimiters. Empty for any other token.
     [[nodiscard]] std::string name(std::size_t at) const;
+    /// The value of the string literal. Empty for any other token.
     [[nodiscard]] std::string string(std::size_t at) const;
 
 private:
