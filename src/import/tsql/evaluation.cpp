@@ -8,6 +8,7 @@
 #include <system_error>
 #include <utility>
 
+#include "import/wildcard.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -117,26 +118,7 @@ Truth is_ordered(Value const& a, ComparisonOfValues::Operator comparison, Value 
 
 // LIKE with % and _; the patterns are without [...].
 bool is_like(std::string_view text, std::string_view pattern) {
-    std::size_t at = 0;
-    std::size_t expected = 0;
-    std::size_t behind_percent = std::string_view::npos;  // of the pattern, where to go on after a %
-    std::size_t resumed_at = 0;                           // of the text, how far that % has reached
-    while (at < text.size()) {
-        if (expected < pattern.size() && pattern[expected] == '%') {
-            behind_percent = ++expected;
-            resumed_at = at;
-        } else if (expected < pattern.size() && (pattern[expected] == '_' || pattern[expected] == text[at])) {
-            ++expected;
-            ++at;
-        } else if (behind_percent != std::string_view::npos) {
-            expected = behind_percent;
-            at = ++resumed_at;
-        } else {
-            return false;
-        }
-    }
-    while (expected < pattern.size() && pattern[expected] == '%') ++expected;
-    return expected == pattern.size();
+    return matches_sequence(pattern, text, '%', [](char a, char b) { return a == '_' || a == b; });
 }
 
 // Whether a row passes the comparison of one of its columns.
