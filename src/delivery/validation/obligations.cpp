@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -26,6 +27,13 @@ std::vector<Move> optional_moves(Ledger& ledger, MessageRecord& message, Copies&
 }
 
 bool is_receipt(Move const& move) { return move.effect == Effect::receive; }
+
+// Where copies that await a retry may be. If both partners are the principal, the sender's copy may be at
+// either of them until it takes a step.
+std::set<InstanceNumber> possible_hosts(Ledger const& ledger, Copies const& copies) {
+    if (!copies.is_senders() || copies.attempts > 0 || copies.is_delayed()) return {copies.at};
+    return ledger.chronology.hosts(*copies.origin, ledger.chronology.view_at(copies.retry->since));
+}
 
 class Settlement {
 public:
@@ -173,12 +181,15 @@ private:
         if (auto deadline = missed_match_at_request_end()) return deadline;
         auto const retry = *copies_.retry;
         if (!has_passed(retry.since.after_seconds(grace))) return std::nullopt;
-        // The retry is overdue only if the deadline has passed for every possible header.
+        // The retry is overdue only if the deadline has passed for every possible header and host.
         auto latest = retry.since;
-        for (auto const& header : ledger_.headers(message_, copies_)) {
-            latest = std::max(latest, retry_deadline(ledger_.question(message_, copies_, header)));
-            if (!has_passed(latest) || end() <= latest) return std::nullopt;
-        }
+        for (auto const& header : ledger_.headers(message_, copies_))
+            for (auto const host : possible_hosts(ledger_, copies_)) {
+                auto question = ledger_.question(message_, copies_, header);
+                question.at = host;
+                latest = std::max(latest, retry_deadline(std::move(question)));
+                if (!has_passed(latest) || end() <= latest) return std::nullopt;
+            }
         if (retry.after == Retry::After::delay) {
             if (requests_at(latest))
                 return Deadline{latest, id(RuleOverTime::dynamic_1), "another request for a route"};
@@ -332,9 +343,9 @@ std::optional<Violation> missing_expiry(Ledger& ledger, MessageRecord const& mes
     auto const& chronology = ledger.chronology;
     auto const expires = ledger.dialog(message).expires;
     auto const deadline = expires.after_seconds(chronology.longest_wait() + grace);
-    bool const is_queued = std::any_of(message.copies.begin(), message.copies.end(),
-                                       [](Copies const& one) { return one.is_senders() && one.retry; });
-    if (chronology.timeline().end() < deadline || !is_queued) return std::nullopt;
+    auto const queued = std::find_if(message.copies.begin(), message.copies.end(),
+                                     [](Copies const& one) { return one.is_senders() && one.retry; });
+    if (chronology.timeline().end() < deadline || queued == message.copies.end()) return std::nullopt;
     if (ledger.side(message).has_logged_expiry ||
         chronology.earliest(expires) <= chronology.time_of(message.key.event))
         return std::nullopt;
@@ -342,10 +353,13 @@ std::optional<Violation> missing_expiry(Ledger& ledger, MessageRecord const& mes
         std::min(chronology.end_of(ledger.dialog(message).initiator), ledger.conversation(message).failed_at);
     if (message.sent_by == SentBy::target)
         other_end = std::min(other_end, ledger.end_of_target(message.conversation, message.sender));
-    auto const instance = chronology.network(chronology.view_at(expires))
-                              .place(message.sender.database, message.sent_at)
-                              .instance;
-    if (other_end <= deadline || chronology.may_be_down(instance, expires, deadline)) return std::nullopt;
+    if (other_end <= deadline) return std::nullopt;
+    auto instance = queued->at;
+    for (auto const host : possible_hosts(ledger, *queued)) {
+        instance =
+            chronology.network(chronology.view_at(expires)).place(message.sender.database, host).instance;
+        if (chronology.may_be_down(instance, expires, deadline)) return std::nullopt;
+    }
     return Violation{
         {id(RuleOverTime::loop_2)},
         fmt::format("the conversation's lifetime ended at {}", expires.text()),

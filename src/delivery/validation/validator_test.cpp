@@ -177,6 +177,28 @@ TEST_F(ValidatorTest, AcceptsOneAcknowledgementForArrivalsAtBothPartners) {
     EXPECT_EQ(verdict(unanswered), "missing ACK-1");
 }
 
+TEST_F(ValidatorTest, LetsAReplyWaitAtEitherOfTwoPrincipals) {
+    auto const reply = event(10, SendMessage{"r", 0, SentBy::target});
+    auto const with_two_principals = [&](std::vector<Event> events) {
+        set_up({route_to("store")}, std::move(events));
+        parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
+    };
+    with_two_principals({send(0, "m"), down(5, at_spare), reply, end(300)});
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    parts.conversations.front().lifetime = 50;
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    parts.conversations.front().lifetime.reset();
+
+    with_two_principals({send(0, "m"), down(5, at_spare), reply, up(20, at_spare), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
+
+    // The failed attempt shows that the reply is at the store.
+    with_two_principals(
+        {send(0, "m"), down(5, at_spare), down(5, at_shop), reply, up(20, at_shop), end(300)});
+    EXPECT_EQ(verdict(joined({direct(0), {step(10, "store", "r", Kind::unreachable, "shop")}})),
+              "missing ACK-1");
+}
+
 TEST_F(ValidatorTest, AcceptsARetryThatQueriesBothPartners) {
     set_up({mirrored_route()}, {send(0, "m"), down(10, at_store), send(20, "n"), up(30, at_store), end(300)});
     auto const query = [](Seconds when, Kind kind, std::string name) {
