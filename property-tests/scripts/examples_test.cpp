@@ -345,6 +345,18 @@ TEST(Cleanup, IsNamedWhereItRemovesWhatADialogNeeds) {
                                    Field(&formats::Reported::place, Place{"end.sql", 2, 1}))));
 }
 
+TEST(Variables, TruncateAServiceNameToTheirDeclaredLength) {
+    auto const verdict = [](std::string const& type) {
+        return verdicts_after("DECLARE @n int, @to " + type + " SET @to = 'Stock' " +
+                              "BEGIN DIALOG @h FROM SERVICE Stock TO SERVICE @to WITH ENCRYPTION = OFF")
+            .at(3);
+    };
+    for (auto const* type : {"varchar(5)", "AS nvarchar(max)", "sysname", "char varying(9)"})
+        EXPECT_EQ(verdict(type), '+') << type;
+    for (auto const* type : {"varchar(4)", "AS [nvarchar] (4) = ''", "varchar", "nchar = NULL"})
+        EXPECT_EQ(verdict(type), '-') << type;
+}
+
 TEST(AvailabilityGroup, RejectsEnableBroker) {
     expect_verdicts({
         {"+-+",

@@ -14,6 +14,7 @@
 #include "import/tsql/parse.hpp"
 #include "import/tsql/procedures.hpp"
 #include "import/tsql/session.hpp"
+#include "import/tsql/source_text.hpp"
 #include "model/ascii.hpp"
 #include "model/utf_8.hpp"
 #include "sql/script.hpp"
@@ -44,6 +45,16 @@ std::string with_name(std::string_view text, std::string_view database) {
     std::string result;
     for (char const c : text) result += c == '?' ? std::string(database) : std::string(1, c);
     return result;
+}
+
+// Returns whether the value was too long. The result for non-ASCII text depends on the collation, so it is
+// unknown.
+bool truncate_value(Value& value, std::size_t max_length) {
+    if (value.kind != Value::Kind::text || tsql::SourceText::length(value.text) <= max_length) return false;
+    value.text.resize(std::min(max_length, value.text.size()));
+    auto const is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80U; };
+    if (!std::all_of(value.text.begin(), value.text.end(), is_ascii)) value = {};
+    return true;
 }
 
 // Quotes only the text before the first unknown piece.
@@ -489,6 +500,9 @@ void Interpreter::operator()(Assignment const& one) {
             identifier_of(servers_, session_.server(), database.text, place(), remarks_);
     }
     auto value = evaluation().value(one.value);
+    if (one.max_length && truncate_value(value, *one.max_length))
+        note(place(), fmt::format("the value is longer than {} allows, and is truncated",
+                                  shortened(one.variable.text)));
     auto& variable = scope().variables[key(one.variable.text)];
     variable = one.reads_rows || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
 }

@@ -1,6 +1,7 @@
 // What of a T-SQL batch matters for routing, as values. Nothing here has an effect.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -251,6 +252,8 @@ struct Assignment {
     Expression value;
     /// SELECT ... FROM assigns once for each row, so perhaps not at all.
     bool reads_rows = false;
+    /// The declared length of a string variable. The server silently truncates a longer value.
+    std::optional<std::size_t> max_length = std::nullopt;
 };
 
 /// EXEC of a procedure.

@@ -7,6 +7,7 @@
 #include <limits>
 #include <optional>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "import/tsql/classifier.hpp"
@@ -518,8 +519,26 @@ private:
             if (child.kind != Kind::assignment) continue;
             auto assignment = this->assignment(child);
             assignment.reads_rows = reads_rows;
+            auto& max_length = max_lengths_[ascii::lower(assignment.variable.text)];
+            if (node.kind == Kind::declare) max_length = declared_length(child);
+            assignment.max_length = max_length;
             put(child, statements, std::move(assignment));
         }
+    }
+
+    // `@v [AS] varchar(30)`. Without a number, the length is 1.
+    [[nodiscard]] std::optional<std::size_t> declared_length(Node const& declaration) const {
+        auto const* const value = children(declaration).find(Kind::expression);
+        auto const end = value != nullptr ? value->begin : declaration.end;
+        Tokens const tokens(source_.text().substr(declaration.begin, end - declaration.begin));
+        std::size_t const type = tokens.is(1, {"AS"}) ? 2 : 1;
+        auto const name = ascii::lower(tokens.name(type));
+        if (name != "char" && name != "nchar" && name != "varchar" && name != "nvarchar") return std::nullopt;
+        if (tokens[type + 1].empty() || tokens[type + 1] == "=") return 1;
+        auto const digits = tokens[type + 2];
+        std::size_t length = 0;
+        std::from_chars(digits.data(), digits.data() + digits.size(), length);
+        return length > 0 ? std::optional(length) : std::nullopt;
     }
 
     Assignment assignment(Node const& node) {
@@ -755,6 +774,7 @@ private:
     std::size_t most_;
     std::size_t errors_ = 0;
     bool has_goto_ = false;
+    std::unordered_map<std::string, std::optional<std::size_t>> max_lengths_;  // by variable, in lowercase
 };
 
 }  // namespace
