@@ -10,7 +10,7 @@
 #include "cli/text/decision_text.hpp"
 #include "cli/text/output.hpp"
 #include "files/files.hpp"
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 #include "json/explanation_json.hpp"
 #include "json/golden_json.hpp"
 #include "json/golden_timeline_json.hpp"
@@ -38,8 +38,8 @@ struct Question {
 
 // Scripts and exports are for another command.
 Error no_scenario(formats::Source const& source, Error error) {
-    auto const recognised = formats::recognise(source);
-    if (!recognised || std::holds_alternative<Json>(recognised->content)) return error;
+    auto const recognized = formats::recognize(source);
+    if (!recognized || std::holds_alternative<Json>(recognized->content)) return error;
     return {
         "",
         "expected a scenario in JSON, found T-SQL or rows of catalog views; `ssbroute where` reads those"};

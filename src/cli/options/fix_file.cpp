@@ -10,7 +10,7 @@
 #include "cli/text/output.hpp"
 #include "files/output_file.hpp"
 #include "files/script_file.hpp"
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 #include "model/ascii.hpp"
 #include "sql/script.hpp"
 
@@ -21,8 +21,8 @@ namespace {
 bool is_blank_or_sql_script(std::string const& path) {
     std::ifstream file(path, std::ios::binary);
     if (!file) return false;
-    auto const found = formats::recognise({path, {std::istreambuf_iterator<char>(file), {}}});
-    if (!found) return found.error().kind == formats::Unrecognised::Kind::empty;
+    auto const found = formats::recognize({path, {std::istreambuf_iterator<char>(file), {}}});
+    if (!found) return found.error().kind == formats::Unrecognized::Kind::empty;
     auto const* script = std::get_if<formats::ScriptText>(&found->content);
     return script != nullptr &&
            (ascii::lower(path).ends_with(".sql") || script->text.starts_with(sql::signature));

@@ -7,7 +7,7 @@
 
 #include "cli/text/output.hpp"
 #include "diagnosis/estate/simulated_network.hpp"
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 #include "json/golden_timeline_json.hpp"
 #include "json/object_reader.hpp"
 #include "json/timeline_json.hpp"
@@ -23,8 +23,8 @@ bool starts_with_json_object(std::string const& text) {
 }
 
 bool is_export(formats::Source const& source) {
-    auto const recognised = formats::recognise(source);
-    return recognised && std::holds_alternative<formats::Tables>(recognised->content);
+    auto const recognized = formats::recognize(source);
+    return recognized && std::holds_alternative<formats::Tables>(recognized->content);
 }
 
 // The output of `import` also has `instances`, so look for members that only a timeline has.

@@ -191,36 +191,36 @@ private:
             input.content = excluded ? *excluded : *skipped;
             return std::nullopt;
         }
-        auto recognised = recognise(source);
-        skipped = skip_recognised(source, recognised, neighbors_);
-        bool const is_export = !recognised || std::holds_alternative<Tables>(recognised->content);
+        auto recognized = recognize(source);
+        skipped = skip_recognized(source, recognized, neighbors_);
+        bool const is_export = !recognized || std::holds_alternative<Tables>(recognized->content);
         if (skipped || (excluded && !is_export)) {
             input.content = excluded ? *excluded : *skipped;
             return std::nullopt;
         }
-        if (recognised) return accept(input, std::move(*recognised));
-        if (recognised.error().kind != Unrecognised::Kind::empty || !has_script_extension(source.name) ||
+        if (recognized) return accept(input, std::move(*recognized));
+        if (recognized.error().kind != Unrecognized::Kind::empty || !has_script_extension(source.name) ||
             inputs_.size() == 1)
-            return Error{recognised.error().where, recognised.error().message};
+            return Error{recognized.error().where, recognized.error().message};
         input.content = Skipped{"empty"};
         return std::nullopt;
     }
 
-    std::optional<Error> accept(InputFile& input, Recognised recognised) {
+    std::optional<Error> accept(InputFile& input, Recognized recognized) {
         auto const& source = *input.source;
-        auto* script = std::get_if<ScriptText>(&recognised.content);
+        auto* script = std::get_if<ScriptText>(&recognized.content);
         input.is_unrelated = script != nullptr && !source.folder.empty() &&
                              !has_broker_statement(script->text) && !has_phrase(script->text, ":connect");
-        if (recognised.is_taken_for_windows_1252 && !input.is_unrelated)
+        if (recognized.is_taken_for_windows_1252 && !input.is_unrelated)
             reported_.push_back({{source.name}, Severity::warning, std::string(taken_for_windows_1252)});
-        if (auto const* tables = std::get_if<Tables>(&recognised.content))
+        if (auto const* tables = std::get_if<Tables>(&recognized.content))
             return parse_export(input, *tables);
         if (script != nullptr && inputs_.size() > 1 && is_collection_query(script->text))
             input.content = Skipped{"the collection query itself"};
         else if (script != nullptr)
             input.content.emplace<ScriptText>(std::move(*script));
         else
-            input.content.emplace<Json>(std::move(std::get<Json>(recognised.content)));
+            input.content.emplace<Json>(std::move(std::get<Json>(recognized.content)));
         return std::nullopt;
     }
 

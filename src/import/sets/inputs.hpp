@@ -8,7 +8,7 @@
 #include "import/exports/exports.hpp"
 #include "import/import.hpp"
 #include "import/project/project.hpp"
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 #include "import/sets/file_set.hpp"
 #include "import/sets/skipped.hpp"
 

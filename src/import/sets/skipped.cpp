@@ -35,11 +35,11 @@ bool is_failed_export(Source const& source, Neighbors& neighbors) {
            (paths::extension(source.name) == ".json" || neighbors.has_export());
 }
 
-std::optional<Skipped> skip_unrecognised(Source const& source, Unrecognised const& fault,
+std::optional<Skipped> skip_unrecognized(Source const& source, Unrecognized const& fault,
                                          Neighbors& neighbors) {
     bool const is_script = has_script_extension(source.name);
-    if (fault.kind == Unrecognised::Kind::empty && is_script) return Skipped{"empty"};
-    bool const is_damaged_input = fault.kind == Unrecognised::Kind::damaged &&
+    if (fault.kind == Unrecognized::Kind::empty && is_script) return Skipped{"empty"};
+    bool const is_damaged_input = fault.kind == Unrecognized::Kind::damaged &&
                                   (mentions_broker_catalog(source.text) || is_broker_script_file(source) ||
                                    is_failed_export(source, neighbors));
     if (is_damaged_input) return std::nullopt;
@@ -132,16 +132,16 @@ bool Neighbors::has_file(std::string_view path) const {
     });
 }
 
-std::optional<Skipped> skip_recognised(Source const& source,
-                                       tl::expected<Recognised, Unrecognised> const& recognised,
+std::optional<Skipped> skip_recognized(Source const& source,
+                                       tl::expected<Recognized, Unrecognized> const& recognized,
                                        Neighbors& neighbors) {
     if (source.folder.empty()) return std::nullopt;
-    if (!recognised) return skip_unrecognised(source, recognised.error(), neighbors);
-    if (auto const* script = std::get_if<ScriptText>(&recognised->content))
+    if (!recognized) return skip_unrecognized(source, recognized.error(), neighbors);
+    if (auto const* script = std::get_if<ScriptText>(&recognized->content))
         return skip_script(source, script->text, neighbors);
-    if (auto const* json = std::get_if<Json>(&recognised->content))
+    if (auto const* json = std::get_if<Json>(&recognized->content))
         return skip_json(source, *json, neighbors);
-    if (has_broker_table(std::get<Tables>(recognised->content)) || mentions_broker_catalog(source.text))
+    if (has_broker_table(std::get<Tables>(recognized->content)) || mentions_broker_catalog(source.text))
         return std::nullopt;
     return Skipped::unrelated("a table without Service Broker columns");
 }

@@ -11,7 +11,7 @@
 
 #include "files/source.hpp"
 #include "import/catalog/reported.hpp"
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 
 namespace ssbroute::formats {
 
@@ -57,8 +57,8 @@ private:
 };
 
 /// Skips a file in a folder if its content is unrelated. A damaged export is not skipped.
-std::optional<Skipped> skip_recognised(Source const& source,
-                                       tl::expected<Recognised, Unrecognised> const& recognised,
+std::optional<Skipped> skip_recognized(Source const& source,
+                                       tl::expected<Recognized, Unrecognized> const& recognized,
                                        Neighbors& neighbors);
 
 /// A short list of file names, such as `a.txt, b.csv and 12 more`.

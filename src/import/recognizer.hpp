@@ -18,14 +18,14 @@ struct ScriptText {
     std::string text;
 };
 
-struct Recognised {
+struct Recognized {
     /// A script, an export, or ssbroute's own JSON: an import, an instance or a scenario.
     std::variant<ScriptText, Tables, Json> content;
     /// The text is not valid UTF-8, so its encoding was guessed.
     bool is_taken_for_windows_1252 = false;
 };
 
-struct Unrecognised : Error {
+struct Unrecognized : Error {
     enum class Kind : std::uint8_t {
         empty,
         unrelated,  ///< nothing suggests that it was meant as input
@@ -39,6 +39,6 @@ bool begins_as_script(std::string_view text);
 
 /// Detects the format from the content. The extension only decides unclear cases. An error describes the
 /// unrecognized text and how to get usable input.
-tl::expected<Recognised, Unrecognised> recognise(Source const& source);
+tl::expected<Recognized, Unrecognized> recognize(Source const& source);
 
 }  // namespace ssbroute::formats

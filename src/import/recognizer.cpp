@@ -1,4 +1,4 @@
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -18,12 +18,12 @@
 namespace ssbroute::formats {
 namespace {
 
-tl::unexpected<Unrecognised> refusal(std::string message,
-                                     Unrecognised::Kind kind = Unrecognised::Kind::damaged) {
-    return tl::unexpected(Unrecognised{{"", std::move(message)}, kind});
+tl::unexpected<Unrecognized> refusal(std::string message,
+                                     Unrecognized::Kind kind = Unrecognized::Kind::damaged) {
+    return tl::unexpected(Unrecognized{{"", std::move(message)}, kind});
 }
 
-Unrecognised as_damaged(Error error) { return {std::move(error)}; }
+Unrecognized as_damaged(Error error) { return {std::move(error)}; }
 
 std::string at(Position position, std::string_view message) {
     return fmt::format("line {}, column {}: {}", position.line, position.column, message);
@@ -93,7 +93,7 @@ bool begins_as_script(std::string_view text) {
     return lines.empty() || begins_statement(lines.front());
 }
 
-tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
+tl::expected<Recognized, Unrecognized> recognize(Source const& source) {
     if (source.text.size() + source.unread_bytes > largest_source) return refusal(too_large());
     if (ends_without_case(source.name, ".dacpac") || ends_without_case(source.name, ".bacpac"))
         return refusal(
@@ -104,10 +104,10 @@ tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
     auto decoded = decode(source.text);
     if (!decoded) return tl::unexpected(as_damaged(std::move(decoded.error())));
     auto text = without_quotation(std::move(decoded->text));
-    if (is_blank(text)) return refusal("the file is empty", Unrecognised::Kind::empty);
+    if (is_blank(text)) return refusal("the file is empty", Unrecognized::Kind::empty);
 
-    auto const recognised = [&](auto content) {
-        return Recognised{std::move(content), decoded->is_taken_for_windows_1252};
+    auto const recognized = [&](auto content) {
+        return Recognized{std::move(content), decoded->is_taken_for_windows_1252};
     };
     // A column list, or a string with JSON or XML, can look like a table. Only a script that the user named
     // may be a console session with its results.
@@ -115,22 +115,22 @@ tl::expected<Recognised, Unrecognised> recognise(Source const& source) {
     auto tables = is_script_file && !source.folder.empty() ? Tables() : tables_in(text);
     if (is_script_file && !has_broker_table(tables)) tables = {};
     if (tables.has_own_json && trimmed(text).front() == '{')
-        return parse_json(text).map(recognised).map_error(as_damaged);
+        return parse_json(text).map(recognized).map_error(as_damaged);
     if (tables.end) return refusal(at(tables.end->position, tables.end->message));
     if (!tables.of_views.empty() && tables.changed_at)
         return refusal(at(*tables.changed_at,
                           "the file mixes T-SQL statements with the rows of a "
                           "catalog view; save them in two files and list the export first"));
-    if (!tables.of_views.empty()) return recognised(std::move(tables));
+    if (!tables.of_views.empty()) return recognized(std::move(tables));
 
     auto script = is_markdown(source.name, text) ? fenced_tsql(text) : text;
     bool const is_markup = trimmed(text).front() == '<';
     if (!is_markup && !is_blank(script) && is_script(source.name, script))
-        return recognised(ScriptText{std::move(script)});
+        return recognized(ScriptText{std::move(script)});
     auto const damaged = damaged_export(text, tables);
     return refusal(fmt::format("expected T-SQL or an export of a catalog view, found {}",
                                damaged ? *damaged : describe_text(text, tables)),
-                   damaged ? Unrecognised::Kind::damaged : Unrecognised::Kind::unrelated);
+                   damaged ? Unrecognized::Kind::damaged : Unrecognized::Kind::unrelated);
 }
 
 }  // namespace ssbroute::formats

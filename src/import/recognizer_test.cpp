@@ -1,4 +1,4 @@
-#include "import/recogniser.hpp"
+#include "import/recognizer.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -15,25 +15,25 @@ using testing::SizeIs;
 enum class Kind { script, tables, json, none };
 
 Kind kind_of(std::string text, std::string name = "-") {
-    auto const recognised = recognise({std::move(name), std::move(text)});
-    if (!recognised) return Kind::none;
-    if (std::holds_alternative<ScriptText>(recognised->content)) return Kind::script;
-    return std::holds_alternative<Tables>(recognised->content) ? Kind::tables : Kind::json;
+    auto const recognized = recognize({std::move(name), std::move(text)});
+    if (!recognized) return Kind::none;
+    if (std::holds_alternative<ScriptText>(recognized->content)) return Kind::script;
+    return std::holds_alternative<Tables>(recognized->content) ? Kind::tables : Kind::json;
 }
 
 std::string refusal_of(std::string text) {
-    auto const recognised = recognise({"-", std::move(text)});
-    EXPECT_FALSE(recognised);
-    return recognised ? "" : recognised.error().message;
+    auto const recognized = recognize({"-", std::move(text)});
+    EXPECT_FALSE(recognized);
+    return recognized ? "" : recognized.error().message;
 }
 
 std::string script_in(std::string text) {
-    return std::get<ScriptText>(recognise({"-", std::move(text)}).value().content).text;
+    return std::get<ScriptText>(recognize({"-", std::move(text)}).value().content).text;
 }
 
 constexpr auto exported_routes = "name,remote_service_name,broker_instance,address\nR,Svc,NULL,LOCAL\n";
 
-TEST(Recognise, DetectsScripts) {
+TEST(Recognize, DetectsScripts) {
     for (std::string const script :
          {"USE Sales", "use [Two words];\ngo\n",
           "-- Routes\n/* of\n Sales */\nCREATE ROUTE R WITH ADDRESS = 'LOCAL'", ":setvar a b\n",
@@ -46,7 +46,7 @@ TEST(Recognise, DetectsScripts) {
     EXPECT_EQ(kind_of("something()", "a.sql"), Kind::script);
 }
 
-TEST(Recognise, DetectsExportsAndItsOwnJson) {
+TEST(Recognize, DetectsExportsAndItsOwnJson) {
     EXPECT_EQ(kind_of(exported_routes), Kind::tables);
     EXPECT_EQ(kind_of(exported_routes, "routes.sql"), Kind::tables);
     EXPECT_EQ(kind_of("SELECT * FROM sys.routes\nGO\n"s + exported_routes), Kind::tables);
@@ -54,31 +54,31 @@ TEST(Recognise, DetectsExportsAndItsOwnJson) {
     EXPECT_EQ(kind_of(R"({"instance": {"databases": [{"name": "msdb"}]}})"), Kind::json);
 }
 
-TEST(Recognise, RemovesEmailQuotingAndPrompts) {
+TEST(Recognize, RemovesEmailQuotingAndPrompts) {
     EXPECT_EQ(script_in("Hello,\n> USE Sales\n> > GO\n>\n"), "Hello,\nUSE Sales\nGO\n\n");
     EXPECT_EQ(script_in("1> USE Sales\n2> GO\n1> 2> GO"), "USE Sales\nGO\nGO");
     EXPECT_EQ(script_in("SELECT 1 WHERE 2\n> 1\n"), "SELECT 1 WHERE 2\n> 1\n");
     EXPECT_EQ(kind_of("> name,address,remote_service_name\n> A,LOCAL,NULL\n"), Kind::tables);
-    auto const box = recognise({"-",
+    auto const box = recognize({"-",
                                 "┌──────┬─────────┐\n│ name │ address │\n├──────┼─────────┤\n│ A    │ LOCAL  "
                                 " │\n└──────┴─────────┘\n"});
     EXPECT_THAT(std::get<Tables>(box.value().content).of_views.at(0).rows, SizeIs(1));
 }
 
-TEST(Recognise, ReadsTablesAlignedWithNoBreakSpaces) {
-    auto const recognised =
-        recognise({"-", "name\u00A0\u00A0 address\n---- \u00A0-------\nA\u00A0\u00A0\u00A0 \u00A0LOCAL\n"});
-    EXPECT_THAT(std::get<Tables>(recognised.value().content).of_views.at(0).rows.at(0).cells, SizeIs(2));
+TEST(Recognize, ReadsTablesAlignedWithNoBreakSpaces) {
+    auto const recognized =
+        recognize({"-", "name\u00A0\u00A0 address\n---- \u00A0-------\nA\u00A0\u00A0\u00A0 \u00A0LOCAL\n"});
+    EXPECT_THAT(std::get<Tables>(recognized.value().content).of_views.at(0).rows.at(0).cells, SizeIs(2));
 }
 
-TEST(Recognise, ClassifiesMarkdownByItsContent) {
+TEST(Recognize, ClassifiesMarkdownByItsContent) {
     EXPECT_EQ(kind_of("# Routes\n\n| name | address |\n|---|---|\n| A | LOCAL |\n", "a.md"), Kind::tables);
     EXPECT_EQ(kind_of("# Routes\n\n```sql\nUSE Sales\n```\n", "a.md"), Kind::script);
     EXPECT_EQ(kind_of("```\nUSE Sales\n```\n"), Kind::script);
     EXPECT_EQ(kind_of("# Routes\n\nThere are none.\n", "a.md"), Kind::none);
 }
 
-TEST(Recognise, DescribesUnrecognizedText) {
+TEST(Recognize, DescribesUnrecognizedText) {
     struct Example {
         std::string text;
         std::string look;
@@ -113,7 +113,7 @@ TEST(Recognise, DescribesUnrecognizedText) {
     for (auto const& [text, look] : examples) EXPECT_THAT(refusal_of(text), HasSubstr(look)) << text;
 }
 
-TEST(Recognise, RejectsOversizedInput) {
+TEST(Recognize, RejectsOversizedInput) {
     EXPECT_THAT(refusal_of(std::string(largest_source + 1, ' ')), HasSubstr("limit of 32 MB"));
 }
 
