@@ -14,15 +14,19 @@ void create_answer(Ledger& ledger, MessageRecord& message, Part part, DatabaseNu
     auto& copies = message.copies_at(part, from, chronology.network(views.front()).place(from, at).instance);
     if (copies.is_empty()) copies.headers.clear();
     for (auto const view : views) {
-        auto const& network = chronology.network(view);
-        Header header{message.sent_by == SentBy::initiator
-                          ? ledger.dialog(message).initiator_identifier
-                          : network.identifier(message.sender.database, message.sent_at)};
+        Header header;
         if (part == Part::acknowledgement) {
             header.acknowledger = from;
-            header.acknowledged_as = network.identifier(from, at);
+            header.acknowledged_as = chronology.network(view).identifier(from, at);
         }
-        copies.add(header);
+        // A target that was restored after it sent the message may be addressed by its new or old identifier.
+        for (auto const version : {view.version, message.key.event}) {
+            header.identifier = message.sent_by == SentBy::initiator
+                                    ? ledger.dialog(message).initiator_identifier
+                                    : chronology.timeline().after(version).identifier(message.sender.database,
+                                                                                      message.sent_at);
+            copies.add(header);
+        }
     }
     if (is_required) {
         ++copies.fresh[now];

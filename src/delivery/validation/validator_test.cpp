@@ -199,6 +199,26 @@ TEST_F(ValidatorTest, LetsAReplyWaitAtEitherOfTwoPrincipals) {
               "missing ACK-1");
 }
 
+TEST_F(ValidatorTest, AcknowledgesAReplyToEitherIdentifierOfARestoredTarget) {
+    auto const identified = [](auto const& guid, std::string const& name) {
+        return route(name).to("OrderParts").with(guid).at(address_of(name));
+    };
+    set_up({identified(guid_1, "store")},
+           {send(0, "first"), event(10, SendMessage{"m", 0, SentBy::target}), restore(20),
+            event(20, RouteCreated{{at_shop, "Shop"}, identified(guid_2, "spare")}),
+            event(20, RouteCreated{{at_shop, "Shop"}, route_to("hub")}), down(25, at_store),
+            down(25, at_spare), down(25, at_hub), event(30, Acknowledge{"m"}), end(300)});
+    auto const acknowledged_to = [&](std::string const& name) {
+        return verdict(
+            joined({direct(0, "first"),
+                    {step(10, "store", "m", Kind::send, "shop"), step(10, "shop", "m", Kind::deliver, "Shop"),
+                     answer(30, "shop", Kind::unreachable, name)}}));
+    };
+    EXPECT_EQ(acknowledged_to("store"), "permitted");
+    EXPECT_EQ(acknowledged_to("spare"), "permitted");
+    EXPECT_EQ(acknowledged_to("hub"), "4 MATCH-1");
+}
+
 TEST_F(ValidatorTest, AcceptsARetryThatQueriesBothPartners) {
     set_up({mirrored_route()}, {send(0, "m"), down(10, at_store), send(20, "n"), up(30, at_store), end(300)});
     auto const query = [](Seconds when, Kind kind, std::string name) {
