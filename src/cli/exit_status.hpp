@@ -10,8 +10,7 @@ enum class ExitStatus {
     failure = 1,
     /// Unusable input or arguments.
     unusable = 2,
-    /// A limit stopped the search for the answer.
-    undecided = 3,
+    // Status 3 is reserved: version 0.1.0 used it for the state limit of check-history.
     /// The reader of standard output stopped early. Shells report this status for SIGPIPE.
     broken_pipe = 141,
 };

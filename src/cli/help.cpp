@@ -84,9 +84,9 @@ constexpr std::array command_help = {
 
 constexpr std::string_view program_footer = R"(Exit status:
     0    The command succeeded
-    1    A check failed, such as a conformance run or lint, or simulate --all reached a limit
+    1    A check failed, such as a conformance run or lint, or a simulation had too many paths
     2    The arguments or input could not be used, or the output could not be written
-    3    A limit stopped trace-route before it reached a verdict
+    3    No longer used; in version 0.1.0, check-history had reached its state limit
     141  The reader of standard output stopped early, as `head` does
 
 Run `ssbroute help COMMAND` for a command's options and examples.)";

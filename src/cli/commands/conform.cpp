@@ -125,7 +125,7 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--errors", errors_, "Test that invalid scenarios are rejected");
     command_->add_flag("--laws", laws_, "Test the laws that reduce any scenario to those of --exhaustive");
     auto* exhaustive = command_->add_flag("--exhaustive", exhaustive_,
-                                          "Test every scenario with up to two routes (about a million)");
+                                          "Test the complete two-route scope (about a million scenarios)");
     command_->add_option("--every", every_, "Run only one of every N scenarios")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""))

@@ -225,7 +225,7 @@ ExitStatus TraceRoute::run() const {
     if (status != ExitStatus::done) return status;
     if (found->end != delivery::Histories::End::complete) {
         complain({"", "too many paths; not all are shown"});
-        if (all_arrive) return ExitStatus::undecided;
+        return ExitStatus::failure;
     }
     return all_arrive ? ExitStatus::done : ExitStatus::failure;
 }

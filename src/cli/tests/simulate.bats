@@ -233,8 +233,8 @@ PYTHON
     contains "message: looping, because of middle" "reply: not sent"
 }
 
-@test "trace-route gives status 3 if there are too many paths, unless one of them fails" {
-    # many_paths DATABASE: 40 routes from Shop to the target, and a return route in DATABASE.
+@test "trace-route does not succeed if it could not check every path" {
+    # 40 routes in each direction.
     many_paths() {
         local n
         echo "CREATE DATABASE Shop USE Shop CREATE SERVICE Orders ON QUEUE Q" >shop.sql
@@ -242,14 +242,13 @@ PYTHON
         local options=(--instance shop=shop.sql --instance depot=depot.sql --from Shop --to Stock)
         for n in {1..40}; do
             echo "USE Shop CREATE ROUTE R$n WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://depot$n:4022'" >>shop.sql
-            echo "USE $1 CREATE ROUTE R$n WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://shop$n:4022'" >>depot.sql
+            echo "USE Parts CREATE ROUTE R$n WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://shop$n:4022'" >>depot.sql
             options+=(--alias "depot$n=depot" --alias "shop$n=shop")
         done
         ssbroute trace-route "${options[@]}"
     }
-    run -3 many_paths Parts
+    run -1 many_paths
     [[ $output == *"too many paths"* ]]
-    run -1 many_paths msdb
 }
 
 @test "trace-route follows a conversation that is described" {
