@@ -1,4 +1,4 @@
-// A problem in an estate: the one type that `where` and `lint` report.
+// The type in which `where` and `lint` report a problem.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ constexpr std::string_view id(Leg leg) {
     return "";
 }
 
-/// Something that a result depends on and that the input does not give.
+/// An assumption: a result depends on it, but the input does not confirm it.
 struct Assumed {
     std::string_view id;
     std::string server;
@@ -44,7 +44,7 @@ struct Diagnostic {
     std::string server = {};
     /// Empty if it concerns the whole server.
     std::string database = {};
-    /// The routes of that database that it concerns, the main one first.
+    /// The affected routes of that database, with the main one first.
     std::vector<std::string> routes = {};
     std::string message = {};
     /// What to do, apart from the fix.
@@ -58,7 +58,7 @@ struct Diagnostic {
     Leg leg = Leg::message;
     /// Where the message goes next, if that address belongs to no given server.
     std::string unknown_address = {};
-    /// The column of sys.routes in which the main route is at fault, if it is a single one.
+    /// The main route's faulty column in sys.routes. Empty if no single column is at fault.
     std::string_view route_column = {};
 };
 

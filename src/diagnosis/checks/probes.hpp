@@ -1,4 +1,4 @@
-// The messages that `lint` makes up to test routes.
+// The messages that `lint` generates to test routes.
 #pragma once
 
 #include <string>
@@ -11,12 +11,12 @@ namespace ssbroute::diagnosis {
 
 struct Probe {
     Conversation conversation;
-    /// The routes that take it to another given server. Without any, it only looks for the fix for a finding.
+    /// The routes that take it to another given server. If there are none, it only serves to find a fix.
     std::vector<std::string> routes = {};
 };
 
-/// One for each service and identifier whose routes lead to a given server, need an endpoint that is down, or
-/// are the subject of a finding.
+/// Returns a probe for each service and identifier whose routes lead to a given server, need an endpoint that
+/// is down, or are the subject of a finding.
 std::vector<Probe> probes_for(Estate const& estate, std::vector<Diagnostic> const& findings);
 
 }  // namespace ssbroute::diagnosis

@@ -1,4 +1,4 @@
-// What the texts of transmission_status mean, by the numbers that they have in sys.messages.
+// The meaning of each transmission_status text, and its number in sys.messages.
 #pragma once
 
 #include <cstdint>
@@ -8,34 +8,34 @@
 
 namespace ssbroute::diagnosis {
 
-/// Which outcomes a status goes with.
+/// The outcomes that are consistent with a status.
 enum class GoesWith : std::uint8_t {
-    /// With a decision that ends for this very reason.
+    /// A decision that ends for exactly the reason that the status gives.
     its_own_reason,
-    /// With every decision that finds no route or no service.
+    /// Any decision that finds no route or no service.
     nothing_found,
-    /// With a message that goes over the network.
+    /// The message is sent over the network.
     network,
-    /// With one that goes to a mirrored address.
+    /// The message is sent by a mirrored route.
     mirrored,
-    /// With one that stays in the instance.
+    /// The message is delivered within the instance.
     local,
-    /// With any: it tells nothing about where the message goes.
+    /// Any outcome. The status does not show where the message goes.
     any,
 };
 
 struct KnownStatus {
-    /// Nothing: the documentation has the words, sys.messages has others.
+    /// Empty if the wording does not belong to a single message in sys.messages.
     std::optional<int> number;
-    /// A part that no other text has, in lower case.
+    /// A distinctive part of the English text, in lowercase.
     std::string_view part;
     GoesWith goes_with;
     std::string_view meaning;
-    /// What to do or to look at next, in sentences.
+    /// The next steps, in full sentences.
     std::string_view advice;
 };
 
-/// Texts are known by telling parts of the English messages; nullptr: this one is not known.
+/// Recognizes a status by its English text. Null if unknown.
 KnownStatus const* known_status(std::string_view transmission_status);
 
 /// SQL Server leaves the status blank until an attempt to send fails.

@@ -17,7 +17,7 @@ int number_of(std::string_view text) {
 }
 
 // The texts are those of sys.messages (spec/sources.md, ERR9 and ERR28), shortened.
-TEST(KnownStatus, HasTheNumberOfTheMessage) {
+TEST(KnownStatus, ReturnsTheMessageNumber) {
     std::vector<std::pair<char const*, int>> const texts = {
         {"The broker in the sender's database is in single user mode. Messages cannot be delivered ...",
          28075},
@@ -48,7 +48,7 @@ TEST(KnownStatus, HasTheNumberOfTheMessage) {
     for (auto const& [text, number] : texts) EXPECT_EQ(number_of(text), number) << text;
 }
 
-TEST(KnownStatus, KnowsNoTextInAnotherLanguage) { EXPECT_EQ(known_status("Keine Route ..."), nullptr); }
+TEST(KnownStatus, DoesNotRecognizeLocalizedText) { EXPECT_EQ(known_status("Keine Route ..."), nullptr); }
 
 TEST(ExplainStatus, AdvisesOnTheErrorInsideAFailedEnqueue) {
     std::vector<std::pair<std::string, char const*>> const errors = {
