@@ -29,6 +29,15 @@ test(
     suite: 'docs',
 )
 test('reference pages', python, args: [files('reference.py'), program.full_path(), '--check'], depends: program, suite: 'docs')
+test(
+    'diagnostic examples',
+    python,
+    args: [files('check_diagnostics.py'), program.full_path()],
+    depends: program,
+    protocol: 'tap',
+    suite: 'docs',
+    timeout: 120,
+)
 test('demo', python, args: [files('demo.py'), program.full_path()], depends: program, suite: 'docs', timeout: 120)
 test(
     'links',

@@ -129,12 +129,19 @@ OrderedJson write_sarif(diagnosis::LintReport const& report, std::vector<formats
 
 OrderedJson write_kinds() {
     auto list = OrderedJson::array();
-    for (auto const& one : diagnosis::kinds())
-        list.push_back({{"id", one.id},
-                        {"severity", name(one.severity)},
-                        {"meaning", one.sentence},
-                        {"fix", one.remedy},
-                        {"rules", diagnosis::rules_of(one.kind)}});
+    for (auto const& one : diagnosis::kinds()) {
+        OrderedJson value = {{"id", one.id},
+                             {"severity", name(one.severity)},
+                             {"meaning", one.sentence},
+                             {"fix", one.remedy},
+                             {"rules", diagnosis::rules_of(one.kind)},
+                             {"topic", diagnosis::topic_of(one.kind)}};
+        if (auto const start = one.example.find_first_not_of('\n'); start != std::string_view::npos)
+            value["example"] = {{"command", one.example_command},
+                                {"language", one.example_language},
+                                {"input", one.example.substr(start)}};
+        list.push_back(std::move(value));
+    }
     return list;
 }
 

@@ -1,4 +1,4 @@
-// The catalog of diagnostics.
+// The registry of diagnostics. Each kind is defined next to the code that reports it (topics.hpp).
 #pragma once
 
 #include <array>
@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/background.hpp"
 #include "model/severity.hpp"
 
 namespace ssbroute::diagnosis {
@@ -111,8 +112,27 @@ struct KindEntry {
     /// The usual fix.
     std::string_view remedy;
     /// The rules and readings behind it (spec/routing.md, spec/readings.md), padded with empty entries.
-    std::array<std::string_view, 4> rules;
+    std::array<std::string_view, 4> rules = {};
+    /// The faulty column of sys.routes, so that an editor can mark it. A check can override it.
+    std::string_view route_column = {};
+    /// For a table check: the cause that the walk reports when the same fault blocks a message.
+    std::optional<Kind> cause = {};
+    /// For a table check: a fact that the finding depends on, and that the input may not give.
+    std::optional<Unknown> depends_on = {};
+    /// The subcommand and options that report this kind for the example.
+    std::string_view example_command = "lint";
+    std::string_view example_language = "sql";
+    /// The contents of an input file. The documentation shows it, and a test runs it.
+    std::string_view example = {};
 };
+
+/// Related kinds, which form one section of the documentation.
+struct Topic {
+    std::string_view title;
+    std::span<KindEntry const> kinds;
+};
+
+std::vector<Topic> topics();
 
 /// In the order of the enumeration.
 std::span<KindEntry const> kinds();
@@ -120,8 +140,7 @@ KindEntry const& entry(Kind kind);
 std::string_view id(Kind kind);
 std::optional<Kind> kind_with_id(std::string_view wanted);
 std::vector<std::string_view> rules_of(Kind kind);
-
-/// The cause that `where` reports when the fault behind a finding of a table check blocks a message.
-std::optional<Kind> cause_behind(Kind finding);
+/// The title of the kind's topic.
+std::string_view topic_of(Kind kind);
 
 }  // namespace ssbroute::diagnosis

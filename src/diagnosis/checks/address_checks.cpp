@@ -1,13 +1,71 @@
 // Addresses of the instance itself, and addresses that are read from service names.
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
-#include <optional>
+#include <map>
+#include <utility>
 #include <variant>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/topics.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array address_kinds = {
+    KindEntry{
+        .kind = Kind::own_address,
+        .id = "own-address",
+        .severity = Severity::note,
+        .sentence = "A route leads back to this server, where the routes of msdb apply.",
+        .remedy = "Use the address LOCAL, unless this is intended.",
+        .rules = {"LOOP-1", "SCOPE-2", "self-address"},
+        .route_column = "address",
+        .depends_on = Unknown::port,
+        .example = R"(
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
+    FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+USE Sales;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://localhost:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::own_address_without_delivery,
+        .id = "own-address-without-delivery",
+        .severity = Severity::warning,
+        .sentence = "A route leads back to this server, and the routes of msdb do not deliver the message.",
+        .remedy = "Correct the address, or add a LOCAL route to msdb.",
+        .rules = {"LOOP-1", "SCOPE-2"},
+        .route_column = "address",
+        .depends_on = Unknown::port,
+        .example = R"(
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
+    FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
+USE msdb;
+DROP ROUTE AutoCreatedLocal;
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+USE Sales;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://localhost:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::transport_without_address,
+        .id = "transport-without-address",
+        .severity = Severity::warning,
+        .sentence =
+            "A TRANSPORT route is chosen for a service whose name does not begin with a network address.",
+        .remedy = "Create a route for the service.",
+        .rules = {"CHOOSE-4", "TRANSPORT-1", "TRANSPORT-2"},
+        .route_column = "address",
+        .example = R"(
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+USE Sales;
+DROP ROUTE AutoCreatedLocal;
+CREATE ROUTE ByName WITH ADDRESS = 'TRANSPORT';)",
+    },
+};
 
 bool is_delivered(Outcome const& outcome) { return std::holds_alternative<Deliver>(outcome); }
 bool is_sent_on(Outcome const& outcome) { return std::holds_alternative<Forward>(outcome); }
@@ -16,16 +74,22 @@ bool is_sent_on(Outcome const& outcome) { return std::holds_alternative<Forward>
 class Returning {
 public:
     Returning(Table const& table, KnownServices const& services, UtcTime now, Findings& findings)
-        : table_(table), now_(now), findings_(findings) {
+        : table_(table),
+          now_(now),
+          findings_(findings),
+          msdb_(table.instance(), table.instance().msdb(), table.instance().msdb().routes, now) {
         auto const& msdb = table.instance().msdb().routes;
         unknown_ = unused_name(
             [&](ServiceName const& name) { return services.has(name) || !msdb.named(name.text()).empty(); });
     }
 
     // LOOP-1. A message that would be sent to this instance is routed again as if it came from outside.
-    void check(RouteSet const& set) {
-        if (set.mirrored().empty() && delivers_here(table_, set)) return;
-        auto const own = own_addresses(set);
+    void check(MatchedSet const& matched) {
+        if (matched.routing.stays_local()) return;
+        auto const& set = matched.set;
+        auto own = matched.routing.remote_routes();
+        std::erase_if(own,
+                      [&](Route const* route) { return !table_.instance().is_own_address(route->address); });
         if (own.empty()) return check_mirrors(set);
 
         auto const message = returning(set);
@@ -49,7 +113,7 @@ public:
 private:
     // What msdb makes of a message.
     struct Reception {
-        bool arrives;
+        bool arrives = false;
         std::string words;
     };
 
@@ -70,17 +134,17 @@ private:
         return {arrives, as_done(outcomes)};
     }
 
+    // Exploring a choice among many network routes is slow, so messages with the same steps share the result.
     Reception reception_of(Message const& message) {
-        if (!makes_no_difference(table_.instance(), message.to_service_name)) return ask(message);
-        if (!of_any_other_) of_any_other_ = ask(message);
-        return *of_any_other_;
-    }
-
-    [[nodiscard]] std::vector<Route const*> own_addresses(RouteSet const& set) const {
-        std::vector<Route const*> result;
-        for (auto const& route : leading_elsewhere(set))
-            if (table_.instance().is_own_address(route.address)) result.push_back(&route);
-        return result;
+        auto const routing = msdb_.route(message.to_service_name, message.to_broker_instance);
+        auto const& remote = routing.remote_choice();
+        bool const has_earlier_pick =
+            routing.matched_by == Rule::match_3 || routing.choice.rule == Rule::choose_1;
+        if (remote.rule != Rule::choose_3 || has_earlier_pick) return ask(message);
+        auto const [position, is_new] =
+            by_choice_.try_emplace({routing.choice.rule, remote.candidates.data()});
+        if (is_new) position->second = ask(message);
+        return position->second;
     }
 
     // A mirror address that is this instance: whether LOOP-1 looks at it is open.
@@ -104,73 +168,62 @@ private:
         if (route.remote_service_name)
             return {.to_service_name = *route.remote_service_name,
                     .to_broker_instance = route.broker_instance};
-        if (set.local().empty())
-            for (auto const& database : table_.instance().databases())
-                for (auto const& service : database.services)
-                    if (!is_built_in(service) && table_.live.named(service.text()).empty())
-                        return {.to_service_name = service};
+        for (auto const& database : table_.instance().databases())
+            for (auto const& service : database.services) {
+                if (is_built_in(service)) continue;
+                auto const routing = table_.router.route(service);
+                if (routing.matched_by == Rule::match_5)
+                    return {.to_service_name = routing.choice.rule == Rule::choose_2 ? unknown_ : service};
+            }
         return {.to_service_name = unknown_};
     }
 
     Table const& table_;
     UtcTime now_;
     Findings& findings_;
+    Router msdb_;
     ServiceName unknown_{""};
-    std::optional<Reception> of_any_other_;
+    std::map<std::pair<Rule, Route const*>, Reception> by_choice_;
 };
 
 // TRANSPORT-2. The names that a TRANSPORT route would take and cannot read an address from.
 std::vector<std::string_view> names_without_address(Table const& table, RouteSet const& set,
                                                     KnownServices const& services) {
+    if (auto const& service = set.all().front().remote_service_name) return {service->text()};
     std::vector<std::string_view> result;
-    auto const add = [&](std::string_view name) {
-        if (!Address::that_begins(name)) result.push_back(name);
-    };
-    if (auto const& service = set.all().front().remote_service_name) {
-        add(service->text());
-        return result;
-    }
     for (auto const& known : services.distinct()) {
         ServiceName const name{std::string(known.name)};
-        bool const is_here = !table.instance().databases_with_service(name).empty();
-        bool const goes_elsewhere =
-            !table.live.named(known.name).empty() || (is_here && !set.local().empty());
-        if (!goes_elsewhere && !is_built_in(name)) add(known.name);
+        auto const routing = table.router.route(name);
+        if (routing.matched_by == Rule::match_5 && routing.lacks_address && !is_built_in(name))
+            result.push_back(known.name);
     }
     return result;
 }
 
-void check_transport(Table const& table, RouteSet const& set, KnownServices const& services,
+void check_transport(Table const& table, MatchedSet const& matched, KnownServices const& services,
                      Findings& findings) {
-    auto const routes = leading_elsewhere(set);
-    bool const chosen =
-        !routes.empty() && routes.front().address.is_transport() && !delivers_here(table, set);
-    // FORWARD-1 comes before a name is read.
-    bool const dropped_before =
-        table.is_msdb() && table.instance().message_forwarding() == MessageForwarding::disabled;
-    if (!chosen || dropped_before) return;
-
-    auto const names = names_without_address(table, set, services);
+    if (!matched.routing.lacks_address) return;
+    auto const routes = matched.routing.remote_routes();
+    auto const names = names_without_address(table, matched.set, services);
     if (names.empty()) return;
-    findings.add(Kind::transport_without_address, table, pointers(routes),
+    findings.add(Kind::transport_without_address, table, routes,
                  fmt::format("{} TRANSPORT, which needs a service name that begins with an address. Messages "
                              "to {} cannot be sent.",
-                             routes_with_verb(pointers(routes), "uses", "use"), listed(names)),
+                             routes_with_verb(routes, "uses", "use"), listed(names)),
                  "Create a route with a service name for each of these services.");
 }
 
 }  // namespace
 
+Topic address_topic() { return {"Own addresses and TRANSPORT routes", address_kinds}; }
+
 void check_addresses(Table const& table, KnownServices const& services, UtcTime now, Findings& findings) {
-    auto const sets = table.sets();
     // What msdb itself does with its own addresses is for check_forwarding.
     if (!table.is_msdb() && !table.instance().addresses().empty()) {
         Returning returning(table, services, now, findings);
-        for (auto const& set : sets)
-            if (is_matched(set)) returning.check(set);
+        for (auto const& matched : table.matched) returning.check(matched);
     }
-    for (auto const& set : sets)
-        if (is_matched(set)) check_transport(table, set, services, findings);
+    for (auto const& matched : table.matched) check_transport(table, matched, services, findings);
 }
 
 }  // namespace ssbroute::diagnosis

@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 #include <variant>
 
-#include "diagnosis/checks/route_column.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/scenario.hpp"
 #include "model/utf_8.hpp"
@@ -65,10 +64,39 @@ std::vector<RoutesOfOneName> by_name(RoutingTable const& table, std::vector<Rout
     return result;
 }
 
+Profile dynamic_routing_last() {
+    Profile profile;
+    profile.prefer(Reading::dynamic_routing_order,
+                   static_cast<AnswerNumber>(DynamicRoutingOrder::when_nothing_matches));
+    return profile;
+}
+
+// Routes one message for each set, with the set's own service name and identifier.
+std::vector<MatchedSet> matched_sets(Table const& table) {
+    auto const unknown = unused_name([&](ServiceName const& name) {
+        return !table.live.named(name.text()).empty() ||
+               !table.instance().databases_with_service(name).empty();
+    });
+    std::vector<MatchedSet> result;
+    for (auto const& set : table.sets()) {
+        Route const& first = set.all().front();
+        auto const& service = first.remote_service_name ? *first.remote_service_name : unknown;
+        auto routing = table.router.route(service, first.broker_instance);
+        if (routing.matched.data() != &first) continue;
+        if (routing.is_delivered && !first.broker_instance)
+            routing.fallback = table.router.route_with_foreign_identifier(service).fallback;
+        result.push_back({set, routing});
+    }
+    return result;
+}
+
 }  // namespace
 
 Table::Table(Server const& of, Database const& whose, UtcTime now)
-    : owner(of), database(whose), live(without_expired(whose.routes, now)) {
+    : owner(of),
+      database(whose),
+      live(without_expired(whose.routes, now)),
+      router(of.instance, whose, live, now, dynamic_routing_last()) {
     auto const as_given = database.routes.as_given();
     given = kept_order(as_given);
     routes = in_order(as_given, given);
@@ -77,6 +105,7 @@ Table::Table(Server const& of, Database const& whose, UtcTime now)
     for (auto const* route : routes) numbered.push_back({route->name, given[numbered.size()]});
     route_names = LookAlikes(std::move(numbered));
     names = by_name(live, routes);
+    matched = matched_sets(*this);
 }
 
 std::vector<RouteSet> Table::sets() const {
@@ -114,7 +143,7 @@ Diagnostic& Findings::add(Kind kind, Table const& table, std::vector<Route const
     if (severity) finding.severity = *severity;
     for (auto const* route : routes) finding.routes.push_back(route->name);
     if (routes.empty()) return finding;
-    finding.route_column = route_column(kind, *routes.front());
+    finding.route_column = entry(kind).route_column;
     finding.place = table.owner.place_of(table.database.name, routes.front()->name);
     return finding;
 }
@@ -214,42 +243,6 @@ std::vector<Route const*> pointers(std::span<Route const> routes) {
 std::vector<Route const*> joined(std::vector<Route const*> first, std::vector<Route const*> const& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;
-}
-
-bool is_matched(RouteSet const& set) {
-    Route const& route = set.all().front();
-    return route.remote_service_name.has_value() || !route.broker_instance;
-}
-
-bool has_mirrored_network_route(RouteSet const& set) { return !set.without_local().mirrored().empty(); }
-
-std::span<Route const> leading_elsewhere(RouteSet const& set) {
-    auto const rest = set.without_local();
-    if (!rest.mirrored().empty()) return rest.mirrored();
-    return rest.network().empty() ? rest.transport() : rest.network();
-}
-
-bool delivers_here(Table const& table, RouteSet const& set) {
-    Route const& route = set.all().front();
-    if (set.local().empty() || !route.remote_service_name) return false;
-    auto const& instance = table.instance();
-    if (!route.broker_instance) return !instance.databases_with_service(*route.remote_service_name).empty();
-    auto const* database = instance.database_with_identifier(*route.broker_instance);
-    return database != nullptr && instance.has_service(*database, *route.remote_service_name);
-}
-
-bool makes_no_difference(Instance const& instance, ServiceName const& service) {
-    auto const& routes = instance.msdb().routes;
-    bool const is_named = !routes.named(service.text()).empty() ||
-                          instance.is_route_request_pending(service) || Address::that_begins(service.text());
-    if (is_named) return false;
-    if (instance.databases_with_service(service).empty()) return true;
-
-    // The service is here. It is looked for if a last-resort route is LOCAL, or if none is there (MATCH-6).
-    auto const last_resort = routes.unnamed().without_identifier();
-    bool const all_stay = !routes.unnamed().first_lifetime();
-    bool const none_is_local = last_resort.without_local().all().size() == last_resort.all().size();
-    return !last_resort.empty() && all_stay && none_is_local;
 }
 
 std::vector<Outcome> permitted(Instance const& instance, Message const& message, UtcTime now) {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "diagnosis/checks/lint.hpp"
+#include "diagnosis/checks/router.hpp"
 #include "diagnosis/checks/similar_names.hpp"
 #include "diagnosis/diagnostic.hpp"
 #include "model/built_in_services.hpp"
@@ -22,6 +23,14 @@
 #include "model/utc_time.hpp"
 
 namespace ssbroute::diagnosis {
+
+/// Routes that match together, and what the rules do with a message that matches them.
+struct MatchedSet {
+    RouteSet set;
+    /// For catch-all routes, the message is for an unknown service. The fallback is filled in if any message
+    /// that matches the set can reach it.
+    Routing routing;
+};
 
 /// The routing table of a database, as the checks look at it. Everything is in the order in which a
 /// RoutingTable keeps its routes, which is that of service names: to go through a large table in another
@@ -39,6 +48,10 @@ struct Table {
     RoutingTable live;
     /// The live routes by service name, each name once.
     std::vector<RoutesOfOneName> names;
+    /// Tries dynamic routing last, so that the routes which MATCH-4 shadows are checked too.
+    Router router;
+    /// Those of `sets()` that some message matches.
+    std::vector<MatchedSet> matched;
 
     Table(Server const& of, Database const& whose, UtcTime now);
 
@@ -116,21 +129,6 @@ std::vector<Route const*> pointers(std::span<Route const> routes);
 /// `first` and, behind it, `second`.
 std::vector<Route const*> joined(std::vector<Route const*> first, std::vector<Route const*> const& second);
 
-/// Some step of matching takes the set: it has no identifier without a service name (DEFINE-4).
-bool is_matched(RouteSet const& set);
-bool has_mirrored_network_route(RouteSet const& set);
-/// The routes of the set among which one is picked once LOCAL routes are out of the running: mirrored ones,
-/// else those with a network address, else TRANSPORT.
-std::span<Route const> leading_elsewhere(RouteSet const& set);
-/// A set with a service name has a LOCAL route, the instance has the service, and the identifier of the set,
-/// if it has one, is that of a database with the service.
-bool delivers_here(Table const& table, RouteSet const& set);
-
-/// A message from outside to a service whose name makes no difference to `instance`: no route of msdb names
-/// it, nor does a request, it begins with no address, and no LOCAL route can come to look for it. What
-/// becomes of one such message becomes of all, and has to be asked once only.
-bool makes_no_difference(Instance const& instance, ServiceName const& service);
-
 /// What becomes of a message: the outcomes that are permitted.
 std::vector<Outcome> permitted(Instance const& instance, Message const& message, UtcTime now);
 
@@ -138,7 +136,7 @@ std::vector<Outcome> permitted(Instance const& instance, Message const& message,
 void check_definitions(Table const& table, UtcTime now, Findings& findings);
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings);
 void check_choices(Table const& table, Findings& findings);
-void check_dynamic_routing(Table const& table, Findings& findings);
+void check_dynamic_routing(Table const& table, UtcTime now, Findings& findings);
 void check_local_routes(Table const& table, Findings& findings);
 void check_names(Table const& table, KnownServices const& services, Findings& findings);
 void check_addresses(Table const& table, KnownServices const& services, UtcTime now, Findings& findings);

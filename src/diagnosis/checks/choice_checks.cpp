@@ -1,15 +1,109 @@
 // Routes that match together: which of them is never chosen, and which is chosen by chance. A set here is
 // what MATCH-1, MATCH-2, MATCH-3 or MATCH-5 matches as a whole.
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <iterator>
 #include <set>
 #include <unordered_map>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/topics.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array choice_kinds = {
+    KindEntry{
+        .kind = Kind::duplicate_route,
+        .id = "duplicate-route",
+        .severity = Severity::warning,
+        .sentence = "Two routes differ only in name, so they count as one.",
+        .remedy = "Drop one of them.",
+        .rules = {"CHOOSE-0"},
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';
+CREATE ROUTE ToStockAgain WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::different_mirror_addresses,
+        .id = "different-mirror-addresses",
+        .severity = Severity::note,
+        .sentence = "Routes that count as one have different mirror addresses.",
+        .remedy = "Keep the route with the correct mirror address.",
+        .rules = {"CHOOSE-0", "CHOOSE-1", "identical-routes"},
+        .route_column = "mirror_address",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022',
+    MIRROR_ADDRESS = 'TCP://parts2:4022';
+CREATE ROUTE ToNewMirror WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022',
+    MIRROR_ADDRESS = 'TCP://parts3:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::hidden_by_mirrored_route,
+        .id = "hidden-by-mirrored-route",
+        .severity = Severity::warning,
+        .sentence = "A route is shadowed by a mirrored route and is never chosen.",
+        .remedy = "Drop the route that is not intended.",
+        .rules = {"CHOOSE-1", "MIRROR-1"},
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022',
+    MIRROR_ADDRESS = 'TCP://parts2:4022';
+CREATE ROUTE ToNewServer WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts3:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::hidden_by_local_route,
+        .id = "hidden-by-local-route",
+        .severity = Severity::warning,
+        .sentence = "A route is shadowed by a LOCAL route, because this server has the service.",
+        .remedy = "Drop the route that is not intended, or give each a broker identifier.",
+        .rules = {"CHOOSE-2", "LOCATE-4"},
+        .example = R"(
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE StockHere WITH SERVICE_NAME = 'Stock', ADDRESS = 'LOCAL';
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::hidden_by_network_route,
+        .id = "hidden-by-network-route",
+        .severity = Severity::warning,
+        .sentence = "A TRANSPORT route is shadowed by a network route and is never chosen.",
+        .remedy = "Drop the route that is not intended.",
+        .rules = {"CHOOSE-3", "CHOOSE-4"},
+        .example = R"(
+CREATE ROUTE ByName WITH ADDRESS = 'TRANSPORT';
+CREATE ROUTE ToGateway WITH ADDRESS = 'TCP://gateway:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::load_balancing_by_name_only,
+        .id = "load-balancing-by-name-only",
+        .severity = Severity::warning,
+        .sentence = "Routes without a broker identifier lead to several addresses, so a dialog's messages "
+                    "can split up.",
+        .remedy = "Give each route the BROKER_INSTANCE of its database.",
+        .rules = {"CHOOSE-3", "ACK-1"},
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';
+CREATE ROUTE ToStock2 WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts2:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::identifier_at_several_addresses,
+        .id = "identifier-at-several-addresses",
+        .severity = Severity::warning,
+        .sentence = "Routes for one database lead to several addresses.",
+        .remedy = "Check that each address reaches that database.",
+        .rules = {"MATCH-1", "CHOOSE-3"},
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022';
+CREATE ROUTE ToStock2 WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts2:4022';)",
+    },
+};
 
 std::optional<ServiceName> const& service_of(RouteSet const& set) {
     return set.all().front().remote_service_name;
@@ -83,14 +177,17 @@ void check_identical(Table const& table, RouteSet const& set, Findings& findings
 
 // CHOOSE-1 chooses a mirrored route before any other. Only if that is LOCAL and leads nowhere (LOCATE-4), the
 // choice is made again, and then without LOCAL routes.
-void check_hidden_by_mirrored(Table const& table, RouteSet const& set, Findings& findings) {
-    if (set.mirrored().empty()) return;
-    bool const hides_all = has_mirrored_network_route(set);
+void check_hidden_by_mirrored(Table const& table, MatchedSet const& matched, Findings& findings) {
+    auto const& set = matched.set;
+    auto const& routing = matched.routing;
+    if (routing.choice.rule != Rule::choose_1) return;
+    auto const remote = routing.remote_choice().rule;
+    bool const hides_all = remote == Rule::choose_1 || remote == Rule::choose_5;
     auto const hidden = those(set.all(), [&](Route const& route) {
         return !route.mirror_address && (hides_all || route.address.is_local());
     });
     if (hidden.empty()) return;
-    auto const hiding = pointers(set.mirrored());
+    auto const hiding = pointers(routing.choice.candidates);
     findings.add(Kind::hidden_by_mirrored_route, table, joined(hidden, hiding),
                  fmt::format("{} never chosen for messages {}, because {} {} a mirror address and the same "
                              "service name and broker identifier.",
@@ -102,11 +199,12 @@ void check_hidden_by_mirrored(Table const& table, RouteSet const& set, Findings&
 
 // CHOOSE-2 chooses a LOCAL route before those that lead elsewhere, if the instance has the service. For
 // routes without service name that is what they are for.
-void check_hidden_by_local(Table const& table, RouteSet const& set, Findings& findings) {
-    if (!set.mirrored().empty() || !delivers_here(table, set)) return;
+void check_hidden_by_local(Table const& table, MatchedSet const& matched, Findings& findings) {
+    if (!matched.routing.stays_local()) return;
+    auto const& set = matched.set;
     auto const hidden = those(set.all(), [](Route const& route) { return !route.address.is_local(); });
     if (hidden.empty()) return;
-    auto const hiding = pointers(set.local());
+    auto const hiding = pointers(matched.routing.choice.candidates);
     // Without identifier in the route a conversation may bring one that leads nowhere here.
     auto const* const unless = identifier_of(set) ? ""
                                                   : " SQL Server may still fall back to the network for a "
@@ -121,12 +219,13 @@ void check_hidden_by_local(Table const& table, RouteSet const& set, Findings& fi
 }
 
 // CHOOSE-3 comes before CHOOSE-4.
-void check_hidden_by_network(Table const& table, RouteSet const& set, Findings& findings) {
-    if (has_mirrored_network_route(set) || set.network().empty()) return;
+void check_hidden_by_network(Table const& table, MatchedSet const& matched, Findings& findings) {
+    if (matched.routing.stays_local() || matched.routing.remote_choice().rule != Rule::choose_3) return;
+    auto const& set = matched.set;
     auto const hidden = those(
         set.all(), [](Route const& route) { return route.address.is_transport() && !route.mirror_address; });
     if (hidden.empty()) return;
-    auto const hiding = pointers(set.network());
+    auto const hiding = matched.routing.remote_routes();
     findings.add(
         Kind::hidden_by_network_route, table, joined(hidden, hiding),
         fmt::format("{} never chosen for messages {}, because {} {} a network address.",
@@ -137,14 +236,14 @@ void check_hidden_by_network(Table const& table, RouteSet const& set, Findings& 
 
 // CHOOSE-3, or CHOOSE-1 for mirrored routes: which of several is left to chance, anew for each message until
 // an acknowledgement brings the identifier (ACK-1).
-void check_load_balancing(Table const& table, RouteSet const& set, Findings& findings) {
-    if (set.mirrored().empty() && delivers_here(table, set)) return;
-    auto const candidates = leading_elsewhere(set);
+void check_load_balancing(Table const& table, MatchedSet const& matched, Findings& findings) {
+    if (matched.routing.stays_local() || matched.routing.remote_choice().candidates.size() < 2) return;
+    auto const& set = matched.set;
+    auto const routes = matched.routing.remote_routes();
     std::set<Address> addresses;
-    for (auto const& route : candidates) addresses.insert(route.address);
+    for (auto const* route : routes) addresses.insert(route->address);
     if (addresses.size() < 2) return;
 
-    auto const routes = pointers(candidates);
     if (identifier_of(set)) {
         findings.add(Kind::identifier_at_several_addresses, table, routes,
                      fmt::format("Routes {} {} have the same broker identifier but {} addresses. SQL Server "
@@ -167,14 +266,15 @@ void check_load_balancing(Table const& table, RouteSet const& set, Findings& fin
 
 }  // namespace
 
+Topic choice_topic() { return {"Duplicate and shadowed routes", choice_kinds}; }
+
 void check_choices(Table const& table, Findings& findings) {
-    for (auto const& set : table.sets()) {
-        check_identical(table, set, findings);
-        if (!is_matched(set)) continue;
-        check_hidden_by_mirrored(table, set, findings);
-        check_hidden_by_local(table, set, findings);
-        check_hidden_by_network(table, set, findings);
-        check_load_balancing(table, set, findings);
+    for (auto const& set : table.sets()) check_identical(table, set, findings);
+    for (auto const& matched : table.matched) {
+        check_hidden_by_mirrored(table, matched, findings);
+        check_hidden_by_local(table, matched, findings);
+        check_hidden_by_network(table, matched, findings);
+        check_load_balancing(table, matched, findings);
     }
 }
 

@@ -125,6 +125,22 @@ TEST(ChoiceChecks, WhatAnIdentifierMayStillReachIsSaid) {
                 Not(HasSubstr("fall back")));
 }
 
+TEST(ChoiceChecks, ARouteThatALocalRouteShadowsIsReportedOnce) {
+    std::vector<Route> const routes = {to_svc("L"), to_svc("R").at("TCP://c:1"), to_svc("T").at("TRANSPORT")};
+    EXPECT_THAT(found_with_svc_here(routes, Kind::hidden_by_local_route), ElementsAre(HasSubstr("Sales.T")));
+    EXPECT_THAT(found_with_svc_here(routes, Kind::hidden_by_network_route), IsEmpty());
+}
+
+// ENABLED-2 and MATCH-4 delay the messages now, but the choice applies once they no longer do.
+TEST(ChoiceChecks, ChecksTablesThatNoMessageReachesYet) {
+    std::vector<Route> routes = {route("T").at("TRANSPORT"), route("R").at("TCP://c:1")};
+    EXPECT_THAT(found(Kind::hidden_by_network_route,
+                      instance().in({database("Sales").disabled().routing_by(routes)})),
+                ElementsAre("Sales.T, Sales.R"));
+    routes.push_back(route("Ask").to("SQL/ServiceBroker/BrokerConfiguration"));
+    EXPECT_THAT(found_in(routes, Kind::hidden_by_network_route), ElementsAre("Sales.T, Sales.R"));
+}
+
 // CHOOSE-3 before CHOOSE-4.
 TEST(ChoiceChecks, ANetworkRouteHidesATransportRoute) {
     EXPECT_THAT(

@@ -4,11 +4,204 @@
 #include <fmt/format.h>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/topics.hpp"
 #include "model/stand_in.hpp"
 #include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array definition_kinds = {
+    KindEntry{
+        .kind = Kind::empty_option,
+        .id = "empty-option",
+        .severity = Severity::error,
+        .sentence = "A route option is empty.",
+        .remedy = "Give the option a value, or omit it.",
+        .rules = {"DEFINE-1"},
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = '', ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::overlong_option,
+        .id = "overlong-option",
+        .severity = Severity::error,
+        .sentence = "A route option is longer than its column in the catalog.",
+        .remedy = "Shorten the value.",
+        .rules = {"DEFINE-2"},
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff,
+6f9619ff-8b86-d011-b42d-00c04fc964ff,
+6f9619ff-8b86-d011-b42d-00c04fc964ff,
+6f9619ff-8b86-d011-b42d-00c04fc964ff',
+    ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::incomplete_mirrored_route,
+        .id = "incomplete-mirrored-route",
+        .severity = Severity::error,
+        .sentence = "A mirrored route lacks a service name or a broker identifier.",
+        .remedy = "Specify both SERVICE_NAME and BROKER_INSTANCE.",
+        .rules = {"DEFINE-3"},
+        .route_column = "mirror_address",
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022',
+    MIRROR_ADDRESS = 'TCP://parts2:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::identifier_without_service_name,
+        .id = "identifier-without-service-name",
+        .severity = Severity::error,
+        .sentence = "A route has a broker identifier but no service name, so it never matches.",
+        .remedy = "Add SERVICE_NAME.",
+        .rules = {"DEFINE-4", "MATCH-5", "identifier-only-route"},
+        .route_column = "broker_instance",
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff',
+    ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::mirrored_special_address,
+        .id = "mirrored-special-address",
+        .severity = Severity::error,
+        .sentence = "A mirrored route has the address LOCAL or TRANSPORT.",
+        .remedy = "Use the network addresses of the two partners.",
+        .rules = {"DEFINE-5", "CHOOSE-1"},
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'LOCAL',
+    MIRROR_ADDRESS = 'TCP://parts2:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::malformed_address,
+        .id = "malformed-address",
+        .severity = Severity::error,
+        .sentence = "An address is not LOCAL, TRANSPORT or TCP://host:port.",
+        .remedy = "Correct the address.",
+        .rules = {"DEFINE-6"},
+        .cause = Kind::route_with_wrong_address,
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::port_missing,
+        .id = "port-missing",
+        .severity = Severity::error,
+        .sentence = "A network address has no port.",
+        .remedy = "Add the port of the Service Broker endpoint.",
+        .rules = {"DEFINE-6"},
+        .cause = Kind::route_with_wrong_address,
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts';)",
+    },
+    KindEntry{
+        .kind = Kind::transport_with_service_name,
+        .id = "transport-with-service-name",
+        .severity = Severity::error,
+        .sentence = "A TRANSPORT route has a service name.",
+        .remedy = "Omit SERVICE_NAME, or use a network address.",
+        .rules = {"DEFINE-7", "TRANSPORT-1"},
+        .route_column = "remote_service_name",
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TRANSPORT';)",
+    },
+    KindEntry{
+        .kind = Kind::lifetime_out_of_range,
+        .id = "lifetime-out-of-range",
+        .severity = Severity::error,
+        .sentence = "A route's lifetime is out of range.",
+        .remedy = "Use a lifetime that fits in an int, or omit it.",
+        .rules = {"DEFINE-8"},
+        .route_column = "lifetime",
+        .example_language = "csv",
+        .example = R"(
+database_name,name,remote_service_name,broker_instance,lifetime,address
+Sales,ToStock,Stock,NULL,9999-01-01 00:00:00,TCP://parts:4022)",
+    },
+    KindEntry{
+        .kind = Kind::mirror_address_repeats_address,
+        .id = "mirror-address-repeats-address",
+        .severity = Severity::error,
+        .sentence = "Both addresses of a mirrored route are the same.",
+        .remedy = "Use the other partner's address for MIRROR_ADDRESS.",
+        .rules = {"DEFINE-9"},
+        .route_column = "mirror_address",
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022',
+    MIRROR_ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::dynamic_routing_with_identifier,
+        .id = "dynamic-routing-with-identifier",
+        .severity = Severity::warning,
+        .sentence = "A route to the dynamic routing service has a broker identifier.",
+        .remedy = "Recreate the route without BROKER_INSTANCE.",
+        .rules = {"DEFINE-10", "MATCH-4"},
+        .example_command = "lint --lenient",
+        .example = R"(
+CREATE ROUTE Ask WITH SERVICE_NAME = 'SQL/ServiceBroker/BrokerConfiguration',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022';)",
+    },
+    // This has no example, because every input reader rejects such a table first.
+    KindEntry{
+        .kind = Kind::duplicate_route_name,
+        .id = "duplicate-route-name",
+        .severity = Severity::error,
+        .sentence = "Two routes in one database have the same name.",
+        .remedy = "Rename one of them.",
+        .rules = {"DEFINE-11"},
+    },
+    KindEntry{
+        .kind = Kind::similar_route_names,
+        .id = "similar-route-names",
+        .severity = Severity::warning,
+        .sentence = "Two route names differ only in case, width or trailing spaces.",
+        .remedy = "Rename one of them.",
+        .rules = {"DEFINE-11"},
+        .example_language = "json",
+        .example = R"(
+{"databases": [{"name": "msdb", "routes": [
+    {"name": "AutoCreatedLocal", "address": "LOCAL"},
+    {"name": "Stock", "remote_service_name": "Stock", "address": "TCP://parts:4022"},
+    {"name": "STOCK", "remote_service_name": "Billing", "address": "TCP://billing:4022"}]}]})",
+    },
+    KindEntry{
+        .kind = Kind::identifier_is_no_guid,
+        .id = "identifier-is-no-guid",
+        .severity = Severity::warning,
+        .sentence = "A route's broker identifier is not a GUID, so no database has it.",
+        .remedy = "Use the target database's service_broker_guid.",
+        .rules = {"MATCH-1", "LOCATE-1"},
+        .route_column = "broker_instance",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', BROKER_INSTANCE = 'Parts',
+    ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::port_of_database_engine,
+        .id = "port-of-database-engine",
+        .severity = Severity::warning,
+        .sentence = "A route uses port 1433, which is for client connections.",
+        .remedy = "Use the port of the Service Broker endpoint.",
+        .rules = {"DEFINE-6", "SEND-1"},
+        .route_column = "address",
+        .cause = Kind::route_with_wrong_address,
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:1433';)",
+    },
+};
 
 struct Refused {
     DefinitionRule rule;
@@ -62,6 +255,17 @@ RouteDefinition definition_at(Route const& route, UtcTime now) {
     return definition;
 }
 
+// The column of the first option that breaks the rule on its own.
+std::string_view column_breaking(DefinitionRule rule, Route const& route) {
+    auto const breaks = [rule](RouteDefinition const& option) {
+        return any_of(refusals(option), [rule](Refusal const& one) { return one.rule == rule; });
+    };
+    auto const all = definition_of(route);
+    if (breaks({.service_name = all.service_name})) return "remote_service_name";
+    if (breaks({.broker_instance = all.broker_instance})) return "broker_instance";
+    return breaks({.address = all.address}) ? "address" : "mirror_address";
+}
+
 // DEFINE-1 to DEFINE-10, by the rules themselves.
 void check_refusals(Table const& table, Route const& route, UtcTime now, Findings& findings) {
     for (auto const& refusal : refusals(definition_at(route, now))) {
@@ -71,10 +275,14 @@ void check_refusals(Table const& table, Route const& route, UtcTime now, Finding
         if (kind == Kind::malformed_address && only_ports_are_missing(route)) kind = Kind::port_missing;
         auto const number =
             refusal.message_number ? fmt::format(" (message {})", *refusal.message_number) : std::string();
-        findings.add(kind, table, {&route},
-                     fmt::format("SQL Server would reject route {}: {}{}.", in_quotes(route.name),
-                                 refusal.message, number),
-                     std::string(found.advice));
+        auto& finding = findings.add(kind, table, {&route},
+                                     fmt::format("SQL Server would reject route {}: {}{}.",
+                                                 in_quotes(route.name), refusal.message, number),
+                                     std::string(found.advice));
+        // These rules apply to several options.
+        if (is_one_of(refusal.rule, std::array{DefinitionRule::define_1, DefinitionRule::define_2,
+                                               DefinitionRule::define_6}))
+            finding.route_column = column_breaking(refusal.rule, route);
     }
 }
 
@@ -96,11 +304,13 @@ void check_port(Table const& table, Route const& route, Findings& findings) {
     auto const& mirror = route.mirror_address;
     bool const in_address = has_port_of_database_engine(route.address);
     if (!in_address && !(mirror && has_port_of_database_engine(*mirror))) return;
-    findings.add(Kind::port_of_database_engine, table, {&route},
-                 fmt::format("Route {} points to {}, but 1433 is the default port for client connections.",
-                             in_quotes(route.name), in_address ? route.address.text() : mirror->text()),
-                 "Use the port of that server's Service Broker endpoint (see sys.tcp_endpoints), which is "
-                 "usually 4022.");
+    auto& finding = findings.add(
+        Kind::port_of_database_engine, table, {&route},
+        fmt::format("Route {} points to {}, but 1433 is the default port for client connections.",
+                    in_quotes(route.name), in_address ? route.address.text() : mirror->text()),
+        "Use the port of that server's Service Broker endpoint (see sys.tcp_endpoints), which is "
+        "usually 4022.");
+    if (!in_address) finding.route_column = "mirror_address";
 }
 
 bool is_suspicious(Route const& route, UtcTime now) {
@@ -135,6 +345,8 @@ void check_route_names(Table const& table, std::vector<Route const*> const& as_g
 }
 
 }  // namespace
+
+Topic definition_topic() { return {"Route definitions", definition_kinds}; }
 
 void check_definitions(Table const& table, UtcTime now, Findings& findings) {
     std::vector<std::uint32_t> suspicious;

@@ -1,5 +1,6 @@
 #include "diagnosis/checks/dialog_checks.hpp"
 
+#include <array>
 #include <fmt/format.h>
 #include <set>
 #include <utility>
@@ -8,11 +9,214 @@
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array dialog_kinds = {
+    KindEntry{
+        .kind = Kind::replica_port_differs,
+        .id = "replica-port-differs",
+        .severity = Severity::warning,
+        .sentence = "The replicas behind a listener use different endpoint ports.",
+        .remedy = "Use the same endpoint port on all replicas.",
+        .example_command = "where --alias group=parts --alias group=parts2",
+        .example = R"(
+:connect sales
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://group:4022';
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;
+GO
+:connect parts
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
+    FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+GO
+:connect parts2
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4023)
+    FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);)",
+    },
+    KindEntry{
+        .kind = Kind::sending_service_misspelled,
+        .id = "sending-service-misspelled",
+        .severity = Severity::warning,
+        .sentence =
+            "The input does not define a dialog's sending service, but it defines one with a similar name.",
+        .remedy = "Correct FROM SERVICE, or add the file that creates the service.",
+        .rules = {"NAME-1"},
+        .example_command = "where",
+        .example = R"(
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Ordres TO SERVICE 'Stock' WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::sending_service_missing,
+        .id = "sending-service-missing",
+        .severity = Severity::warning,
+        .sentence =
+            "A dialog's sending service is in another database, or a script drops it, which is an error.",
+        .remedy = "Add the missing USE, or leave out the cleanup script.",
+        .example_command = "where",
+        .example = R"(
+USE master;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+USE Sales;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::service_without_contract,
+        .id = "service-without-contract",
+        .severity = Severity::error,
+        .sentence = "The target service has no contract, so it rejects every dialog.",
+        .remedy = "Add the dialog's contract to the service.",
+        .example_command = "where",
+        .example = R"(
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE SERVICE Stock ON QUEUE StockQueue;
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::contract_not_accepted,
+        .id = "contract-not-accepted",
+        .severity = Severity::error,
+        .sentence = "The target service does not accept the dialog's contract.",
+        .remedy = "Add the contract to the service, or use another contract in the dialog.",
+        .example_command = "where",
+        .example = R"(
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock'
+    ON CONTRACT Ordering WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::queue_disabled,
+        .id = "queue-disabled",
+        .severity = Severity::error,
+        .sentence =
+            "The queue of the target service is disabled (for the sending service, this is a warning).",
+        .remedy = "Handle any poison message, then enable the queue.",
+        .example_command = "where",
+        .example = R"(
+USE Sales;
+CREATE QUEUE StockQueue WITH STATUS = OFF;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::database_unavailable,
+        .id = "database-unavailable",
+        .severity = Severity::error,
+        .sentence = "A database on a message's path is offline, read-only or in single-user mode.",
+        .remedy = "When maintenance is complete, set the database to ONLINE, READ_WRITE and MULTI_USER.",
+        .example_command = "where",
+        .example = R"(
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+ALTER DATABASE Parts SET READ_ONLY;
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::master_key_missing,
+        .id = "master-key-missing",
+        .severity = Severity::warning,
+        .sentence = "An encrypted dialog uses a database that has no master key.",
+        .remedy = "Create a master key, or begin the dialog WITH ENCRYPTION = OFF.",
+        .example_command = "where",
+        .example = R"(
+CREATE DATABASE Sales;
+GO
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = ON;)",
+    },
+    KindEntry{
+        .kind = Kind::master_key_not_openable,
+        .id = "master-key-not-openable",
+        .severity = Severity::warning,
+        .sentence = "An encrypted dialog uses a master key that is not encrypted by the service master key, "
+                    "as after a restore on another server.",
+        .remedy = "Run OPEN MASTER KEY with the key's password, then ALTER MASTER KEY ADD ENCRYPTION BY "
+                  "SERVICE MASTER KEY.",
+        .example_command = "where",
+        .example_language = "json",
+        .example = R"(
+{"sys.databases": [{"name": "Sales", "is_broker_enabled": true, "has_master_key": true,
+                    "is_master_key_encrypted_by_server": false}],
+ "sys.services": [{"database_name": "Sales", "name": "Stock"}],
+ "sys.transmission_queue": [{"database_name": "Sales", "to_service_name": "Stock"}]})",
+    },
+    KindEntry{
+        .kind = Kind::remote_service_binding_missing,
+        .id = "remote-service-binding-missing",
+        .severity = Severity::warning,
+        .sentence =
+            "An encrypted dialog goes to another server, but the sender has no remote service binding.",
+        .remedy = "Create a remote service binding, or begin the dialog WITH ENCRYPTION = OFF.",
+        .example_command = "where",
+        .example = R"(
+CREATE DATABASE Sales;
+GO
+USE Sales;
+CREATE MASTER KEY ENCRYPTION BY PASSWORD = '<password>';
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = ON;)",
+    },
+    KindEntry{
+        .kind = Kind::cross_database_not_trusted,
+        .id = "cross-database-not-trusted",
+        .severity = Severity::warning,
+        .sentence = "A dialog between two databases has neither dialog security nor a TRUSTWORTHY sender.",
+        .remedy = "Set up dialog security, or make the sending database TRUSTWORTHY.",
+        .example_command = "where",
+        .example = R"(
+ALTER DATABASE Sales SET TRUSTWORTHY OFF;
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;)",
+    },
+    KindEntry{
+        .kind = Kind::invalid_database_owner,
+        .id = "invalid-database-owner",
+        .severity = Severity::warning,
+        .sentence = "The owner of a database is not a valid login.",
+        .remedy = "Change the owner.",
+        .example_command = "where",
+        .example_language = "json",
+        .example = R"(
+{"sys.databases": [{"name": "Sales", "is_broker_enabled": true, "has_valid_owner": false}],
+ "sys.services": [{"database_name": "Sales", "name": "Stock"}],
+ "sys.transmission_queue": [{"database_name": "Sales", "to_service_name": "Stock"}]})",
+    },
+};
 
 class DialogCheck {
 public:
@@ -44,7 +248,7 @@ public:
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops)
                 if (hop.link && hop.link->replica_on_other_port) report_replica(*hop.link);
-        // The message may never get to the database at fault.
+        // If the path is in doubt, the message may never reach the database at fault.
         if (doubt_on_path(trip_))
             for (auto& one : found_)
                 if (one.severity == Severity::error) one.severity = Severity::warning;
@@ -146,7 +350,7 @@ private:
             check_queue(sender, *conversation_.from_service, Severity::warning);
     }
 
-    // Only a warning, because the broker configuration service can create the binding on demand.
+    // This is only a warning, because the broker configuration service can create the binding on demand.
     void check_binding(Site const& sender) {
         auto const& bound = facts_of(sender).bound_services;
         if (!conversation_.dialog.is_encrypted.value_or(false) || !bound || has_binding()) return;
@@ -305,6 +509,8 @@ private:
 };
 
 }  // namespace
+
+Topic dialog_topic() { return {"Dialogs, queues and security", dialog_kinds}; }
 
 std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& conversation,
                                      RoundTrip const& trip) {

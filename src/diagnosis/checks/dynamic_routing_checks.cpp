@@ -1,41 +1,60 @@
 // What a route to the dynamic routing service hides.
+#include <array>
 #include <fmt/format.h>
 #include <unordered_set>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/topics.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
-bool reaches_local_services(RouteSet const& last_resort) {
-    // Without last-resort route it is MATCH-6 that does, for conversations that give an identifier.
-    return last_resort.empty() || !last_resort.local().empty();
-}
+constexpr std::array dynamic_routing_kinds = {
+    KindEntry{
+        .kind = Kind::hidden_by_dynamic_routing,
+        .id = "hidden-by-dynamic-routing",
+        .severity = Severity::warning,
+        .sentence = "A route to the dynamic routing service shadows the catch-all routes.",
+        .remedy = "Create a LOCAL route for each local service.",
+        .rules = {"MATCH-4", "MATCH-5", "dynamic-routing-order", "pending-route-request"},
+        .cause = Kind::hidden_by_dynamic_routing,
+        .example = R"(
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE Ask WITH SERVICE_NAME = 'SQL/ServiceBroker/BrokerConfiguration',
+    ADDRESS = 'TCP://parts:4022';)",
+    },
+};
 
-// The services of the instance that no route of the table names.
-std::vector<std::string_view> services_without_route(Table const& table) {
+// The services of the instance whose messages stop at MATCH-4, and would otherwise take a LOCAL route.
+std::vector<std::string_view> waiting_services(Table const& table, UtcTime now) {
+    Router const router(table.instance(), table.database, table.live, now);
+    auto const waits = [&](ServiceName const& service) {
+        // With an identifier, a conversation reaches the service even without a catch-all route (MATCH-6).
+        return router.route(service).matched_by == Rule::match_4 &&
+               table.router.route_with_foreign_identifier(service).choice.rule == Rule::choose_2;
+    };
     std::vector<std::string_view> result;
     std::unordered_set<std::string_view> seen;
     for (auto const& database : table.instance().databases()) {
         if (database.broker == Broker::disabled) continue;
         for (auto const& service : database.services)
-            if (table.live.named(service.text()).empty() && seen.insert(service.text()).second)
-                result.emplace_back(service.text());
+            if (seen.insert(service.text()).second && waits(service)) result.emplace_back(service.text());
     }
     return result;
 }
 
 }  // namespace
 
+Topic dynamic_routing_topic() { return {"Dynamic routing", dynamic_routing_kinds}; }
+
 // MATCH-4 stands before MATCH-5 and MATCH-6: while no request for the target service is pending, they are not
 // reached.
-void check_dynamic_routing(Table const& table, Findings& findings) {
+void check_dynamic_routing(Table const& table, UtcTime now, Findings& findings) {
     auto const asking = table.live.named(dynamic_routing_service).all();
     if (asking.empty()) return;
 
     auto const last_resort = table.last_resort();
-    auto const services =
-        reaches_local_services(last_resort) ? services_without_route(table) : std::vector<std::string_view>();
+    auto const services = waiting_services(table, now);
     if (last_resort.empty() && services.empty()) return;
 
     auto const hidden = pointers(last_resort.all());

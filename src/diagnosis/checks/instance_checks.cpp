@@ -1,5 +1,6 @@
 // Brokers, services and forwarding of one instance.
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <unordered_set>
 
@@ -8,9 +9,92 @@
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/topics.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array instance_kinds = {
+    KindEntry{
+        .kind = Kind::service_in_several_databases,
+        .id = "service-in-several-databases",
+        .severity = Severity::note,
+        .sentence = "Several databases have a service with the same name, and any of them can get a message.",
+        .remedy = "Specify the broker identifier in BEGIN DIALOG or in the route.",
+        .rules = {"LOCATE-2", "LOCATE-3"},
+        .example = R"(
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+USE PartsTest;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);)",
+    },
+    KindEntry{
+        .kind = Kind::disabled_broker,
+        .id = "disabled-broker",
+        .severity = Severity::warning,
+        .sentence = "A database has services or routes of its own, but its broker is disabled.",
+        .remedy = "Enable the broker, unless the database is a restored copy.",
+        .rules = {"ENABLED-1", "ENABLED-2"},
+        .cause = Kind::broker_disabled,
+        .example = R"(
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+ALTER DATABASE Parts SET DISABLE_BROKER;)",
+    },
+    KindEntry{
+        .kind = Kind::disabled_msdb,
+        .id = "disabled-msdb",
+        .severity = Severity::error,
+        .sentence = "The broker of msdb is disabled, so all incoming messages are dropped.",
+        .remedy = "Stop SQL Server Agent and enable the broker.",
+        .rules = {"ENABLED-3"},
+        .cause = Kind::broker_disabled,
+        .example = R"(
+ALTER DATABASE msdb SET DISABLE_BROKER;)",
+    },
+    KindEntry{
+        .kind = Kind::forwarding_disabled,
+        .id = "forwarding-disabled",
+        .severity = Severity::warning,
+        .sentence = "A route in msdb leads to another server, but message forwarding is disabled.",
+        .remedy = "Enable MESSAGE_FORWARDING if messages should pass through this server.",
+        .rules = {"FORWARD-1", "forwarding-inactive"},
+        .cause = Kind::forwarding_disabled,
+        .example = R"(
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
+    FOR SERVICE_BROKER (MESSAGE_FORWARDING = DISABLED);
+USE msdb;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::open_relay,
+        .id = "open-relay",
+        .severity = Severity::warning,
+        .sentence = "The server forwards incoming messages for any service that it does not have.",
+        .remedy = "Replace the catch-all route with one route for each forwarded service.",
+        .rules = {"MATCH-5", "FORWARD-2"},
+        .example = R"(
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
+    FOR SERVICE_BROKER (MESSAGE_FORWARDING = ENABLED);
+USE msdb;
+CREATE ROUTE Anywhere WITH ADDRESS = 'TRANSPORT';)",
+    },
+    KindEntry{
+        .kind = Kind::forwarding_to_itself,
+        .id = "forwarding-to-itself",
+        .severity = Severity::error,
+        .sentence = "A route in msdb forwards messages back to this server.",
+        .remedy = "Use LOCAL or the address of the intended server.",
+        .rules = {"FORWARD-2", "LOOP-1", "LOOP-2"},
+        .cause = Kind::forwarding_loop,
+        .depends_on = Unknown::port,
+        .example = R"(
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
+    FOR SERVICE_BROKER (MESSAGE_FORWARDING = ENABLED);
+USE msdb;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://localhost:4022';)",
+    },
+};
 
 // A database that sends or offers something, as far as can be seen.
 bool is_in_use(Database const& database) {
@@ -82,6 +166,10 @@ void check_services(Server const& instance, Findings& findings) {
     }
 }
 
+std::string_view service_name_or_empty(Route const& route) {
+    return route.remote_service_name ? route.remote_service_name->text() : std::string_view();
+}
+
 // The messages of msdb itself, such as those of event notifications ON SERVER, need no forwarding.
 std::unordered_set<std::string_view> targets_of_msdb(Estate const& estate, Table const& msdb) {
     std::unordered_set<std::string_view> targets;  // the empty name stands for the catch-all routes
@@ -89,8 +177,8 @@ std::unordered_set<std::string_view> targets_of_msdb(Estate const& estate, Table
     if (!is_one_of(id, estate.index().forwarders)) return targets;
     for (auto const& one : estate.index().conversations) {
         if (one.server != id || one.message.origin_database != msdb.database.name) continue;
-        std::string_view const service = one.message.to_service_name.text();
-        targets.insert(msdb.live.named(service).empty() ? "" : service);
+        auto const routing = msdb.router.route(one.message.to_service_name, one.message.to_broker_instance);
+        if (!routing.matched.empty()) targets.insert(service_name_or_empty(routing.matched.front()));
     }
     return targets;
 }
@@ -99,11 +187,9 @@ std::unordered_set<std::string_view> targets_of_msdb(Estate const& estate, Table
 void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings& findings) {
     auto const targets = targets_of_msdb(estate, msdb);
     std::vector<Route const*> routes;
-    for (auto const& set : msdb.sets())
-        for (auto const& route : set.all())
-            if (is_matched(set) && !route.address.is_local() &&
-                !targets.contains(route.remote_service_name ? route.remote_service_name->text() : ""))
-                routes.push_back(&route);
+    for (auto const& matched : msdb.matched)
+        for (auto const* route : matched.routing.remote_routes())
+            if (!targets.contains(service_name_or_empty(*route))) routes.push_back(route);
     if (routes.empty()) return;
     findings.add(
         Kind::forwarding_disabled, msdb, routes,
@@ -116,7 +202,9 @@ void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings
 
 // MATCH-5 and FORWARD-2: whoever can connect to the endpoint can have anything passed on.
 void check_open_relay(Table const& msdb, Findings& findings) {
-    auto const routes = pointers(leading_elsewhere(msdb.last_resort()));
+    // The catch-all routes are the last set.
+    if (msdb.matched.empty() || msdb.matched.back().routing.matched_by != Rule::match_5) return;
+    auto const routes = msdb.matched.back().routing.remote_routes();
     if (routes.empty()) return;
     bool const to_anywhere = routes.front()->address.is_transport();
     findings.add(
@@ -137,20 +225,22 @@ bool leads_to_mirroring_partner(Server const& server, Route const& route) {
 // FORWARD-2. A message that is incoming already is forwarded to such an address like to any other (LOOP-1),
 // and comes back, until its forward count ends it (LOOP-2).
 void check_forwarding_to_itself(Table const& msdb, Findings& findings) {
-    for (auto const& set : msdb.sets()) {
-        for (auto const& route : set.all()) {
-            if (!is_matched(set) || !msdb.instance().is_own_address(route.address)) continue;
-            if (leads_to_mirroring_partner(msdb.owner, route)) continue;
+    for (auto const& matched : msdb.matched) {
+        for (auto const* route : matched.routing.remote_routes()) {
+            if (!msdb.instance().is_own_address(route->address)) continue;
+            if (leads_to_mirroring_partner(msdb.owner, *route)) continue;
             findings.add(
-                Kind::forwarding_to_itself, msdb, {&route},
+                Kind::forwarding_to_itself, msdb, {route},
                 fmt::format("Route {} forwards incoming messages to {}, which is this server, so they loop.",
-                            in_quotes(route.name), route.address.text()),
+                            in_quotes(route->name), route->address.text()),
                 "Change its address to LOCAL, or to the address of the intended server.");
         }
     }
 }
 
 }  // namespace
+
+Topic instance_topic() { return {"Databases and message forwarding", instance_kinds}; }
 
 void check_instance(Estate const& estate, ServerId id, Findings& findings) {
     check_brokers(estate, id, findings);

@@ -86,6 +86,19 @@ TEST(InstanceChecks, RoutesOfMsdbThatLeadElsewhereNeedForwarding) {
                 IsEmpty());
 }
 
+// CHOOSE-2 delivers every message that matches these routes.
+TEST(InstanceChecks, AShadowedRouteOfMsdbForwardsNothing) {
+    auto const one =
+        instance()
+            .in({database("Parts").identified_by(guid_1).offering({"Svc"}),
+                 database("msdb").routing_by({route("L").to("Svc").with(guid_1),
+                                              route("R").to("Svc").with(guid_1).at("TCP://here:1")})})
+            .own_address("TCP://here:1");
+    EXPECT_THAT(found(Kind::hidden_by_local_route, one), ElementsAre("msdb.R, msdb.L"));
+    EXPECT_THAT(found(Kind::forwarding_disabled, one), IsEmpty());
+    EXPECT_THAT(found(Kind::forwarding_to_itself, InstanceBuilder(one).forwarding()), IsEmpty());
+}
+
 // SCOPE-2: other tables have no part in it.
 TEST(InstanceChecks, RoutesOfOtherDatabasesNeedNoForwarding) {
     EXPECT_THAT(found(Kind::forwarding_disabled,

@@ -1,11 +1,41 @@
 // Routes that have expired, and those that soon will.
+#include <array>
 #include <fmt/format.h>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/topics.hpp"
 #include "routing/routes_in_scope.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array lifetime_kinds = {
+    KindEntry{
+        .kind = Kind::expired_route,
+        .id = "expired-route",
+        .severity = Severity::warning,
+        .sentence = "A route has expired and is ignored.",
+        .remedy = "Renew or replace the route if it is still needed.",
+        .rules = {"EXPIRY-1", "expiry-instant"},
+        .route_column = "lifetime",
+        .cause = Kind::route_expired,
+        .example_language = "csv",
+        .example = R"(
+database_name,name,remote_service_name,broker_instance,lifetime,address
+Sales,ToStock,Stock,NULL,2020-01-01 00:00:00,TCP://parts:4022)",
+    },
+    KindEntry{
+        .kind = Kind::route_expires_soon,
+        .id = "route-expires-soon",
+        .severity = Severity::note,
+        .sentence = "A route expires soon.",
+        .remedy = "Extend its LIFETIME if it is still needed.",
+        .rules = {"EXPIRY-1"},
+        .route_column = "lifetime",
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', LIFETIME = 3600, ADDRESS = 'TCP://parts:4022';)",
+    },
+};
 
 constexpr auto renew =
     "If the route is still needed, set a new LIFETIME with ALTER ROUTE, or re-create it without one. "
@@ -17,6 +47,8 @@ std::string what_it_is_for(Route const& route) {
 }
 
 }  // namespace
+
+Topic lifetime_topic() { return {"Route lifetimes", lifetime_kinds}; }
 
 // EXPIRY-1. A route whose lifetime has passed is as if it were not in the table.
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings) {

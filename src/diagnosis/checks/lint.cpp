@@ -25,7 +25,7 @@ std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& op
             check_definitions(table, now, findings);
             check_lifetimes(table, now, options, findings);
             check_choices(table, findings);
-            check_dynamic_routing(table, findings);
+            check_dynamic_routing(table, now, findings);
             check_local_routes(table, findings);
             check_names(table, services, findings);
             check_addresses(table, services, now, findings);
@@ -35,21 +35,8 @@ std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& op
     return std::move(findings).take();
 }
 
-// The default that a finding of a table check can depend on.
-std::optional<Unknown> unknown_behind(Kind kind) {
-    switch (kind) {
-        case Kind::local_route_for_absent_service:
-        case Kind::local_route_to_database_without_service:
-        case Kind::service_name_is_route_name: return Unknown::services;
-        case Kind::own_address:
-        case Kind::own_address_without_delivery:
-        case Kind::forwarding_to_itself: return Unknown::port;
-        default: return std::nullopt;
-    }
-}
-
 void add_assumption(Server const& server, Diagnostic& finding) {
-    auto const unknown = unknown_behind(finding.kind);
+    auto const unknown = entry(finding.kind).depends_on;
     if (auto const* assumption = unknown ? server.assumed(*unknown) : nullptr)
         finding.assumptions.push_back(assumed_on(server, *assumption));
     if (finding.kind == Kind::forwarding_disabled && !server.knows_forwarding())

@@ -1,5 +1,6 @@
 // LOCAL routes, and local services that routes keep messages from.
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <optional>
@@ -8,11 +9,101 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/topics.hpp"
 #include "model/ascii.hpp"
 #include "model/stand_in.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array local_route_kinds = {
+    KindEntry{
+        .kind = Kind::local_route_for_absent_service,
+        .id = "local-route-for-absent-service",
+        .severity = Severity::warning,
+        .sentence = "A LOCAL route names a service that no enabled database on the server has.",
+        .remedy = "Create the service, enable its broker, or correct the route.",
+        .rules = {"CHOOSE-2", "CHOOSE-5", "ENABLED-1"},
+        .cause = Kind::service_missing,
+        .depends_on = Unknown::services,
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'LOCAL';)",
+    },
+    KindEntry{
+        .kind = Kind::local_route_with_unknown_identifier,
+        .id = "local-route-with-unknown-identifier",
+        .severity = Severity::error,
+        .sentence = "A LOCAL route has a broker identifier that no enabled database on the server has.",
+        .remedy = "Use the target database's current service_broker_guid.",
+        .rules = {"LOCATE-1", "LOCATE-4"},
+        .route_column = "broker_instance",
+        .cause = Kind::route_for_another_identifier,
+        .example = R"(
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'LOCAL';)",
+    },
+    KindEntry{
+        .kind = Kind::local_route_to_database_without_service,
+        .id = "local-route-to-database-without-service",
+        .severity = Severity::warning,
+        .sentence = "A LOCAL route identifies a database that lacks the service.",
+        .remedy = "Correct BROKER_INSTANCE, or create the service there.",
+        .rules = {"LOCATE-1", "LOCATE-4", "identified-database-without-service"},
+        .cause = Kind::route_for_another_identifier,
+        .depends_on = Unknown::services,
+        .example_language = "json",
+        .example = R"(
+{"sys.databases": [{"name": "Sales", "is_broker_enabled": true,
+                    "service_broker_guid": "6f9619ff-8b86-d011-b42d-00c04fc964ff"}],
+ "sys.services": [{"database_name": "Parts", "name": "Stock"}],
+ "sys.routes": [{"database_name": "Sales", "name": "ToStock", "remote_service_name": "Stock",
+                 "broker_instance": "6f9619ff-8b86-d011-b42d-00c04fc964ff", "address": "LOCAL"}]})",
+    },
+    KindEntry{
+        .kind = Kind::identifier_hides_local_service,
+        .id = "identifier-hides-local-service",
+        .severity = Severity::warning,
+        .sentence = "Routes with broker identifiers keep dialogs without one from reaching a local service.",
+        .remedy = "Add a LOCAL route for the service if local delivery is intended.",
+        .rules = {"MATCH-3", "MATCH-5"},
+        .example = R"(
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff', ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::network_route_hides_local_service,
+        .id = "network-route-hides-local-service",
+        .severity = Severity::note,
+        .sentence = "A route sends messages away even though this server has the service.",
+        .remedy = "Add a LOCAL route for the service if local delivery is intended.",
+        .rules = {"MATCH-2", "MATCH-5"},
+        .example = R"(
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';)",
+    },
+    KindEntry{
+        .kind = Kind::auto_created_local_missing,
+        .id = "auto-created-local-missing",
+        .severity = Severity::warning,
+        .sentence = "A database has no LOCAL catch-all route, such as AutoCreatedLocal.",
+        .remedy = "Recreate AutoCreatedLocal, or create a LOCAL route for each service.",
+        .rules = {"MATCH-5", "MATCH-6", "MATCH-7"},
+        .example = R"(
+DROP ROUTE AutoCreatedLocal;)",
+    },
+    KindEntry{
+        .kind = Kind::auto_created_local_altered,
+        .id = "auto-created-local-altered",
+        .severity = Severity::warning,
+        .sentence = "AutoCreatedLocal has been changed and is no longer a LOCAL catch-all route.",
+        .remedy = "Create a new LOCAL catch-all route.",
+        .rules = {"MATCH-5"},
+        .example = R"(
+ALTER ROUTE AutoCreatedLocal WITH ADDRESS = 'TCP://parts:4022';)",
+    },
+};
 
 constexpr auto enable_or_redirect =
     "Enable Service Broker if this is the live database. If it is a copy, point the route at the live one.";
@@ -146,9 +237,10 @@ private:
     // last-resort route of MATCH-5. It does no harm where LOCAL routes lead to every database with the
     // service.
     void check_hidden_by_identifier(RoutesOfOneName const& name) {
-        if (!name.without_identifier().empty() || table_.last_resort().local().empty()) return;
+        if (name.by_identifier().empty() || table_.last_resort().local().empty()) return;
         auto const& service = *name.all().front().remote_service_name;
         if (is_built_in(service)) return;  // every database has it, and the routes are for that of another
+        if (table_.router.route(service).matched_by != Rule::match_3) return;
         auto hidden = having(table_.owner, service);
         hidden.erase(std::remove_if(hidden.begin(), hidden.end(),
                                     [&](Database const* database) { return is_reached(name, *database); }),
@@ -171,10 +263,11 @@ private:
                 return route.address.is_local() &&
                        may_identify_host(table_.owner, *route.broker_instance, *route.remote_service_name);
             });
-        auto const routes = name.with_identifier(*database.service_broker_guid);
+        auto const routing =
+            table_.router.route(*name.all().front().remote_service_name, database.service_broker_guid);
         // A database that can fail over is reached through its listener or its mirroring partners.
-        return !routes.local().empty() ||
-               (!routes.empty() && table_.owner.facts(database.name).role.has_value());
+        return routing.matched_by == Rule::match_1 &&
+               (routing.is_delivered || table_.owner.facts(database.name).role.has_value());
     }
 
     [[nodiscard]] bool leads_here(Address const& address) const {
@@ -192,10 +285,10 @@ private:
         auto const& service = *set.all().front().remote_service_name;
         if (is_built_in(service)) return;  // as above
         auto const here = having(table_.owner, service);
-        std::vector<Route const*> leading_away;
-        for (auto const& route : set.all())
-            if (!route.address.is_local() && !leads_here(route.address)) leading_away.push_back(&route);
-        if (here.empty() || leading_away.empty()) return;
+        if (here.empty()) return;
+        auto leading_away = table_.router.route(service).remote_routes();
+        std::erase_if(leading_away, [&](Route const* route) { return leads_here(route->address); });
+        if (leading_away.empty()) return;
         findings_.add(
             Kind::network_route_hides_local_service, table_, leading_away,
             fmt::format("Messages to {} leave this server by {}, although the service is also in {}.",
@@ -280,6 +373,8 @@ private:
 };
 
 }  // namespace
+
+Topic local_route_topic() { return {"Local routes and services", local_route_kinds}; }
 
 void check_local_routes(Table const& table, Findings& findings) { LocalRoutesCheck(table, findings).run(); }
 

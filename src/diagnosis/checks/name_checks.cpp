@@ -1,12 +1,42 @@
 // Service names that are probably not the ones that were meant.
+#include <array>
 #include <fmt/format.h>
 #include <utility>
 
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/checks/similar_names.hpp"
+#include "diagnosis/topics.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
+
+constexpr std::array name_kinds = {
+    KindEntry{
+        .kind = Kind::similar_service_names,
+        .id = "similar-service-names",
+        .severity = Severity::warning,
+        .sentence = "A route's service name differs from another only in case, width or surrounding spaces.",
+        .remedy = "Spell the name exactly as in CREATE SERVICE.",
+        .rules = {"NAME-1"},
+        .route_column = "remote_service_name",
+        .cause = Kind::route_for_another_service,
+        .example = R"(
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'stock', ADDRESS = 'LOCAL';)",
+    },
+    KindEntry{
+        .kind = Kind::service_name_is_route_name,
+        .id = "service-name-is-route-name",
+        .severity = Severity::warning,
+        .sentence = "A route's service name is the name of a route, and no known service has that name.",
+        .remedy = "Use the name from CREATE SERVICE.",
+        .rules = {"NAME-1", "MATCH-2"},
+        .route_column = "remote_service_name",
+        .depends_on = Unknown::services,
+        .example = R"(
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'ToStock', ADDRESS = 'TCP://parts:4022';)",
+    },
+};
 
 std::string place(KnownService const& service) {
     return fmt::format("database {} on {}", in_quotes(service.database->name),
@@ -81,6 +111,8 @@ void check_names_of_routes(Table const& table, KnownServices const& services, Fi
 }
 
 }  // namespace
+
+Topic name_topic() { return {"Service names", name_kinds}; }
 
 void check_names(Table const& table, KnownServices const& services, Findings& findings) {
     check_similar(table, services, findings);

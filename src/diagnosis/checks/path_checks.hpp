@@ -1,4 +1,4 @@
-// The findings that come from following messages: the known ones, and probes.
+// The checks that follow known conversations and probes from server to server.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,8 @@
 
 namespace ssbroute::diagnosis {
 
-/// Adds findings, and attaches fixes to those that the table checks have made.
+/// Adds one finding for each new fault. A fault that a table check has found gets its fix and its effects
+/// attached to that finding.
 Plan check_paths(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings);
 
 }  // namespace ssbroute::diagnosis

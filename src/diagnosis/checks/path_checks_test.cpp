@@ -53,8 +53,10 @@ TEST(BetweenInstances, WithoutRouteInTheTargetsDatabaseThereIsNoWayBack) {
 }
 
 TEST(BetweenInstances, ARouteBackToAnotherServiceIsNoWayBack) {
-    EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("orders", at_a)})}),
-                ElementsAre("Sales.ToStock"));
+    auto const misspelled = findings_of({initiator({to("Stock", at_b)}), target({to("orders", at_a)})});
+    ASSERT_FALSE(misspelled.empty());
+    EXPECT_EQ(misspelled[0].kind, Kind::similar_service_names);
+    EXPECT_THAT(misspelled[0].notes, ElementsAre(AllOf(HasSubstr("ToStock"), HasSubstr("no-way-back"))));
     EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("Orders", at_b)})}),
                 ElementsAre("Sales.ToStock"));
 }
@@ -116,10 +118,36 @@ TEST(BetweenInstances, AForwarderThatDoesNotForwardIsTold) {
     auto const routes = std::vector<Route>{to("Stock", at_b), to("Orders", at_a)};
     auto const off = instance("C").in({database("msdb").routing_by(routes)}).own_address(at_c);
     Instances const broken = {there, target({to("Orders", at_c)}), off};
-    EXPECT_THAT(found(Kind::no_delivery_elsewhere, broken), ElementsAre("Sales.ToStock", "Parts.ToOrders"));
-    EXPECT_THAT(said(Kind::no_delivery_elsewhere, broken), HasSubstr("On C: Route ToStock in msdb"));
+    auto const findings = findings_of(broken);
+    ASSERT_THAT(found(Kind::forwarding_disabled, broken), ElementsAre("msdb.ToOrders, msdb.ToStock"));
+    EXPECT_THAT(found(Kind::no_delivery_elsewhere, broken), IsEmpty());
+    EXPECT_THAT(findings.back().notes,
+                ElementsAre(HasSubstr("route ToStock in database Sales on A are not delivered"),
+                            HasSubstr("route ToOrders in database Parts on B are not delivered")));
+    EXPECT_THAT(found(Kind::no_delivery_elsewhere, broken, {.ignored = {Kind::forwarding_disabled}}),
+                ElementsAre("Sales.ToStock", "Parts.ToOrders"));
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, {there, target({to("Orders", at_c)}), forwarder(routes)}),
                 IsEmpty());
+}
+
+// EXPIRY-1 removes the return route.
+TEST(BetweenInstances, OneFaultIsOneFindingWithTheSeverityOfItsWorstEffect) {
+    Instances const expired = {initiator({to("Stock", at_b)}), target({to("Orders", at_a).until(lint_time)})};
+    auto const findings = findings_of(expired);
+    ASSERT_EQ(findings.size(), 1U);
+    EXPECT_EQ(findings[0].kind, Kind::expired_route);
+    EXPECT_EQ(findings[0].severity, Severity::error);
+    EXPECT_TRUE(findings[0].fix.has_value());
+    EXPECT_THAT(findings[0].notes, ElementsAre(HasSubstr("no-way-back")));
+
+    auto const without_effect = findings_of(expired, {.ignored = {Kind::no_way_back}});
+    ASSERT_EQ(without_effect.size(), 1U);
+    EXPECT_EQ(without_effect[0].severity, Severity::warning);
+    EXPECT_THAT(without_effect[0].notes, IsEmpty());
+
+    EXPECT_THAT(found(Kind::no_way_back, expired, {.ignored = {Kind::expired_route}}),
+                ElementsAre("Sales.ToStock"));
+    EXPECT_THAT(findings_of(expired, {.ignored = {Kind::expired_route, Kind::no_way_back}}), IsEmpty());
 }
 
 // SCOPE-2, MATCH-5, CHOOSE-5.

@@ -62,7 +62,7 @@ void add_probes(Estate const& estate, Site const& table, std::set<std::string> c
 std::vector<Probe> probes_for(Estate const& estate, std::vector<Diagnostic> const& findings) {
     std::map<Site, std::set<std::string>> suspects;
     for (auto const& one : findings)
-        if (cause_behind(one.kind))
+        if (entry(one.kind).cause)
             suspects[{estate.index().servers.at(one.server), one.database}].insert(one.routes.begin(),
                                                                                    one.routes.end());
     std::vector<Probe> probes;

@@ -1,0 +1,96 @@
+#include "diagnosis/checks/router.hpp"
+
+#include <utility>
+#include <variant>
+
+#include "diagnosis/lookup.hpp"
+#include "routing/choosing_a_route.hpp"
+#include "routing/finding_matching_routes.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+// At LOCATE-4, the first alternative is to go back and choose again.
+class FirstAlternative final : public Arbiter {
+public:
+    explicit FirstAlternative(Profile const& profile) : profile_(profile) {}
+
+    std::size_t pick(Rule /*rule*/, std::size_t /*alternatives*/) override { return 0; }
+    AnswerNumber answer(Reading reading) override { return profile_.preferred(reading); }
+
+private:
+    Profile profile_;
+};
+
+class RoutingRecorder final : public Observer {
+public:
+    void passed(Step const& step) override {
+        // The steps after LOOP-1 are those of msdb's table.
+        has_looped_ = has_looped_ || step.rule == Rule::loop_1;
+        if (has_looped_) return;
+
+        if (step.rule >= Rule::match_1 && step.rule <= Rule::match_7) {
+            routing_.matched_by = step.rule;
+            if (auto const* found = std::get_if<RoutesFound>(&step.finding)) routing_.matched = found->routes;
+        }
+        if (auto const* chosen = std::get_if<RouteChosen>(&step.finding)) {
+            auto& choice = routing_.choice.rule == Rule::choose_5 ? routing_.choice : routing_.fallback;
+            choice.rule = step.rule;
+            if (routing_.matched_by != Rule::match_6) choice.candidates = chosen->candidates;
+        }
+        if (std::holds_alternative<DatabaseFound>(step.finding)) routing_.is_delivered = true;
+        if (step.rule == Rule::transport_2) routing_.lacks_address = true;
+    }
+
+    [[nodiscard]] Routing const& routing() const { return routing_; }
+
+private:
+    Routing routing_;
+    bool has_looped_ = false;
+};
+
+}  // namespace
+
+Choice const& Routing::remote_choice() const {
+    bool const can_leave =
+        any_of(choice.candidates, [](Route const& one) { return !one.address.is_local(); });
+    return can_leave ? choice : fallback;
+}
+
+std::vector<Route const*> Routing::remote_routes() const {
+    std::vector<Route const*> routes;
+    for (auto const& route : remote_choice().candidates)
+        if (!route.address.is_local()) routes.push_back(&route);
+    return routes;
+}
+
+Router::Router(Instance const& instance, Database const& database, RoutingTable routes, UtcTime now,
+               Profile const& profile)
+    : instance_(instance),
+      origin_(&database == &instance.msdb() ? nullptr : &database),
+      now_(now),
+      profile_(profile),
+      routes_(std::move(routes), Expiry{now}) {}
+
+Routing Router::route(ServiceName const& service, std::optional<BrokerIdentifier> const& identifier) const {
+    Message message{.to_service_name = service, .to_broker_instance = identifier};
+    if (origin_ != nullptr) message.origin_database = origin_->name;
+    // This cannot fail: the origin is a database of the instance, and the time is given.
+    auto const scenario = Scenario::create(instance_, std::move(message), now_);
+    auto const direction = origin_ != nullptr ? routing::Direction::outgoing : routing::Direction::incoming;
+    cache_.as_if_local.reset();  // it was for the previous message's service
+
+    FirstAlternative arbiter(profile_);
+    RoutingRecorder recorder;
+    routing::Decision const decision{*scenario, direction, arbiter, recorder, cache_};
+    auto const matching = routing::find_matching_routes(decision, routes_);
+    if (auto const* matched = std::get_if<RouteSet>(&matching))
+        routing::choose_and_follow(decision, *matched);
+    return recorder.routing();
+}
+
+Routing Router::route_with_foreign_identifier(ServiceName const& service) const {
+    return route(service, BrokerIdentifier("(a database on another server)"));
+}
+
+}  // namespace ssbroute::diagnosis
