@@ -128,6 +128,7 @@ TEST(Doubt, ReadsEveryKnownPieceOfDynamicSql) {
         {"???", "EXEC ('DROP ' + @x)"},
         {"?++", "EXEC ('TRUNCATE TABLE ' + @x + '; DROP SERVICE Stock')"},
         {"?++", "EXEC ('ALTER QUEUE StockQueue WITH STATUS = ' + @x)"},
+        {"+?+", "USE msdb EXEC ('CREATE SERVICE ' + @x + ' ON QUEUE Q')"},
         {"???", "USE msdb EXEC ('ALTER QUEUE ' + @x + ' WITH STATUS = OFF')"},
         {"+?+", "EXEC ('ALTER DATABASE Books SET ' + @x)"},
         {"+?+", "EXEC ('USE ' + QUOTENAME(@x) + '; DROP SERVICE Ledger')"},

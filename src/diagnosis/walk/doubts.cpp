@@ -66,9 +66,12 @@ private:
         bool const is_own = !walk_.is_incoming(hop_) && hop_.database == walk_.message.origin_database;
         if (is_delivered && (identifier || is_own)) return of_service_in(hop_.database, true);
         for (auto const& [database, facts] : server_.background.facts.databases) {
-            // An unrelated database with unknown contents is no reason to doubt where a given service is.
-            bool const is_likely =
-                database == walk_.message.origin_database || estate_.sites_with(service_).empty();
+            // An unrelated database with unknown contents, such as a restored one, is no reason to doubt
+            // where a given service is. CREATE SERVICE with an unknown name is.
+            bool const has_unknown_contents =
+                facts.broker.doubt() != nullptr && facts.doubted_routes.contains(any_name);
+            bool const is_likely = !has_unknown_contents || database == walk_.message.origin_database ||
+                                   estate_.sites_with(service_).empty();
             if (auto const* doubt = of_service_in(database, is_likely)) return doubt;
         }
         return nullptr;
