@@ -151,8 +151,7 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
                       : read_script_file({file, std::move(std::get<ScriptText>(input.content).text)}, server,
                                          variables);
     if (project != nullptr || !current().folder.empty()) excuse_unrelated_files(script);
-    if (instance.empty() && !current().folder.empty())
-        folder_scripts_.push_back({file, std::move(script.definitions)});
+    if (!script.definitions.empty()) folder_scripts_.push_back({file, std::move(script.definitions)});
     return add_script(std::move(script), server);
 }
 
@@ -166,7 +165,8 @@ ScriptResult Importer::read_script_file(Source const& script, std::string const&
         auto const database = scoped_database(options_, connected, script.name);
         return database ? database : options_.database;
     };
-    ScriptStart const start{server, database_on(server), options_.now, files_.as_sqlcmd(), database_on};
+    ScriptStart start{server, database_on(server), options_.now, files_.as_sqlcmd(), database_on};
+    start.lists_definitions = current().is_by_default && !current().folder.empty();
     if (!scoped) return run_script(script, start, servers_, variables);
     // $(DatabaseName) follows the script's database, and later scripts get the earlier value back.
     auto earlier = variables.extract("DatabaseName");

@@ -39,6 +39,8 @@ struct ScriptStart {
     ReadIncluded read_included;
     /// If set, replaces `database` after `:connect`.
     std::function<std::optional<std::string>(std::string const& server)> database_on = {};
+    /// Whether to fill in ScriptResult::definitions.
+    bool lists_definitions = false;
 };
 
 /// A statement that creates a database, a service or a route, and is known to run.

@@ -109,7 +109,7 @@ Session::Result Session::apply(Statement const& statement) {
     bool const is_unnamed_duplicate = any_change([&](Change const& one) {
         return one.database == unnamed_database && one.action == Action::adds && catalog.conflicts_with(one);
     });
-    if (auto options = defined_options(statement))
+    if (auto options = start_.lists_definitions ? defined_options(statement) : std::nullopt)
         definitions_.push_back({catalog.name(), changes.front(), statement.place, std::move(*options),
                                 catalog.conflicts_with(changes.front())});
     result.complaints = execute(statement, catalog, scope().database, start_.now);
