@@ -25,12 +25,6 @@ Batch::Position behind(Batch::Position position, std::string_view text) {
     return position;
 }
 
-Batch Batch::of_file(std::string file, std::string_view text) {
-    Batch batch;
-    batch.append(text, {batch.add_file(std::move(file))}, Piece::as_in_the_file);
-    return batch;
-}
-
 Batch Batch::of_string(std::string_view text, Place const& place) {
     Batch batch;
     batch.append(text, {batch.add_file(place.file), place.line, place.column}, Piece::in_its_place);

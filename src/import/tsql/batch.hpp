@@ -30,8 +30,6 @@ public:
     /// Whether a piece of text stands in its file as it is, or replaces what stands there.
     enum class Piece : std::uint8_t { as_in_the_file, in_its_place };
 
-    /// The whole text of a file.
-    static Batch of_file(std::string file, std::string_view text);
     /// A text all of which comes from one place: a string that is executed.
     static Batch of_string(std::string_view text, Place const& place);
 

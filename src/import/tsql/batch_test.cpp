@@ -3,13 +3,15 @@
 #include <gtest/gtest.h>
 #include <string>
 
+#include "import/tsql/test_batch.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
 std::size_t offset_of(Batch const& batch, std::string_view text) { return batch.text().find(text); }
 
 TEST(Batch, CountsLinesAndCharacters) {
-    auto const batch = Batch::of_file("a.sql", "one\n tw\u00F6 \U0001F600 x\r\nend");
+    auto const batch = test_batch("one\n tw\u00F6 \U0001F600 x\r\nend");
     EXPECT_EQ(batch.place_of(0), (Place{"a.sql", 1, 1}));
     EXPECT_EQ(batch.place_of(offset_of(batch, "tw")), (Place{"a.sql", 2, 2}));
     EXPECT_EQ(batch.place_of(offset_of(batch, "x")), (Place{"a.sql", 2, 8}));
@@ -19,7 +21,7 @@ TEST(Batch, CountsLinesAndCharacters) {
 
 TEST(Batch, CountsThroughLongLines) {
     std::string const text = std::string(1000, 'a') + "\u00E9" + std::string(1000, 'b') + "\nx";
-    auto const batch = Batch::of_file("a.sql", text);
+    auto const batch = test_batch(text);
     EXPECT_EQ(batch.place_of(999), (Place{"a.sql", 1, 1000}));
     EXPECT_EQ(batch.place_of(offset_of(batch, "b")), (Place{"a.sql", 1, 1002}));
     EXPECT_EQ(batch.place_of(offset_of(batch, "x")), (Place{"a.sql", 2, 1}));
@@ -50,7 +52,7 @@ TEST(Batch, KnowsWhereEachPieceComesFrom) {
 
 TEST(Batch, WithoutTextHasAPlace) {
     EXPECT_EQ(Batch().place_of(0), Place{});
-    EXPECT_EQ(Batch::of_file("a.sql", "").place_of(0), (Place{"a.sql", 1, 1}));
+    EXPECT_EQ(test_batch("").place_of(0), (Place{"a.sql", 1, 1}));
 }
 
 TEST(Batch, RemembersWhatWasRefused) {

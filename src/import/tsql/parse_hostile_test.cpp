@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "import/tsql/parse.hpp"
+#include "import/tsql/test_batch.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -19,7 +20,7 @@ using testing::Field;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-Parsed parsed(std::string_view text) { return parse(Batch::of_file("a.sql", text)); }
+Parsed parsed(std::string_view text) { return parse(test_batch(text)); }
 
 auto told(std::string const& message, std::size_t line, std::size_t column) {
     return AllOf(Field(&Reported::message, HasSubstr(message)),
@@ -58,7 +59,7 @@ TEST(HostileBatch, IsRefusedAtTheLimitOfElements) {
     for (auto const& text :
          {"EXEC p " + repeated("1, ", 100) + "1", "SET @a = " + repeated("1 + ", 100) + "1",
           repeated("COMMIT ", 20), "CREATE ROUTE " + repeated(",", 300)}) {
-        auto const batch = Batch::of_file("a.sql", text);
+        auto const batch = test_batch(text);
         EXPECT_THAT(parse(batch, 100).statements, IsEmpty()) << text;
         EXPECT_GT(parse(batch, 100).elements, 100U) << text;
         EXPECT_FALSE(parse(batch, 1000).statements.empty()) << text;

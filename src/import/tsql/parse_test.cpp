@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "import/tsql/test_batch.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
@@ -18,7 +20,7 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
 
-Parsed parse_text(std::string_view text) { return parse(Batch::of_file("a.sql", text)); }
+Parsed parse_text(std::string_view text) { return parse(test_batch(text)); }
 
 std::vector<Statement> statements_of(std::string_view text) {
     auto result = parse_text(text);
