@@ -153,10 +153,12 @@ private:
         if (copies_.part != Part::message) return;
 
         // An attempt that could have moved the copy on does not postpone the deadline.
-        auto const since = is_open && copies_.retry ? copies_.retry->since : step_.at;
+        bool const keeps_deadline = is_open && copies_.retry;
+        auto const since = keeps_deadline ? copies_.retry->since : step_.at;
+        bool const follows_delay = keeps_deadline ? copies_.retry->follows_delay : is_delay();
         auto const failure = move_.partner ? Retry::After::mirror_failure : Retry::After::failure;
         bool const are_all_delayed = copies_.waiting == 1 || copies_.awaited_request;
-        copies_.retry = {is_delay() ? Retry::After::delay : failure, since};
+        copies_.retry = {is_delay() ? Retry::After::delay : failure, since, follows_delay};
         copies_.awaited_request.reset();
         if (!is_delay()) {
             ++copies_.attempts;

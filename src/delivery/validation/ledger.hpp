@@ -11,6 +11,7 @@
 
 #include "delivery/rules/acknowledgement.hpp"
 #include "delivery/rules/forwarding_count.hpp"
+#include "delivery/simulation/observation.hpp"
 #include "delivery/validation/chronology.hpp"
 #include "delivery/validation/decisions.hpp"
 #include "delivery/validation/partner_log.hpp"
@@ -35,6 +36,8 @@ struct Retry {
     After after;
     /// The last attempt that could fail.
     UtcTime since;
+    /// That attempt was delayed, so the matching timeout applies even after a later query.
+    bool follows_delay = false;
 };
 
 /// All copies of a message, its acknowledgement or its error in one place. A step does not identify the copy

@@ -277,9 +277,10 @@ private:
     UtcTime first_deadline(Question const& question, Narrow const& narrow) {
         auto const& parameters = ledger_.parameters();
         auto const since = copies_.retry->since;
-        auto const wait = copies_.is_delayed() || parameters.resend_after.empty()
-                              ? parameters.match_again_after
-                              : parameters.wait_after(std::max<std::size_t>(copies_.attempts, 1) - 1);
+        auto wait = copies_.is_delayed() || parameters.resend_after.empty()
+                        ? parameters.match_again_after
+                        : parameters.wait_after(std::max<std::size_t>(copies_.attempts, 1) - 1);
+        if (copies_.retry->follows_delay) wait = std::max(wait, parameters.match_again_after);
         auto const after_due = since.after_seconds(wait + grace);
         auto const& periods = ledger_.decisions.open_periods(question);
         auto next = std::partition_point(periods.begin(), periods.end(),
@@ -316,10 +317,13 @@ std::optional<Violation> settle(Ledger& ledger, MessageRecord& message, Copies& 
     return Settlement(ledger, message, copies, now).settle();
 }
 
-void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, UtcTime now) {
+void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
+                    UtcTime now) {
     if (copies.part != Part::message) return;
     auto const at = copies.fresh.empty() ? now : std::min(now, copies.fresh.begin()->first);
-    auto const moves = optional_moves(ledger, message, copies, at, is_receipt);
+    auto const moves = optional_moves(ledger, message, copies, at, [&](Move const& one) {
+        return is_receipt(one) && ledger.may_be_at(one.database.database, instance, now);
+    });
     if (!moves.empty()) record_step(ledger, message, moves, moves.front().step, Logged::no);
 }
 

@@ -15,8 +15,10 @@ namespace ssbroute::delivery::validation {
 std::optional<Violation> settle(Ledger& ledger, MessageRecord& message, Copies& copies,
                                 std::optional<UtcTime> now);
 
-/// Records an arrival in a database that the history left out, because a later step depends on it.
-void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, UtcTime now);
+/// Records an arrival that the history omitted, because a later step at `instance` depends on it. The
+/// database must be at that instance, but a mirrored one may have received the message at its other partner.
+void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
+                    UtcTime now);
 
 /// At the end of the history: a held message that was never delivered, or an expiry that was never logged.
 std::optional<Violation> missing_release(Ledger& ledger, MessageRecord const& message);

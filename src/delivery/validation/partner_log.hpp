@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "delivery/rules/rule_over_time.hpp"
+#include "delivery/simulation/observation.hpp"
 #include "delivery/validation/chronology.hpp"
 #include "delivery/validation/decisions.hpp"
 

@@ -67,7 +67,7 @@ public:
         if (take_move() || needs_no_copy()) return std::nullopt;
         if (step_.part == Part::acknowledgement) {
             for (auto& copies : message_.copies)
-                if (is_here(copies)) assume_arrival(ledger_, message_, copies, step_.at);
+                assume_arrival(ledger_, message_, copies, instance_, step_.at);
             record_acknowledge_events(ledger_, message_, time_.latest(step_.at));
             if (take_move()) return std::nullopt;
         }
@@ -315,8 +315,8 @@ private:
             for (auto next = ledger_.messages.lower_bound({event, 1});
                  next != ledger_.messages.end() && next->first.event == event; ++next)
                 for (auto& copies : next->second.copies)
-                    if (copies.at == instance && next->second.receipts.empty())
-                        assume_arrival(ledger_, next->second, copies, chronology.latest(at));
+                    if (next->second.receipts.empty())
+                        assume_arrival(ledger_, next->second, copies, instance, chronology.latest(at));
     }
 
     // A target whose side has ended may log an error for a `send` event.

@@ -219,6 +219,30 @@ TEST_F(ValidatorTest, AcknowledgesAReplyToEitherIdentifierOfARestoredTarget) {
     EXPECT_EQ(acknowledged_to("hub"), "4 MATCH-1");
 }
 
+TEST_F(ValidatorTest, LetsTheOtherPrincipalAcknowledgeAnUnloggedDuplicate) {
+    set_up({route_to("store")}, {send(0, "m"), end(10)});
+    parts.parameters = {};
+    parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
+    History const history =
+        joined({direct(0),
+                {answer(0, "spare", Kind::send, "shop"), step(0, "shop", "m", Kind::send, "store"),
+                 answer(0, "shop", Kind::pin, guid_1), answer(0, "spare", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(history), "permitted");
+    EXPECT_EQ(verdict(joined({history, {answer(0, "spare", Kind::send, "shop")}})), "6 ACK-1");
+}
+
+TEST_F(ValidatorTest, AQueryDoesNotShortenTheDeadlineOfADelay) {
+    set_up({}, {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, mirrored_route()}), end(160)});
+    parts.parameters.resend_after = {4};
+    auto const retried_at = [&](Seconds when) {
+        return verdict(
+            joined({{step(0, "shop", "m", Kind::delay), step(when, "shop", "m", Kind::claims, "store")},
+                    direct(when)}));
+    };
+    EXPECT_EQ(retried_at(150), "permitted");
+    EXPECT_EQ(retried_at(151), "1 DELAY-1");
+}
+
 TEST_F(ValidatorTest, AcceptsARetryThatQueriesBothPartners) {
     set_up({mirrored_route()}, {send(0, "m"), down(10, at_store), send(20, "n"), up(30, at_store), end(300)});
     auto const query = [](Seconds when, Kind kind, std::string name) {
