@@ -20,7 +20,7 @@ def corpus_lines(golden: pathlib.Path) -> list[str]:
     return lines
 
 
-def rule_locations(sources: pathlib.Path) -> dict[str, list[str]]:
+def places_of_rules(sources: pathlib.Path) -> dict[str, list[str]]:
     locations: dict[str, list[str]] = {}
     for path in sorted(path for path in sources.rglob("*") if path.suffix in (".cpp", ".hpp")):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
@@ -32,7 +32,7 @@ def rule_locations(sources: pathlib.Path) -> dict[str, list[str]]:
 def main() -> None:
     golden, sources, corpus, code, depfile = map(pathlib.Path, sys.argv[1:])
     corpus.write_text("\n".join(corpus_lines(golden)) + "\n", encoding="utf-8")
-    code.write_text(json.dumps(rule_locations(sources)), encoding="utf-8")
+    code.write_text(json.dumps(places_of_rules(sources)), encoding="utf-8")
     # Directories are dependencies too, so that a new file triggers a rebuild.
     read = [golden, *golden.rglob("*"), sources, *sources.rglob("*")]
     depfile.write_text(f"{corpus}: {' '.join(map(str, read))}\n", encoding="utf-8")
