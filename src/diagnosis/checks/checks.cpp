@@ -92,11 +92,12 @@ std::vector<MatchedSet> matched_sets(Table const& table) {
 
 }  // namespace
 
-Table::Table(Server const& of, Database const& whose, UtcTime now)
+Table::Table(Estate const& estate, Server const& of, Database const& whose)
     : owner(of),
       database(whose),
-      live(without_expired(whose.routes, now)),
-      router(of.instance, whose, live, now, dynamic_routing_last()) {
+      identifiers(estate.identifiers()),
+      live(without_expired(whose.routes, estate.now())),
+      router(of.instance, whose, live, estate.now(), dynamic_routing_last()) {
     auto const as_given = database.routes.as_given();
     given = kept_order(as_given);
     routes = in_order(as_given, given);

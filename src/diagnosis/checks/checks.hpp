@@ -38,6 +38,7 @@ struct MatchedSet {
 struct Table {
     Server const& owner;
     Database const& database;
+    Identifiers const& identifiers;
     /// All routes, those without service name first.
     std::vector<Route const*> routes;
     /// The places of these in the order in which they were given.
@@ -53,7 +54,7 @@ struct Table {
     /// Those of `sets()` that some message matches.
     std::vector<MatchedSet> matched;
 
-    Table(Server const& of, Database const& whose, UtcTime now);
+    Table(Estate const& estate, Server const& of, Database const& whose);
 
     [[nodiscard]] Instance const& instance() const { return owner.instance; }
     [[nodiscard]] bool is_msdb() const { return &database == &owner.instance.msdb(); }

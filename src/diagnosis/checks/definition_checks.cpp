@@ -6,7 +6,6 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/topics.hpp"
-#include "model/stand_in.hpp"
 #include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {
@@ -246,9 +245,6 @@ bool only_ports_are_missing(Route const& route) {
 // The route as the server would be asked for it now.
 RouteDefinition definition_at(Route const& route, UtcTime now) {
     auto definition = definition_of(route);
-    // Refusals quote the identifier.
-    if (route.broker_instance && is_stand_in(*route.broker_instance))
-        definition.broker_instance = "<service_broker_guid>";
     // What has expired was in range once.
     if (route.lifetime && *route.lifetime > now)
         definition.lifetime = std::max<std::int64_t>(1, route.lifetime->unix_seconds() - now.unix_seconds());
@@ -268,7 +264,11 @@ std::string_view column_breaking(DefinitionRule rule, Route const& route) {
 
 // DEFINE-1 to DEFINE-10, by the rules themselves.
 void check_refusals(Table const& table, Route const& route, UtcTime now, Findings& findings) {
-    for (auto const& refusal : refusals(definition_at(route, now))) {
+    auto definition = definition_at(route, now);
+    // Refusals quote the identifier.
+    if (route.broker_instance && !table.identifiers.is_given(*route.broker_instance))
+        definition.broker_instance = "<service_broker_guid>";
+    for (auto const& refusal : refusals(definition)) {
         auto const& found = *std::find_if(refused.begin(), refused.end(),
                                           [&](Refused const& one) { return one.rule == refusal.rule; });
         auto kind = found.kind;

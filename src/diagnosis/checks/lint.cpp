@@ -21,7 +21,7 @@ std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& op
         if (options.progress) options.progress(id, estate.size());
         check_instance(estate, id, findings);
         for (auto const& database : estate.server(id).instance.databases()) {
-            Table const table(estate.server(id), database, now);
+            Table const table(estate, estate.server(id), database);
             check_definitions(table, now, findings);
             check_lifetimes(table, now, options, findings);
             check_choices(table, findings);

@@ -11,7 +11,6 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/topics.hpp"
 #include "model/ascii.hpp"
-#include "model/stand_in.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -220,7 +219,7 @@ private:
         if (disabled != nullptr && is_opaque(*disabled)) return;
         if (disabled == nullptr && may_identify_host(table_.owner, identifier, service))
             return unconfirmed_identifier(routes);
-        auto const shown = is_stand_in(identifier) ? "" : " " + in_quotes(identifier.text());
+        auto const shown = table_.identifiers.is_given(identifier) ? " " + in_quotes(identifier.text()) : "";
         auto const owner =
             disabled != nullptr
                 ? fmt::format("database {}, where Service Broker is disabled", in_quotes(disabled->name))
