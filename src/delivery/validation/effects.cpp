@@ -153,7 +153,7 @@ private:
         if (copies_.part != Part::message) return;
 
         // An attempt that could have moved the copy on does not postpone the deadline.
-        bool const keeps_deadline = is_open && copies_.retry;
+        bool const keeps_deadline = is_open && copies_.retry && !ends_fruitless_request(service);
         auto const since = keeps_deadline ? copies_.retry->since : step_.at;
         bool const follows_delay = keeps_deadline ? copies_.retry->follows_delay : is_delay();
         auto const failure = move_.partner ? Retry::After::mirror_failure : Retry::After::failure;
@@ -168,6 +168,15 @@ private:
         auto const* request = is_request ? &ledger_.requests.add(move_.at, service, step_.at, floor)
                                          : ledger_.requests.latest(move_.at, service);
         if (request != nullptr && are_all_delayed) copies_.awaited_request = request->serial;
+    }
+
+    // Whether this is the delay at the end of a request, which may not make a new one (fruitless-request).
+    [[nodiscard]] bool ends_fruitless_request(ServiceName const& service) const {
+        auto const* request = ledger_.requests.latest(move_.at, service);
+        if (!is_delay() || request == nullptr) return false;
+        auto const end = ledger_.requests.time_of(request->last_end);
+        return ledger_.chronology.earliest(step_.at) <= end && end <= ledger_.chronology.latest(step_.at) &&
+               ledger_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out;
     }
 
     // ---- the copy moves on

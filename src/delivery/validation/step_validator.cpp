@@ -71,6 +71,12 @@ public:
             record_acknowledge_events(ledger_, message_, time_.latest(step_.at));
             if (take_move()) return std::nullopt;
         }
+        if (step_.kind == ObservationKind::deliver && step_.part == Part::message) {
+            // The message may have been held, without a step, before its database failed over or moved here.
+            for (auto& copies : message_.copies)
+                if (!is_here(copies)) assume_arrival(ledger_, message_, copies, instance_, step_.at);
+            if (auto const held = held_here()) return release(held->first, held->second);
+        }
         return explain();
     }
 

@@ -243,6 +243,31 @@ TEST_F(ValidatorTest, AQueryDoesNotShortenTheDeadlineOfADelay) {
     EXPECT_EQ(retried_at(151), "1 DELAY-1");
 }
 
+TEST_F(ValidatorTest, ReleasesAnUnloggedHeldMessageAfterAFailover) {
+    set_up({route_to("store")}, {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
+                                 event(20, RoleChanged{at_spare, MirrorRole::principal}),
+                                 event(20, RouteAltered{{at_shop, "Shop"}, route_to("spare")}), end(30)});
+    History const before = {step(0, "shop", "m", Kind::unreachable, "store"),
+                            step(10, "shop", "n", Kind::send, "store"),
+                            step(25, "shop", "m", Kind::send, "spare")};
+    auto const first = step(25, "spare", "m", Kind::deliver, "Parts");
+    auto const second = step(25, "spare", "n", Kind::deliver, "Parts");
+    EXPECT_EQ(verdict(joined({before, {first, second}})), "permitted");
+    EXPECT_EQ(verdict(joined({before, {second, first}})), "3 ORDER-1");
+}
+
+TEST_F(ValidatorTest, RestartsTheTimeoutAtTheEndOfAFruitlessRequest) {
+    set_up({dynamic_route(), route("Any").at(address_of("store"))},
+           {send(0, "m"), event(30, RequestEnded{at_shop, ServiceName("OrderParts")}), end(200)});
+    auto const requested_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::request_route, "OrderParts"),
+                        step(30, "shop", "m", Kind::delay),
+                        step(when, "shop", "m", Kind::request_route, "OrderParts")});
+    };
+    EXPECT_EQ(requested_at(180), "permitted");
+    EXPECT_EQ(requested_at(181), "2 DYNAMIC-1");
+}
+
 TEST_F(ValidatorTest, AcceptsARetryThatQueriesBothPartners) {
     set_up({mirrored_route()}, {send(0, "m"), down(10, at_store), send(20, "n"), up(30, at_store), end(300)});
     auto const query = [](Seconds when, Kind kind, std::string name) {
