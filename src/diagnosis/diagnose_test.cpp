@@ -180,6 +180,14 @@ TEST_F(Diagnose, AWrongPortAssumesThatNoOtherInstanceUsesIt) {
     EXPECT_TRUE(answered().assumptions.empty());
 }
 
+TEST_F(Diagnose, ExportedRoutesWithoutSysDatabasesAssumeAnEnabledBroker) {
+    sales.identifier.clear();
+    facts("shop", "Sales").routes["ToStock"] = {"routes.csv", 2};
+    auto const assumptions = answered().assumptions;
+    ASSERT_EQ(assumptions.size(), 1U);
+    EXPECT_EQ(assumptions.front().id, "databases-not-given");
+}
+
 TEST_F(Diagnose, DeliveryAssumesThatAnUnreadDatabaseLacksTheService) {
     hosts["depot"].background.assumptions = {{Unknown::services, "", ""}};
     facts("depot", "Parts").services["Stock"] = {};

@@ -159,7 +159,8 @@ Route const* route_to_possible_original(Estate const& estate, Site const& site) 
     for (auto const* service : user_services(database))
         for (auto const& table : values_of(estate.index().tables, service->text())) {
             auto const is_given = [&](Address const& address) {
-                return !estate.index().hosts.resolve(table.server, address).empty();
+                return any_of(estate.index().hosts.resolve(table.server, address),
+                              [](HostMatch const& match) { return match.has_port; });
             };
             auto const routes = estate.database(table).routes.named(service->text());
             for (auto const& route : routes.with_identifier(*database.service_broker_guid).all())
@@ -182,6 +183,21 @@ std::optional<Objection> may_enable_copy(Proposal const& proposal) {
             fmt::format("Route {} sends messages for this broker identifier to {}, which was not given "
                         "and may have the original.",
                         route->name, route->address.text())};
+    return std::nullopt;
+}
+
+// Senders that were not given, or could not be read, may reach the copy as soon as the endpoint starts.
+std::optional<Objection> may_expose_copy(Proposal const& proposal) {
+    if (!std::holds_alternative<sql::StartEndpoint>(proposal.change())) return std::nullopt;
+    auto const& estate = proposal.at.estate;
+    for (auto const& database : estate.routing(proposal.site.server).databases()) {
+        if (database.broker == Broker::disabled || user_services(database).empty()) continue;
+        if (auto const* twin = twin_of(estate, {proposal.site.server, database.name}))
+            return Objection{Condition::unambiguous,
+                             fmt::format("Database {} has the broker identifier of {}, so the endpoint may "
+                                         "have been stopped to fence off a copy.",
+                                         database.name, site_name(estate, *twin))};
+    }
     return std::nullopt;
 }
 
@@ -228,6 +244,7 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    depends_on_unknown_table,
                                    releases_unknown_messages,
                                    may_enable_copy,
+                                   may_expose_copy,
                                    depends_on_unknown_sender,
                                    breaks_after_failover,
                                    depends_on_other_instance,

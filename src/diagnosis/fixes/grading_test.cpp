@@ -214,6 +214,33 @@ TEST_F(Grading, MessagesThatArriveGetNoPathWithAnUnknownEnd) {
     EXPECT_THAT(objection(), HasSubstr("affects other messages"));
 }
 
+// On west, messages without an identifier match the route in msdb (MATCH-3), and forwarding is off.
+TEST_F(Grading, DialogsThatMayArriveThroughAnotherInstanceAreProtected) {
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    hosts["west"].databases["msdb"].routes = {route_via("Stock", "absent").with(guid_4)};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://depot:4022"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://depot:4022"),
+                    route("ToOther").to("Stock").with(guid_4).at("TCP://depot:4023")};
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
+TEST_F(Grading, AnEndpointThatMayFenceOffACopyIsNotStarted) {
+    hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}};
+    stop_endpoint("depot");
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["live"].databases["Ledger"] = {guid_3, {"Invoices"}, {}, false};
+    EXPECT_THAT(objection(), HasSubstr("to fence off a copy"));
+}
+
+TEST_F(Grading, TheOriginalMayBeOnAnotherInstanceOfAGivenComputer) {
+    sales.is_enabled = false;
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["office"].databases["Billing"] = {
+        guid_3, {}, {route("Old").to("Orders").with(guid_1).at("TCP://depot:4023")}};
+    EXPECT_THAT(objection(), HasSubstr("may have the original"));
+}
+
 TEST_F(Grading, ARetiredTargetIsNotEnabled) {
     hosts["successor"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     parts.is_enabled = false;

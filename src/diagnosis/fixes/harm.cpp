@@ -10,6 +10,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/round_trip.hpp"
+#include "diagnosis/walk/unseen.hpp"
 #include "model/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
@@ -38,6 +39,13 @@ bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
 bool may_arrive(Estate const& estate, Walk const& walk) {
     return !any_of(walk.hops,
                    [&](Hop const& hop) { return hop.is_blocked() && !may_be_delivered(estate, walk, hop); });
+}
+
+// The message is delivered on some paths, and the others may lead to an instance that was not given.
+bool may_arrive_on_every_path(Walk const& walk) {
+    return !Arrivals(walk).sites.empty() && !any_of(walk.hops, [](Hop const& hop) {
+        return hop.is_blocked() && !may_reach_other_instance(hop);
+    });
 }
 
 // Whether the second walk has a path whose end cannot be determined, and the first does not have that path.
@@ -122,7 +130,9 @@ private:
                 auto const is = walk_from(after_, table.server, {message});
                 Conversation const probe{table.server, message};
                 if (diverts(was, is, after_)) return Harm{describe(probe)};
-                if (arrives(was) && is.is_blocked()) return Harm{describe(probe), probe};
+                if ((arrives(was) && is.is_blocked()) ||
+                    (may_arrive_on_every_path(was) && !may_arrive_on_every_path(is)))
+                    return Harm{describe(probe), probe};
                 if (may_arrive(before_, was) && Arrivals(is).sites != Arrivals(was).sites)
                     gains_destination = true;
             }

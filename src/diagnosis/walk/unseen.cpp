@@ -16,7 +16,9 @@ namespace {
 bool lacks_database_row(Server const& server, std::string_view database) {
     auto const& facts = server.facts(database);
     return !facts.broker && facts.broker.doubt() == nullptr && !server.knows_identifier(database) &&
-           server.assumed(Unknown::routes, "msdb") == nullptr && !server.facts("msdb").routes.empty();
+           server.assumed(Unknown::routes, "msdb") == nullptr &&
+           any_of(server.background.facts.databases,
+                  [](auto const& one) { return !one.second.routes.empty(); });
 }
 
 // LOCATE-3 picks any database that has the service, including one whose services were not exported.
