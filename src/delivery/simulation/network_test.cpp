@@ -358,6 +358,17 @@ TEST(NetworkTest, OnlyWhatIsNotOverExpires) {
     EXPECT_THAT(expired, ElementsAre("n"));
 }
 
+TEST(NetworkTest, AForwarderDiscardsAnAcknowledgementAfterTheLifetime) {
+    auto parts = conversation_by({to_order_parts("one")});
+    parts.instances[places::one] =
+        instance("one", {test::target(parts_of_one).routing_by({back_to("middle")})});
+    parts.instances.push_back(forwarder("middle", {back_to("here")}));
+    parts.parameters.acknowledgements = Acknowledgements::by_event;
+    parts.conversations.front().lifetime = 30;
+    auto const done = run(std::move(parts), {sends(0, "m"), {at(40), Acknowledge{"m"}}});
+    EXPECT_THAT(texts(done.history), Contains("40 middle m discard lifetime"));
+}
+
 // ---- nothing is kept that nobody has to do with
 
 TEST(NetworkTest, AnAcknowledgedMessageIsForgottenAtOnce) {

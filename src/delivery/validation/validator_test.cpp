@@ -15,6 +15,7 @@ namespace {
 using namespace ssbroute::delivery;
 using namespace ssbroute::test;
 using Kind = ObservationKind;
+using testing::StartsWith;
 
 constexpr InstanceNumber at_shop = 0;
 constexpr InstanceNumber at_store = 1;
@@ -31,6 +32,9 @@ Event up(Seconds when, InstanceNumber instance) { return event(when, InstanceRea
 Event restore(Seconds when) {
     return event(when, IdentifierChanged{{at_store, "Parts"}, BrokerIdentifier(guid_2)});
 }
+Event request_ended(Seconds when, InstanceNumber instance = at_shop) {
+    return event(when, RequestEnded{instance, ServiceName("OrderParts")});
+}
 Event end(Seconds when) { return event(when, Advance{}); }
 
 Observation step(Seconds when, std::string instance, std::string message, Kind kind,
@@ -39,13 +43,17 @@ Observation step(Seconds when, std::string instance, std::string message, Kind k
     return {start.after_seconds(when), std::move(instance), std::move(message), Part::message, kind,
             std::move(object)};
 }
-Observation answer(Seconds when, std::string instance, Kind kind, std::string object = {}) {
-    auto result = step(when, std::move(instance), "m", kind, std::move(object));
+Observation answer(Seconds when, std::string instance, Kind kind, std::string object = {},
+                   std::string message = "m") {
+    auto result = step(when, std::move(instance), std::move(message), kind, std::move(object));
     result.part = Part::acknowledgement;
     return result;
 }
 Observation delivery(Seconds when, std::string message = "m") {
     return step(when, "store", std::move(message), Kind::deliver, "Parts");
+}
+Observation route_request(Seconds when, std::string instance = "shop", std::string message = "m") {
+    return step(when, std::move(instance), std::move(message), Kind::request_route, "OrderParts");
 }
 History direct(Seconds when, std::string const& message = "m", Kind arrival = Kind::deliver) {
     return {step(when, "shop", message, Kind::send, "store"), step(when, "store", message, arrival, "Parts")};
@@ -57,6 +65,8 @@ History joined(std::initializer_list<History> parts) {
 }
 
 Route route_to(std::string const& name) { return route("Out").to("OrderParts").at(address_of(name)); }
+Route return_route() { return route("Back").to("Orders").at(address_of("shop")); }
+Route catch_all_route() { return route("Any").at(address_of("store")); }
 Route mirrored_route() {
     return route("Out")
         .to("OrderParts")
@@ -70,9 +80,7 @@ Route dynamic_route() { return route("Dynamic").to(dynamic_routing_service).at(a
 class ValidatorTest : public testing::Test {
 public:
     void set_up(std::vector<Route> routes, std::vector<Event> events) {
-        auto const parts_database = [] {
-            return target(guid_1).routing_by({route("Back").to("Orders").at(address_of("shop"))});
-        };
+        auto const parts_database = [] { return target(guid_1).routing_by({return_route()}); };
         parts.instances = {
             instance(
                 "shop",
@@ -82,6 +90,11 @@ public:
         parts.instances[1].mirrored_databases = {{"Parts", MirrorRole::principal}};
         parts.instances[3].mirrored_databases = {{"Parts", MirrorRole::mirror}};
         parts.events = std::move(events);
+    }
+
+    void add_second_conversation() {
+        parts.conversations.push_back(
+            {"d", {at_shop, "Shop"}, ServiceName("Orders"), ServiceName("OrderParts")});
     }
 
     // "permitted", or the verdict with the wrong step's index and the first rule.
@@ -257,12 +270,9 @@ TEST_F(ValidatorTest, ReleasesAnUnloggedHeldMessageAfterAFailover) {
 }
 
 TEST_F(ValidatorTest, RestartsTheTimeoutAtTheEndOfAFruitlessRequest) {
-    set_up({dynamic_route(), route("Any").at(address_of("store"))},
-           {send(0, "m"), event(30, RequestEnded{at_shop, ServiceName("OrderParts")}), end(200)});
+    set_up({dynamic_route(), catch_all_route()}, {send(0, "m"), request_ended(30), end(200)});
     auto const requested_at = [&](Seconds when) {
-        return verdict({step(0, "shop", "m", Kind::request_route, "OrderParts"),
-                        step(30, "shop", "m", Kind::delay),
-                        step(when, "shop", "m", Kind::request_route, "OrderParts")});
+        return verdict({route_request(0), step(30, "shop", "m", Kind::delay), route_request(when)});
     };
     EXPECT_EQ(requested_at(180), "permitted");
     EXPECT_EQ(requested_at(181), "2 DYNAMIC-1");
@@ -305,8 +315,7 @@ TEST_F(ValidatorTest, AcceptsTheMirrorsLateAnswerOnlyOnce) {
 TEST_F(ValidatorTest, EnforcesWaitingForTheEndOfARequest) {
     set_up({dynamic_route()},
            {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}), end(300)});
-    History const waiting = {step(0, "shop", "m", Kind::delay),
-                             step(0, "shop", "m", Kind::request_route, "OrderParts")};
+    History const waiting = {step(0, "shop", "m", Kind::delay), route_request(0)};
     EXPECT_EQ(verdict(joined({waiting, direct(60)})), "permitted");
     EXPECT_EQ(verdict(waiting), "missing DELAY-1");
     EXPECT_EQ(verdict({waiting.front()}), "missing DYNAMIC-1");
@@ -315,18 +324,200 @@ TEST_F(ValidatorTest, EnforcesWaitingForTheEndOfARequest) {
     EXPECT_EQ(verdict(waiting), "permitted");
 }
 
-TEST_F(ValidatorTest, RepeatsAFruitlessRequestAfterTheTimeout) {
+TEST_F(ValidatorTest, StopsWaitingWhenTheRequestEnds) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
     set_up({dynamic_route()},
-           {send(0, "m"), event(10, RequestEnded{at_shop, ServiceName("OrderParts")}), end(300)});
-    auto const request = [](Seconds when) {
-        return step(when, "shop", "m", Kind::request_route, "OrderParts");
+           {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}), request_ended(30)});
+    EXPECT_EQ(verdict(joined({{route_request(0)}, direct(30)})), "permitted");
+    EXPECT_EQ(verdict(joined({{route_request(0)}, direct(28)})), "1 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, DoesNotWaitForARequestThatWasMadeAfterTheDelay) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({dynamic_route(), catch_all_route()},
+           {send(0, "m"), request_ended(30), event(30, SendMessage{"other", 1})});
+    add_second_conversation();
+    EXPECT_EQ(verdict(joined({{route_request(0), route_request(30, "shop", "other")}, direct(30)})),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, RoutesANewCopyWhileAnOlderOneWaitsForARequest) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({route_to("hub")}, {send(0, "m"), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
+    parts.parameters.resend_after = {10};
+    History const waiting = {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub")};
+    History const passed_on = {step(10, "hub", "m", Kind::forward, "store"), delivery(10)};
+    EXPECT_EQ(verdict(joined({waiting, {step(10, "shop", "m", Kind::send, "hub")}, passed_on})), "permitted");
+    EXPECT_EQ(verdict(joined({waiting, passed_on})), "2 DYNAMIC-1");
+}
+
+// While the request is pending, a new decision takes the catch-all route.
+TEST_F(ValidatorTest, AcceptsTheDelayOfARequestWithinTheTolerance) {
+    set_up({route_to("hub")}, {send(0, "m"), end(10)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
+    auto const delayed_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"),
+                        step(when, "hub", "m", Kind::delay)});
     };
-    EXPECT_EQ(verdict({request(0), request(70)}), "permitted");
-    EXPECT_EQ(verdict({request(0), request(10)}), "1 DYNAMIC-1");
-    EXPECT_EQ(verdict({request(0)}), "missing DYNAMIC-1");
+    EXPECT_EQ(delayed_at(0), "permitted");
+    EXPECT_EQ(delayed_at(1), "permitted");
+    EXPECT_THAT(delayed_at(2), StartsWith("2 "));
+}
+
+TEST_F(ValidatorTest, DoesNotExcuseADelayWithTheRequestOfAnotherConversation) {
+    set_up({dynamic_route(), catch_all_route()}, {send(0, "m"), event(0, SendMessage{"other", 1})});
+    add_second_conversation();
+    EXPECT_EQ(verdict(joined({{route_request(0)}, direct(0, "other")})), "permitted");
+    EXPECT_THAT(verdict({route_request(0), step(0, "shop", "other", Kind::delay)}), StartsWith("1 "));
+}
+
+TEST_F(ValidatorTest, RepeatsAFruitlessRequestAfterTheTimeout) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(10), end(300)});
+    EXPECT_EQ(verdict({route_request(0), route_request(70)}), "permitted");
+    EXPECT_EQ(verdict({route_request(0), route_request(10)}), "1 DYNAMIC-1");
+    EXPECT_EQ(verdict({route_request(0)}), "missing DYNAMIC-1");
     profile.prefer(ReadingOverTime::fruitless_request, 1);
-    EXPECT_EQ(verdict({request(0), request(10)}), "permitted");
-    EXPECT_EQ(verdict({request(0), request(70)}), "1 DYNAMIC-1");
+    EXPECT_EQ(verdict({route_request(0), route_request(10)}), "permitted");
+    EXPECT_EQ(verdict({route_request(0), route_request(70)}), "1 DYNAMIC-1");
+}
+
+// A retry may come early, and the failed attempt at the end of the request need not be logged.
+TEST_F(ValidatorTest, AcceptsARequestOneSecondAfterAFruitlessOne) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(10), end(20)});
+    EXPECT_EQ(verdict({route_request(0), route_request(11)}), "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsARequestAtATimeoutThatCoincidesWithTheEndOfAFruitlessOne) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(11), end(20)});
+    parts.parameters.match_again_after = 1;
+    EXPECT_EQ(verdict({route_request(0), route_request(11)}), "permitted");
+    parts.parameters.match_again_after = 2;
+    EXPECT_EQ(verdict({route_request(0), route_request(11)}), "1 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, LetsANewCopyRepeatAFruitlessRequest) {
+    set_up({route_to("hub")}, {send(0, "m"), request_ended(10, at_hub), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
+    parts.parameters.resend_after = {10};
+    History const waiting = {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub")};
+    EXPECT_EQ(
+        verdict(joined({waiting, {step(10, "shop", "m", Kind::send, "hub"), route_request(10, "hub")}})),
+        "permitted");
+    EXPECT_EQ(verdict(joined({waiting, {route_request(10, "hub")}})), "2 DYNAMIC-1");
+}
+
+// The hub holds two copies. The first waits for a retry, not for the request that the second one made.
+TEST_F(ValidatorTest, LetsTheRetryOfAnotherCopyRepeatAFruitlessRequest) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"),
+                               event(5, RouteDropped{{at_hub, "msdb"}, "Out"}), request_ended(30, at_hub)});
+    parts.instances[at_hub] = forwarder("hub", {route_to("store"), dynamic_route()});
+    parts.parameters.resend_after = {10};
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::unreachable, "store"),
+                 step(10, "shop", "m", Kind::send, "hub"), route_request(10, "hub"),
+                 route_request(30, "hub")}),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, KeepsAConversationDelayedUntilItsLastMessageIsMatchedAgain) {
+    set_up({}, {send(0, "m"), send(0, "n"), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}),
+                send(60, "o")});
+    auto const partly_sent =
+        joined({{step(0, "shop", "m", Kind::delay), step(0, "shop", "n", Kind::delay)}, direct(60)});
+    History const delayed = {step(60, "shop", "o", Kind::delay)};
+    EXPECT_EQ(verdict(joined({partly_sent, delayed})), "permitted");
+    EXPECT_THAT(verdict(joined({partly_sent, direct(60, "n"), delayed})), StartsWith("6 "));
+}
+
+TEST_F(ValidatorTest, DoesNotDelayACopyInTransitWithTheSendersConversation) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"),
+                               event(5, RouteDropped{{at_shop, "Shop"}, "Out"}), send(10, "n"), end(30)});
+    History const delayed = {step(0, "shop", "m", Kind::send, "hub"),
+                             step(0, "hub", "m", Kind::unreachable, "store"),
+                             step(10, "shop", "n", Kind::delay)};
+    EXPECT_EQ(verdict(delayed), "permitted");
+    EXPECT_THAT(verdict(joined({delayed, {step(20, "hub", "m", Kind::delay)}})), StartsWith("3 "));
+}
+
+TEST_F(ValidatorTest, ResumesAConversationOnlyIfARequestEndsAfterItsDelay) {
+    auto const resumed = [&](Seconds delayed_at, std::vector<Event> events) {
+        events.push_back(send(10, "n"));
+        set_up({}, std::move(events));
+        auto& shop = parts.instances[at_shop].instance;
+        shop = with_pending_requests(shop, {ServiceName("OrderParts")});
+        return verdict(joined({{step(delayed_at, "shop", "m", Kind::delay)},
+                               direct(10, "n", Kind::hold),
+                               direct(10),
+                               {delivery(10, "n")}}));
+    };
+    auto const created = event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")});
+    EXPECT_EQ(resumed(0, {send(0, "m"), created, request_ended(10)}), "permitted");
+    EXPECT_EQ(resumed(10, {send(10, "m"), created, request_ended(10)}), "permitted");
+    EXPECT_EQ(resumed(5, {request_ended(0), send(5, "m"), created}), "1 DELAY-1");
+}
+
+TEST_F(ValidatorTest, RejectsAHoldAfterThePredecessorsDelivery) {
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n")});
+    EXPECT_EQ(verdict(joined({direct(0, "n", Kind::hold), direct(0), {delivery(0, "n")}})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), direct(0, "n", Kind::hold), {delivery(0, "n")}})), "3 ORDER-1");
+}
+
+// Only a held message may be delivered this long after its arrival.
+TEST_F(ValidatorTest, InfersAHoldOnlyWithinTheToleranceOfThePredecessorsDelivery) {
+    auto const with_predecessor_at = [&](Seconds when) {
+        set_up({route_to("store")}, {send(when, "m"), send(10, "n"), end(100)});
+        return verdict(
+            joined({direct(when), {step(10, "shop", "n", Kind::send, "store"), delivery(50, "n")}}));
+    };
+    EXPECT_EQ(with_predecessor_at(10), "permitted");
+    EXPECT_EQ(with_predecessor_at(9), "permitted");
+    EXPECT_EQ(with_predecessor_at(8), "3 FORWARD-2");
+}
+
+TEST_F(ValidatorTest, DoesNotConsultSecondAcknowledgementForTheFirstOne) {
+    set_up({route_to("store")}, {send(0, "m"), event(5, Acknowledge{"m"})});
+    ReadingSet consulted = 0;
+    profile.consulted = &consulted;
+    EXPECT_EQ(
+        verdict(joined(
+            {direct(0), {answer(5, "store", Kind::send, "shop"), answer(5, "shop", Kind::pin, guid_1)}})),
+        "permitted");
+    profile.consulted = nullptr;
+    EXPECT_EQ(consulted & bit(ReadingOverTime::second_acknowledgement), 0U);
+}
+
+TEST_F(ValidatorTest, StopsARefusedTargetFromResending) {
+    set_up({route_to("store")},
+           {send(0, "first"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(10, "m"),
+            event(15, SendMessage{"r", 0, SentBy::target, Endpoint{at_hub, "Parts"}}),
+            event(20, Acknowledge{"first"}), event(30, Acknowledge{"m"}), end(40)});
+    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    parts.parameters.resend_after = {60};
+    auto const resent_at = [&](Seconds when) {
+        return verdict(joined(
+            {direct(0, "first"),
+             {step(10, "shop", "m", Kind::send, "depot"), step(10, "depot", "m", Kind::hold, "Parts"),
+              step(15, "depot", "r", Kind::send, "shop"), step(15, "shop", "r", Kind::deliver, "Shop"),
+              answer(20, "store", Kind::send, "shop", "first"),
+              answer(20, "shop", Kind::pin, guid_1, "first"), answer(30, "depot", Kind::send, "shop"),
+              answer(30, "shop", Kind::refuse, guid_2), step(when, "depot", "r", Kind::send, "shop")}}));
+    };
+    EXPECT_EQ(resent_at(31), "permitted");
+    EXPECT_EQ(resent_at(32), "10 ACK-1");
+}
+
+TEST_F(ValidatorTest, StopsASenderThatHasReceivedAnError) {
+    profile.prefer(ReadingOverTime::unroutable_forward, 1);
+    set_up({route_to("hub")}, {send(0, "m"), send(10, "n")});
+    // The hub routes the message to itself and does not have the service (LOCATE-4).
+    parts.instances[at_hub] = forwarder("hub", {route("Local"), return_route()});
+    History error = {step(0, "hub", "m", Kind::send, "shop"), step(0, "shop", "m", Kind::error)};
+    for (auto& one : error) one.part = Part::error;
+    auto const ended =
+        joined({{step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::drop)}, error});
+    EXPECT_EQ(verdict(joined({ended, {step(10, "shop", "n", Kind::error)}})), "permitted");
+    EXPECT_EQ(verdict(joined({ended, {step(10, "shop", "n", Kind::send, "hub")}})), "4 ACK-1");
 }
 
 TEST_F(ValidatorTest, RepeatsADeliveryThatCoincidedWithARestoreOnlyOnce) {
