@@ -67,6 +67,9 @@ class File:
         self.rule_ids = rule_ids
         self.mutants = []
         unit = clang.cindex.Index.create().parse(str(root / name), args=arguments)
+        # Clang omits the code that it cannot parse from the tree, which would silently lose mutants.
+        if errors := [one for one in unit.diagnostics if one.severity >= one.Error]:
+            raise ValueError(f"{name} does not compile on its own: {errors[0]}")
         for cursor in unit.cursor.get_children():
             if cursor.location.file and cursor.location.file.name == str(root / name):
                 self._outside(cursor)
