@@ -15,6 +15,8 @@ namespace {
 using namespace ssbroute::delivery;
 using namespace ssbroute::test;
 using Kind = ObservationKind;
+using testing::ElementsAre;
+using testing::HasSubstr;
 using testing::StartsWith;
 
 constexpr InstanceNumber at_shop = 0;
@@ -105,6 +107,20 @@ public:
             found.verdict == Check::Verdict::incomplete ? "missing" : std::to_string(found.place);
         return place + " " + std::string(found.rules.at(0));
     }
+    [[nodiscard]] Check judged(History const& history) const {
+        return check(Timeline::create(parts).value(), profile, history);
+    }
+    // The steps that the report suggests, each with its rules over time: "deliver ORDER-1".
+    [[nodiscard]] std::vector<std::string> suggestions(History const& history) const {
+        auto const found = judged(history);
+        std::vector<std::string> result;
+        for (auto const& suggested : found.instead) {
+            auto& text = result.emplace_back(entry(suggested.kind).word);
+            for (auto const& one : rules_over_time)
+                if (suggested.rules_over_time.contains(one.rule)) text.append(" ").append(id(one.rule));
+        }
+        return result;
+    }
     [[nodiscard]] std::string deliveries(History const& history) const {
         return verdict(history, Level::deliveries);
     }
@@ -160,7 +176,42 @@ TEST_F(ValidatorTest, DiscardsAMessageAfterItsLifetime) {
     EXPECT_EQ(verdict(joined({held, {step(60, "hub", "m", Kind::discard, "too old")}})), "permitted");
     EXPECT_EQ(verdict(joined({held, {step(60, "hub", "m", Kind::drop)}})), "permitted");
     EXPECT_EQ(verdict(joined({held, {step(5, "hub", "m", Kind::discard)}})), "2 LOOP-2");
-    EXPECT_EQ(verdict(joined({held, {step(60, "hub", "m", Kind::forward, "store")}})), "2 LOOP-2");
+    auto const forwarded = joined({held, {step(60, "hub", "m", Kind::forward, "store")}});
+    EXPECT_EQ(verdict(forwarded), "2 LOOP-2");
+    EXPECT_THAT(suggestions(forwarded), ElementsAre("discard LOOP-2"));
+
+    auto const expired = joined({held, {step(60, "hub", "m", Kind::expire)}});
+    EXPECT_EQ(verdict(expired), "permitted");
+    EXPECT_EQ(verdict(joined({expired, {step(60, "hub", "m", Kind::discard)}})), "3 FORWARD-2");
+    EXPECT_EQ(verdict(joined({expired, {delivery(60)}})), "3 FORWARD-2");
+}
+
+TEST_F(ValidatorTest, RejectsAnArrivalAfterTheLifetimeAndTheTolerance) {
+    set_up({route_to("store")}, {send(0, "m"), send(10, "n"), send(10, "o")});
+    parts.conversations[0].lifetime = 10;
+    auto const arrives = [&](Seconds when, std::string const& message, Kind kind) {
+        return verdict(joined(
+            {direct(0),
+             {step(11, "shop", message, Kind::send, "store"), step(when, "store", message, kind, "Parts")}}));
+    };
+    EXPECT_EQ(arrives(11, "n", Kind::deliver), "permitted");
+    EXPECT_EQ(arrives(12, "n", Kind::deliver), "3 LOOP-2");
+    EXPECT_EQ(arrives(11, "o", Kind::hold), "permitted");
+    EXPECT_EQ(arrives(12, "o", Kind::hold), "3 LOOP-2");
+}
+
+TEST_F(ValidatorTest, DiscardsACopyThatWaitsForARequestOnlyForItsLifetime) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({route_to("hub")}, {send(0, "m"), end(30)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
+    parts.parameters.forward_limit = 0;
+    parts.conversations[0].lifetime = 20;
+    auto const discarded_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"),
+                        step(when, "hub", "m", Kind::discard)});
+    };
+    EXPECT_EQ(discarded_at(10), "2 DYNAMIC-1");
+    EXPECT_EQ(discarded_at(20), "permitted");
 }
 
 TEST_F(ValidatorTest, RequiresAnAcknowledgementForADuplicateThatIsNotLogged) {
@@ -389,6 +440,9 @@ TEST_F(ValidatorTest, AcceptsARequestOneSecondAfterAFruitlessOne) {
 }
 
 TEST_F(ValidatorTest, AcceptsARequestAtATimeoutThatCoincidesWithTheEndOfAFruitlessOne) {
+    set_up({dynamic_route()}, {send(5, "m"), request_ended(65)});
+    EXPECT_EQ(verdict({route_request(5), route_request(65)}), "permitted");
+
     set_up({dynamic_route()}, {send(0, "m"), request_ended(11), end(20)});
     parts.parameters.match_again_after = 1;
     EXPECT_EQ(verdict({route_request(0), route_request(11)}), "permitted");
@@ -401,9 +455,10 @@ TEST_F(ValidatorTest, LetsANewCopyRepeatAFruitlessRequest) {
     parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
     parts.parameters.resend_after = {10};
     History const waiting = {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub")};
-    EXPECT_EQ(
-        verdict(joined({waiting, {step(10, "shop", "m", Kind::send, "hub"), route_request(10, "hub")}})),
-        "permitted");
+    auto const resent = joined({waiting, {step(9, "shop", "m", Kind::send, "hub")}});
+    EXPECT_EQ(verdict(joined({resent, {route_request(10, "hub")}})), "permitted");
+    EXPECT_EQ(verdict(joined({resent, {step(9, "hub", "m", Kind::delay), route_request(10, "hub")}})),
+              "permitted");
     EXPECT_EQ(verdict(joined({waiting, {route_request(10, "hub")}})), "2 DYNAMIC-1");
 }
 
@@ -428,6 +483,18 @@ TEST_F(ValidatorTest, KeepsAConversationDelayedUntilItsLastMessageIsMatchedAgain
     History const delayed = {step(60, "shop", "o", Kind::delay)};
     EXPECT_EQ(verdict(joined({partly_sent, delayed})), "permitted");
     EXPECT_THAT(verdict(joined({partly_sent, direct(60, "n"), delayed})), StartsWith("6 "));
+}
+
+TEST_F(ValidatorTest, DelaysANewMessageWithItsConversationAndMakesNoRequest) {
+    Endpoint const table{at_shop, "Shop"};
+    set_up({},
+           {send(0, "m"), event(10, RouteCreated{table, route_to("store")}), send(20, "n"),
+            event(30, RouteDropped{table, "Out"}), event(30, RouteCreated{table, dynamic_route()}), end(60)});
+    auto const delayed = step(0, "shop", "m", Kind::delay);
+    EXPECT_EQ(verdict({delayed, step(20, "shop", "n", Kind::delay), route_request(60)}), "permitted");
+    History const overtaking = {delayed, step(20, "shop", "n", Kind::send, "store")};
+    EXPECT_EQ(verdict(overtaking), "1 DELAY-1");
+    EXPECT_THAT(suggestions(overtaking), ElementsAre("delay DELAY-1"));
 }
 
 TEST_F(ValidatorTest, DoesNotDelayACopyInTransitWithTheSendersConversation) {
@@ -463,6 +530,17 @@ TEST_F(ValidatorTest, RejectsAHoldAfterThePredecessorsDelivery) {
     EXPECT_EQ(verdict(joined({direct(0), direct(0, "n", Kind::hold), {delivery(0, "n")}})), "3 ORDER-1");
 }
 
+TEST_F(ValidatorTest, ExplainsAnArrivalThatBreaksTheOrder) {
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n")});
+    parts.parameters.resend_after = {4};
+    EXPECT_THAT(judged(direct(0, "n")).reason, HasSubstr("an earlier message has not been delivered"));
+    EXPECT_THAT(judged(joined({direct(0), direct(4)})).reason, HasSubstr("already been delivered"));
+    EXPECT_THAT(judged(joined({direct(0), direct(4, "m", Kind::hold)})).reason,
+                HasSubstr("already been delivered"));
+    EXPECT_THAT(judged(direct(0, "m", Kind::hold)).reason, HasSubstr("no earlier message is missing"));
+    EXPECT_THAT(suggestions(direct(0, "m", Kind::hold)), ElementsAre("deliver ORDER-1"));
+}
+
 // Only a held message may be delivered this long after its arrival.
 TEST_F(ValidatorTest, InfersAHoldOnlyWithinTheToleranceOfThePredecessorsDelivery) {
     auto const with_predecessor_at = [&](Seconds when) {
@@ -473,6 +551,50 @@ TEST_F(ValidatorTest, InfersAHoldOnlyWithinTheToleranceOfThePredecessorsDelivery
     EXPECT_EQ(with_predecessor_at(10), "permitted");
     EXPECT_EQ(with_predecessor_at(9), "permitted");
     EXPECT_EQ(with_predecessor_at(8), "3 FORWARD-2");
+}
+
+TEST_F(ValidatorTest, AcceptsAnAcknowledgeStepInAdditionToThePin) {
+    set_up({route_to("store")}, {send(0, "m"), event(5, Acknowledge{"m"})});
+    auto const sent = joined({direct(0), {answer(5, "store", Kind::send, "shop")}});
+    auto const announced = joined({sent, {answer(6, "shop", Kind::acknowledge)}});
+    EXPECT_EQ(verdict(joined({announced, {answer(6, "shop", Kind::pin, guid_1)}})), "permitted");
+    EXPECT_EQ(verdict(joined({announced, {answer(7, "shop", Kind::pin, guid_1)}})), "4 ACK-1");
+    EXPECT_THAT(suggestions(joined({sent, {answer(5, "shop", Kind::refuse, guid_1)}})),
+                ElementsAre("pin ACK-1"));
+}
+
+TEST_F(ValidatorTest, AcceptsAPinStepForALaterAcknowledgement) {
+    set_up({route_to("store")}, {send(0, "first"), send(0, "m"), event(5, Acknowledge{"first"}),
+                                 event(10, Acknowledge{"m"}), send(20, "n")});
+    auto const sent =
+        joined({direct(0, "first"),
+                direct(0),
+                {answer(5, "store", Kind::send, "shop", "first"),
+                 answer(5, "shop", Kind::pin, guid_1, "first"), answer(10, "store", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(joined({sent, {answer(10, "shop", Kind::pin, guid_1)}, direct(20, "n")})), "permitted");
+    auto const wrong = joined({sent, {answer(10, "shop", Kind::pin, guid_2)}});
+    EXPECT_EQ(verdict(wrong), "7 ACK-1");
+    EXPECT_THAT(suggestions(wrong), ElementsAre("acknowledge ACK-1"));
+}
+
+TEST_F(ValidatorTest, AcceptsADuplicateStepForARepeatedAcknowledgement) {
+    set_up({route_to("store")}, {send(0, "m"), event(5, Acknowledge{"m"}), event(10, Acknowledge{"m"})});
+    EXPECT_EQ(verdict(joined(
+                  {direct(0),
+                   {answer(5, "store", Kind::send, "shop"), answer(5, "shop", Kind::pin, guid_1),
+                    answer(10, "store", Kind::send, "shop"), answer(10, "shop", Kind::duplicate, "Shop")}})),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, RejectsAPinByTheAcknowledgementOfAReply) {
+    set_up({route_to("store")},
+           {send(0, "first"), event(5, SendMessage{"m", 0, SentBy::target}), event(10, Acknowledge{"m"})});
+    auto const sent =
+        joined({direct(0, "first"),
+                {step(5, "store", "m", Kind::send, "shop"), step(5, "shop", "m", Kind::deliver, "Shop"),
+                 answer(10, "shop", Kind::send, "store")}});
+    EXPECT_EQ(verdict(joined({sent, {answer(10, "store", Kind::acknowledge)}})), "permitted");
+    EXPECT_EQ(verdict(joined({sent, {answer(10, "store", Kind::pin, guid_3)}})), "5 ACK-1");
 }
 
 TEST_F(ValidatorTest, DoesNotConsultSecondAcknowledgementForTheFirstOne) {
