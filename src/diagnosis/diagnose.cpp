@@ -154,7 +154,7 @@ private:
         }
         if (auto fix = hop.ending == Ending::leaves && shown.diagnostic ? follow_move(at) : std::nullopt)
             offer(estate_, answer_.diagnostics[*shown.diagnostic], std::move(*fix));
-        for (auto& one : assumptions_about_unseen(estate_, hop))
+        for (auto& one : assumptions_about_unseen(estate_, at.walk, hop))
             add_once(answer_.assumptions, std::move(one));
         for (auto& one : assumptions_of(estate_, hop)) add_once(answer_.assumptions, std::move(one));
         answer_.path.push_back(std::move(shown));

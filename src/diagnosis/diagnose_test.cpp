@@ -30,6 +30,29 @@ TEST_F(Diagnose, TheMirrorPartnerWithTheDatabaseIsThePrincipal) {
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
 }
 
+TEST_F(Diagnose, ANamesakeOnAMirroringPartnerIsNotThePrincipal) {
+    sales.routes = {route_via("Stock", "standby").with(guid_3).mirrored_at("TCP://depot:4022")};
+    EXPECT_EQ(result(), "cannot tell; not-given shop");
+}
+
+// LOCATE-3 applies to a message that comes back to its server, and LOCATE-2 to one that never leaves it.
+TEST_F(Diagnose, LocalDeliveryAssumesThatAnUnlistedDatabaseLacksTheService) {
+    auto const assumes_full_list = [&] {
+        return testing::Value(answered().assumptions, testing::Contains(testing::Field(
+                                                          &diagnosis::Assumed::id, id(Unknown::services))));
+    };
+    hosts["shop"].databases["Unlisted"] = {guid_3};
+    hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
+    sales.services = {"Orders", "Stock"};
+    facts("shop", "Sales").services["Stock"] = {};
+    sales.routes.clear();
+    EXPECT_FALSE(assumes_full_list());
+    sales.routes = {route_via("Stock", "shop")};
+    EXPECT_TRUE(assumes_full_list());
+    order.message.to_broker_instance.emplace(guid_1);
+    EXPECT_FALSE(assumes_full_list());
+}
+
 TEST_F(Diagnose, APartnerWhoseIdentifierWasNotGivenComesBeforeTheKnownMirror) {
     hosts["spare"].databases["Parts"] = {guid_2};
     hosts["spare"].databases["Other"] = {guid_3, {"Stock"}};

@@ -171,7 +171,8 @@ Diagnostic cause_of(TripHop const& at) {
     if (auto sender = sender_assumption(at.estate, at.conversation); sender && at.walk.answers)
         found.assumptions.push_back(std::move(*sender));
     if (auto note = removal_note(at.estate, at.walk, at.hop)) found.notes.push_back(std::move(*note));
-    for (auto& one : assumptions_about_unseen(at.estate, at.hop)) add_once(found.assumptions, std::move(one));
+    for (auto& one : assumptions_about_unseen(at.estate, at.walk, at.hop))
+        add_once(found.assumptions, std::move(one));
     if (auto const& looped = at.hop.decision.looped;
         looped && looped->route && !is_one_of(looped->route->name, found.routes))
         found.notes.push_back(fmt::format(

@@ -10,6 +10,7 @@
 namespace ssbroute::test {
 namespace {
 
+using testing::AllOf;
 using testing::HasSubstr;
 using testing::StartsWith;
 
@@ -172,7 +173,22 @@ TEST_F(Grading, AFixMustAlsoCarryTheLaterMessagesOfADialog) {
     sales.routes = {route_via("Stock", "depot"),
                     route("Old").to("Stock").with(guid_2).at("TCP://former:4022")};
     parts.routes.clear();
+    EXPECT_THAT(fixes(), AllOf(HasSubstr("depot: CREATE ROUTE"), HasSubstr("shop: ALTER ROUTE Old")));
+    facts("shop", "Sales").is_read_only = Known<bool>{true};
     EXPECT_THAT(objection(), HasSubstr("Only the first message would arrive"));
+}
+
+TEST_F(Grading, AStaleIdentifierIsCorrectedAtBothEnds) {
+    sales.routes = {route_via("Stock", "depot").with(guid_3)};
+    hosts["depot"].databases["msdb"].routes = {route("Here").to("Stock").with(guid_3)};
+    EXPECT_THAT(fixes(), AllOf(HasSubstr("depot: ALTER ROUTE Here"), HasSubstr("shop: CREATE ROUTE")));
+}
+
+TEST_F(Grading, AnExpiredRouteToAnUnknownServerIsNotRenewedIfAGivenDatabaseExpectsTheMessages) {
+    sales.routes = {route_via("Stock", "retired").with(guid_3).until("2025-01-01T00:00:00Z")};
+    EXPECT_THAT(objection(), HasSubstr("database Parts on depot, which has a return route"));
+    hosts.erase("depot");
+    EXPECT_THAT(objection(), StartsWith("executable"));
 }
 
 TEST_F(Grading, ALoadBalancedSetIsNotWidenedWhileItsSendersAreUnknown) {

@@ -161,6 +161,11 @@ private:
         if (auto const known = destinations_of(given_, trip_.outward().addressee(hop));
             !known.sites.empty() && !known.is_guess)
             return unconfirmed(fmt::format("The service is in {}.", name(known.sites.front())));
+        for (auto const& site : given_.sites_with(service_))
+            if (!conversation_.message.to_broker_instance && site != sender_ &&
+                back(site).lead == Lead::there)
+                return unconfirmed(
+                    fmt::format("The service is in {}, which has a return route.", name(site)));
         for (auto const* one = &hop; one != nullptr; one = trip_.outward().before(*one))
             if (!is_given(one->server, one->decision.lookup) && !corrects_given_route(*one))
                 return unconfirmed(fmt::format("No route in {} shows that they belong there.",

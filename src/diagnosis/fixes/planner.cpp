@@ -20,6 +20,10 @@ namespace {
 
 using Batch = std::vector<std::size_t>;
 
+constexpr auto blocks_working_messages = "After the other fixes, this would block messages that arrive now.";
+constexpr auto blocks_later_messages =
+    "This would block the dialog's later messages, which carry the target's broker identifier.";
+
 // Equal for changes that differ at most in the name of a new route.
 std::string effect_key(std::string const& server, sql::Change change, UtcTime now) {
     if (auto* create = std::get_if<sql::CreateRoute>(&change)) create->route.name.clear();
@@ -53,6 +57,18 @@ std::vector<PlannedFix> merged(std::vector<PlannedFix> const& fixes, UtcTime now
         add_note(first.fix, one.fix.note);
     }
     return result;
+}
+
+// The first message of a dialog can arrive although the later ones are blocked (ACK-1).
+std::vector<Conversation> blocked_later_messages(Estate const& estate, Conversation const& conversation,
+                                                 RoundTrip const& trip) {
+    std::vector<Conversation> found;
+    if (conversation.is_implied) return found;
+    for (auto const& target : Arrivals(trip.outward()).sites)
+        if (auto const later = walk_of_later_messages(estate, conversation, target);
+            later && later->is_blocked())
+            found.emplace_back(conversation).message = later->message;
+    return found;
 }
 
 class Planner {
@@ -98,6 +114,12 @@ private:
         std::size_t position = 0;
         std::optional<Objection> objection = {};
     };
+    // A conversation that must work together with the one that is being fixed.
+    struct Companion {
+        Conversation conversation;
+        // Tells the user why its causes are reported.
+        std::string_view note;
+    };
     struct Round {
         std::vector<PlannedFix> fixes = {};
         std::set<std::string> effects = {};
@@ -110,10 +132,10 @@ private:
         auto trial = try_fixes(batch);
         auto& proposing = trial.proposing;
         if (proposing.empty()) return;
-        if (!trial.objection && reject_unfit(trial)) return settle(proposing);
+        if (!trial.objection && (add_later_messages(trial) || reject_unfit(trial))) return settle(proposing);
         if (auto harm = trial.objection ? std::nullopt : find_harm(plan_.fixed, trial.estate, trial.fixes)) {
             if (proposing.size() == 1 && harm->exposed &&
-                exposed_[proposing.front()].emplace(conversation_key(*harm->exposed), *harm->exposed).second)
+                add_companion(proposing.front(), {*harm->exposed, blocks_working_messages}))
                 return settle(proposing);
             trial.objection = {Condition::harmless, std::move(harm->sentence)};
         }
@@ -133,6 +155,24 @@ private:
         }
     }
 
+    // Returns whether the companion is new.
+    bool add_companion(std::size_t index, Companion const& companion) {
+        return companions_[index].emplace(conversation_key(companion.conversation), companion).second;
+    }
+
+    // Returns whether any conversation has gained a companion.
+    bool add_later_messages(Trial const& trial) {
+        bool is_new = false;
+        for (auto const index : trial.proposing) {
+            auto const& conversation = conversations_[index];
+            if (conversation.is_implied || trial.still_blocked.contains(index)) continue;
+            auto const trip = round_trip(trial.estate, conversation, options_.limits);
+            for (auto& later : blocked_later_messages(trial.estate, conversation, trip))
+                is_new |= add_companion(index, {std::move(later), blocks_later_messages});
+        }
+        return is_new;
+    }
+
     // Removes the conversations whose own round trip fails a condition. Returns whether there were any.
     bool reject_unfit(Trial& trial) {
         return std::erase_if(trial.proposing, [&](std::size_t index) {
@@ -144,22 +184,20 @@ private:
 
     [[nodiscard]] std::optional<Objection> check_trip(std::size_t index, Trial const& trial) const {
         auto const& conversation = conversations_[index];
-        bool const is_cured = !trial.still_blocked.contains(index);
-        if (!is_cured && exposed_.contains(index))
+        auto const trip = round_trip(trial.estate, conversation, options_.limits);
+        if (trip.is_blocked())
+            return Objection{Condition::cures, "This alone does not complete the round trip."};
+        if (auto found = links_.check(trial.estate, conversation, trip)) return found;
+        if (!blocked_later_messages(trial.estate, conversation, trip).empty())
+            return Objection{Condition::cures,
+                             "Only the first message would arrive. Later ones carry the target's broker "
+                             "identifier, and take a route that is blocked."};
+        if (trial.still_blocked.contains(index))
             return Objection{Condition::harmless,
                              "This would let messages that arrive now take a path that is blocked."};
-        if (!is_cured) return Objection{Condition::cures, "This alone does not complete the round trip."};
-        auto const trip = round_trip(trial.estate, conversation, options_.limits);
-        if (auto found = links_.check(trial.estate, conversation, trip)) return found;
-        for (auto const& target : Arrivals(trip.outward()).sites)
-            if (auto const later = walk_of_later_messages(trial.estate, conversation, target);
-                later && later->is_blocked() && !conversation.is_implied)
-                return Objection{Condition::cures,
-                                 "Only the first message would arrive. Later ones carry the target's broker "
-                                 "identifier, and take a route that is blocked."};
-        for (auto const& other : values_of(exposed_, index))
-            if (auto found =
-                    links_.contradict(other.second, round_trip(trial.estate, other.second, options_.limits)))
+        for (auto const& [key, other] : values_of(companions_, index))
+            if (auto found = links_.contradict(other.conversation,
+                                               round_trip(trial.estate, other.conversation, options_.limits)))
                 return found;
         return std::nullopt;
     }
@@ -199,16 +237,16 @@ private:
     // Returns whether the conversation has a fix to try.
     bool examine(std::size_t index, Trial& trial, Round& round) {
         if (options_.progress) options_.progress(index, conversations_.size());
-        bool has_candidate = examine(index, conversations_[index], trial, round);
-        for (auto const& other : values_of(exposed_, index))
-            if (examine(index, other.second, trial, round)) has_candidate = true;
+        bool has_candidate = examine(index, nullptr, trial, round);
+        for (auto const& [key, other] : values_of(companions_, index))
+            if (examine(index, &other, trial, round)) has_candidate = true;
         return has_candidate;
     }
 
-    bool examine(std::size_t index, Conversation const& conversation, Trial& trial, Round& round) {
-        bool const is_exposed = &conversation != &conversations_[index];
+    bool examine(std::size_t index, Companion const* companion, Trial& trial, Round& round) {
+        auto const& conversation = companion != nullptr ? companion->conversation : conversations_[index];
         auto trip = round_trip(trial.estate, conversation, options_.limits);
-        if (is_exposed && !conversation.from_service)
+        if (companion != nullptr && !conversation.from_service)
             trip.walks.erase(trip.walks.begin() + 1, trip.walks.end());
         bool has_candidate = false;
         for (auto const& walk : trip.walks)
@@ -221,11 +259,10 @@ private:
                 bool const is_complete = cause.fix && cause.fix->grade != sql::Grade::needs_value;
                 auto objection = is_complete ? check_change(at, cause) : std::nullopt;
                 if (is_complete && !objection && propose(cause, trial, round)) has_candidate = true;
-                if (is_exposed && records_[index].contains(problem_key(cause))) continue;
-                if (is_exposed) {
+                if (companion != nullptr) {
+                    if (records_[index].contains(problem_key(cause))) continue;
                     cause.severity = Severity::warning;
-                    cause.notes.emplace_back(
-                        "After the other fixes, this would block messages that arrive now.");
+                    cause.notes.emplace_back(companion->note);
                 }
                 record(index, std::move(cause), std::move(objection));
             }
@@ -277,10 +314,8 @@ private:
     LinkCheck links_;
     std::vector<std::map<std::string, Record>> records_;  // of each conversation, by problem
     std::vector<Objection> objections_;
-    std::set<std::string> accepted_;  // effects
-    // For each conversation, the working ones that its fixes would send down a blocked path. They must be
-    // repaired together.
-    std::map<std::size_t, std::map<std::string, Conversation>> exposed_;
+    std::set<std::string> accepted_;                                      // effects
+    std::map<std::size_t, std::map<std::string, Companion>> companions_;  // of each conversation
     Batch rejected_;
 };
 

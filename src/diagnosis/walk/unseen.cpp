@@ -22,12 +22,16 @@ bool lacks_database_row(Server const& server, std::string_view database) {
 }
 
 // LOCATE-3 picks any database that has the service, including one whose services were not exported.
-bool may_have_other_receiver(Estate const& estate, Hop const& hop) {
-    return hop.ending == Ending::delivered && hop.previous &&
-           any_of(estate.routing(hop.server).databases(), [&](Database const& database) {
-               return database.broker == Broker::enabled &&
-                      has_unknown_services(estate, {hop.server, database.name});
-           });
+bool may_have_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
+    bool const stays_in_origin =  // LOCATE-2
+        !walk.is_incoming(hop) && !hop.decision.looped && hop.database == walk.message.origin_database;
+    if (hop.ending != Ending::delivered || stays_in_origin) return false;
+    Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
+    return any_of(estate.routing(hop.server).databases(), [&](Database const& database) {
+        Site const site{hop.server, database.name};
+        return database.broker == Broker::enabled && has_unknown_services(estate, site) &&
+               may_receive(estate, site, addressee);
+    });
 }
 
 }  // namespace
@@ -37,7 +41,7 @@ bool may_reach_other_instance(Hop const& hop) {
            host_and_port(hop.link->address.text()).port != database_engine_port;
 }
 
-std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Hop const& hop) {
+std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& walk, Hop const& hop) {
     std::vector<Assumed> found;
     auto const& server = estate.server(hop.server);
     auto const& table = hop.decision.lookup.table;
@@ -46,7 +50,7 @@ std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Hop const& h
                          "Service Broker is enabled in its databases, and none is a standby (sys.databases "
                          "was not given)"});
     if (auto const* services = server.assumed(Unknown::services);
-        services != nullptr && may_have_other_receiver(estate, hop))
+        services != nullptr && may_have_other_receiver(estate, walk, hop))
         found.push_back(assumed_on(server, *services));
     if (may_reach_other_instance(hop))
         found.push_back(

@@ -11,6 +11,6 @@ namespace ssbroute::diagnosis {
 bool may_reach_other_instance(Hop const& hop);
 
 /// The assumptions about missing servers and views that the outcome of the hop depends on.
-std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Hop const& hop);
+std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& walk, Hop const& hop);
 
 }  // namespace ssbroute::diagnosis

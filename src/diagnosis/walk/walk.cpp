@@ -34,6 +34,14 @@ Gap listener_gap(Link const& link) {
         "primary."};
 }
 
+Gap principal_gap(Route const& route) {
+    return {fmt::format(
+                "Mirrored route {} names a broker identifier that no given database at its addresses has.",
+                route.name),
+            "Add exports of both mirroring partners, and compare the route's BROKER_INSTANCE with the "
+            "principal's service_broker_guid."};
+}
+
 class Walker {
 public:
     Walker(Estate const& estate, Walk& walk, Limits const& limits)
@@ -93,7 +101,9 @@ private:
         if (addresses.empty()) return stay(std::move(hop));
         for (auto& link : links_to(estate_, hop.server, addresses, walk_.addressee(hop))) {
             hop.link = std::move(link);
+            hop.gap.reset();
             hop.ending = connect(hop);
+            if (hop.ending == Ending::undecided) hop.gap = principal_gap(*hop.decision.lookup.route);
             if (hop.ending == Ending::leaves) hop.link->to.reset();
             if (hop.ending == Ending::leaves && hop.link->given_replicas != ListenerRole::none) {
                 hop.ending = Ending::undecided;
@@ -121,18 +131,29 @@ private:
         walk_.hops.push_back(std::move(hop));
     }
 
-    // Mirroring partners are asked about the route's identifier, even if the message has none.
-    [[nodiscard]] bool finds_no_principal(Hop const& hop) const {
+    // Mirroring partners are asked about the route's identifier, even if the message has none. A database
+    // that merely has the service is therefore not the principal.
+    [[nodiscard]] bool has_only_namesakes(Hop const& hop) const {
         auto const& route = hop.decision.lookup.route;
-        if (walk_.message.to_broker_instance || !route || !route->mirror_address || !route->broker_instance ||
-            estate_.identifiers().state_of(*route->broker_instance) != IdentifierState::unclaimed)
+        if (walk_.message.to_broker_instance || !route || !route->mirror_address || !route->broker_instance)
             return false;
         auto const& partner = estate_.server(hop.link->to->server);
         auto const hosts = partner.instance.databases_with_service(walk_.message.to_service_name);
-        return !any_of(hosts, [&](Database const* one) { return !partner.knows_identifier(one->name); }) &&
-               any_of(hosts, [&](Database const* one) {
-                   return is_known_to_be(partner.facts(one->name).role, ReplicaRole::principal);
-               });
+        return !hosts.empty() &&
+               !any_of(hosts, [&](Database const* one) { return !partner.knows_identifier(one->name); }) &&
+               !any_of(estate_.sites_with(*route->broker_instance),
+                       [&](Site const& site) { return site.server == hop.link->to->server; });
+    }
+
+    // No database has the route's identifier, and a principal on the partner has the service.
+    [[nodiscard]] bool is_mirrored_route_stale(Hop const& hop) const {
+        auto const& partner = estate_.server(hop.link->to->server);
+        return estate_.identifiers().state_of(*hop.decision.lookup.route->broker_instance) ==
+                   IdentifierState::unclaimed &&
+               any_of(partner.instance.databases_with_service(walk_.message.to_service_name),
+                      [&](Database const* one) {
+                          return is_known_to_be(partner.facts(one->name).role, ReplicaRole::principal);
+                      });
     }
 
     [[nodiscard]] Ending connect(Hop const& hop) const {
@@ -141,7 +162,8 @@ private:
         if (!address.is_well_formed() || address.text().find('\\') != std::string::npos)
             return Ending::bad_address;
         if (estate_.server(hop.server).is_endpoint_down()) return Ending::no_endpoint_here;
-        if (to && to->has_port && finds_no_principal(hop)) return Ending::no_principal;
+        if (to && to->has_port && has_only_namesakes(hop))
+            return is_mirrored_route_stale(hop) ? Ending::no_principal : Ending::undecided;
         if (to && to->has_port)
             return estate_.server(to->server).is_endpoint_down() ? Ending::no_endpoint_there : Ending::none;
         if (host_and_port(address.text()).port == database_engine_port) return Ending::wrong_port;
