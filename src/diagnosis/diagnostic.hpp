@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "diagnosis/kinds.hpp"
@@ -38,6 +39,20 @@ struct Assumed {
     friend bool operator==(Assumed const&, Assumed const&) = default;
 };
 
+/// An object that has to change, and what is wrong with it.
+struct Fault {
+    Kind kind = {};
+    std::string server;
+    std::string database;
+    /// Usually the name of a route. Empty if the database itself has the fault.
+    std::string object = {};
+
+    friend bool operator<(Fault const& a, Fault const& b) {
+        return std::tie(a.kind, a.server, a.database, a.object) <
+               std::tie(b.kind, b.server, b.database, b.object);
+    }
+};
+
 struct Diagnostic {
     Kind kind = Kind::not_given;
     Severity severity = Severity::note;
@@ -60,6 +75,8 @@ struct Diagnostic {
     std::string unknown_address = {};
     /// The main route's faulty column in sys.routes. Empty if no single column is at fault.
     std::string_view route_column = {};
+    /// Faults that would explain this problem. If `lint` reports one, this becomes a note of that finding.
+    std::vector<Fault> possible_faults = {};
 };
 
 }  // namespace ssbroute::diagnosis

@@ -144,6 +144,20 @@ Diagnostic cause_by_ending(TripHop const& at) {
     }
 }
 
+// LOOP-1. The message was blocked after a route had led it back to its own server.
+void mention_loop(TripHop const& at, TableLookup const& looped, Diagnostic& cause) {
+    auto const& route = *looped.route;
+    bool const is_blamed = is_one_of(route.name, cause.routes);
+    if (!is_blamed)
+        cause.notes.push_back(fmt::format(
+            "Route {} in {} leads to {}, which is this server's own address, so the routes of msdb apply.",
+            route.name, looped.table, route.address.text()));
+    // Unrelated problems can lie behind one catch-all route.
+    if (is_blamed || route.remote_service_name)
+        cause.possible_faults.push_back(
+            {Kind::own_address_without_delivery, at.server().name, looped.table, route.name});
+}
+
 }  // namespace
 
 Diagnostic blame(TripHop const& at, Kind kind, Route const* route, std::string message,
@@ -173,11 +187,8 @@ Diagnostic cause_of(TripHop const& at) {
     if (auto note = removal_note(at.estate, at.walk, at.hop)) found.notes.push_back(std::move(*note));
     for (auto& one : assumptions_about_unseen(at.estate, at.walk, at.hop))
         add_once(found.assumptions, std::move(one));
-    if (auto const& looped = at.hop.decision.looped;
-        looped && looped->route && !is_one_of(looped->route->name, found.routes))
-        found.notes.push_back(fmt::format(
-            "Route {} in {} leads to {}, which is this server's own address, so the routes of msdb apply.",
-            looped->route->name, looped->table, looped->route->address.text()));
+    if (auto const& looped = at.hop.decision.looped; looped && looped->route)
+        mention_loop(at, *looped, found);
     if (found.fix) offer(at.estate, found, std::move(*found.fix));
     return found;
 }

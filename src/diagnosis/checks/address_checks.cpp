@@ -101,13 +101,15 @@ public:
         auto const result =
             is_open ? fmt::format("The input does not show whether a message to {} then arrives.", about)
                     : fmt::format("A message to {} is then {}.", about, reception.words);
-        findings_.add(
+        auto& finding = findings_.add(
             reception.arrives || is_open ? Kind::own_address : Kind::own_address_without_delivery, table_,
             own,
             fmt::format("{} to this server ({}), so the routes in msdb apply next. {}",
                         routes_with_verb(own, "points", "point"), own.front()->address.text(), result),
             "If the service is always on this server, use the address LOCAL. Otherwise, check the address "
             "and make sure that msdb has a route for the service.");
+        if (finding.kind == Kind::own_address_without_delivery)
+            finding.possible_faults = obstacles_to(message.to_service_name);
     }
 
 private:
@@ -116,6 +118,19 @@ private:
         bool arrives = false;
         std::string words;
     };
+
+    // The faults of this server that can keep an incoming message from the service.
+    [[nodiscard]] std::vector<Fault> obstacles_to(ServiceName const& service) const {
+        auto const& msdb = table_.instance().msdb();
+        std::vector faults = {table_.disabled_broker(msdb)};
+        for (auto const& database : table_.instance().databases())
+            if (database.broker == Broker::disabled && has_service(database, service))
+                faults.push_back(table_.disabled_broker(database));
+        for (auto const& route : msdb.routes.named(service.text()).all())
+            for (auto const kind : {Kind::forwarding_disabled, Kind::route_for_another_identifier})
+                faults.push_back({kind, table_.owner.name, msdb.name, route.name});
+        return faults;
+    }
 
     [[nodiscard]] bool depends_on_missing_input(Message const& message) const {
         auto const& service = message.to_service_name;

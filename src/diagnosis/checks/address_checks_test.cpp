@@ -48,7 +48,9 @@ TEST(AddressChecks, AnOwnAddressDoesNotWorkWithoutARouteInMsdb) {
 // LOOP-1, FORWARD-1: what comes back is as from outside.
 TEST(AddressChecks, MsdbMayDropOrForwardWhatComesBack) {
     std::vector<Route> const onward = {route("Out").to("Svc").at("TCP://elsewhere:4022")};
-    EXPECT_THAT(said(Kind::own_address_without_delivery, with_msdb({back()}, onward)), HasSubstr("dropped"));
+    EXPECT_THAT(said(Kind::own_address_without_delivery, {with_msdb({back()}, onward)},
+                     {.ignored = {Kind::forwarding_disabled}}),
+                HasSubstr("dropped"));
     EXPECT_THAT(said(Kind::own_address, with_msdb({back()}, onward).forwarding()),
                 HasSubstr("forwarded to TCP://elsewhere:4022"));
 }

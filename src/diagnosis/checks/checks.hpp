@@ -62,6 +62,12 @@ struct Table {
     [[nodiscard]] RouteSet last_resort() const { return live.unnamed().without_identifier(); }
     /// The live routes, in a set for each service name and identifier; those without service name last.
     [[nodiscard]] std::vector<RouteSet> sets() const;
+    [[nodiscard]] Fault fault(Kind kind, Route const& route) const {
+        return {kind, owner.name, database.name, route.name};
+    }
+    [[nodiscard]] Fault disabled_broker(Database const& of) const {
+        return {Kind::broker_disabled, owner.name, of.name};
+    }
 };
 
 /// A service and where it is.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/checks/faults.hpp"
 #include "diagnosis/checks/path_checks.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
@@ -84,16 +85,17 @@ LintReport lint(Estate const& estate, LintOptions const& options) {
             finding.assumptions.push_back(assumed_about(server, finding.database, *doubt));
         }
     }
-    auto const plan = check_paths(estate, options, report.findings);
+    auto paths = check_paths(estate, options, report.findings);
     std::erase_if(report.findings,
                   [&](Diagnostic const& one) { return is_one_of(one.kind, options.ignored); });
+    report.findings = merge_by_fault(std::move(report.findings), std::move(paths.findings));
 
     for (ServerId id = 0; id < estate.size(); ++id) add_unseen_tables(estate.server(id), report.unseen);
     if (estate.size() > 1) add_unseen_servers(estate, report.unseen);
     std::vector<Diagnostic const*> problems;
     for (auto const& one : report.findings)
         if (one.severity != Severity::note) problems.push_back(&one);
-    report.plan = script_plan(plan, problems);
+    report.plan = script_plan(paths.plan, problems);
     return report;
 }
 

@@ -87,9 +87,10 @@ inline Lines found_in(std::vector<Route> routes, diagnosis::Kind kind) {
 }
 
 /// What is said in the only finding of a kind.
-inline std::string said(diagnosis::Kind kind, std::vector<diagnosis::Server> const& instances) {
+inline std::string said(diagnosis::Kind kind, std::vector<diagnosis::Server> const& instances,
+                        diagnosis::LintOptions const& options = {}) {
     std::string text;
-    for (auto const& finding : findings_of(instances))
+    for (auto const& finding : findings_of(instances, options))
         if (finding.kind == kind) text += (text.empty() ? "" : "\n") + finding.message;
     return text;
 }

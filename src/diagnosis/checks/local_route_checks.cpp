@@ -166,13 +166,14 @@ private:
         auto const elsewhere = having(table_.owner, service);
         auto const where =
             elsewhere.empty() ? "" : fmt::format(" The service is in {}.", databases_listed(elsewhere));
-        findings_.add(
-            Kind::local_route_to_database_without_service, table_, routes,
-            fmt::format("{} the broker identifier of database {}, where service {} was not found.{}",
-                        routes_with_verb(routes, "has", "have"), in_quotes(database->name),
-                        in_quotes(service.text()), where),
-            "Set BROKER_INSTANCE to the service_broker_guid of the database that has the service.",
-            note_if(table_.owner.assumed(Unknown::services) != nullptr));
+        findings_
+            .add(Kind::local_route_to_database_without_service, table_, routes,
+                 fmt::format("{} the broker identifier of database {}, where service {} was not found.{}",
+                             routes_with_verb(routes, "has", "have"), in_quotes(database->name),
+                             in_quotes(service.text()), where),
+                 "Set BROKER_INSTANCE to the service_broker_guid of the database that has the service.",
+                 note_if(table_.owner.assumed(Unknown::services) != nullptr))
+            .possible_faults = {table_.fault(Kind::route_for_another_service, *routes.front())};
     }
 
     // A finding that more input could refute is only a note.
@@ -194,14 +195,16 @@ private:
         auto const problem = is_disabled ? fmt::format("is in database {}, where Service Broker is disabled",
                                                        in_quotes(disabled->second->name))
                                          : "was not found on this server";
-        findings_.add(
-            Kind::local_route_for_absent_service, table_, routes,
-            fmt::format("{} LOCAL, but service {} {}.", routes_with_verb(routes, "is", "are"),
-                        in_quotes(service.text()), problem),
-            is_disabled
-                ? enable_or_redirect
-                : "Check the service name. If the service is on another server, use that server's address.",
-            note_if(!is_disabled && may_have_other_services(table_.owner)));
+        findings_
+            .add(Kind::local_route_for_absent_service, table_, routes,
+                 fmt::format("{} LOCAL, but service {} {}.", routes_with_verb(routes, "is", "are"),
+                             in_quotes(service.text()), problem),
+                 is_disabled ? enable_or_redirect
+                             : "Check the service name. If the service is on another server, use that "
+                               "server's address.",
+                 note_if(!is_disabled && may_have_other_services(table_.owner)))
+            .possible_faults = {is_disabled ? table_.disabled_broker(*disabled->second)
+                                            : table_.fault(Kind::route_for_another_service, *routes.front())};
     }
 
     void unconfirmed_identifier(std::vector<Route const*> const& routes) {
@@ -224,12 +227,14 @@ private:
             disabled != nullptr
                 ? fmt::format("database {}, where Service Broker is disabled", in_quotes(disabled->name))
                 : fmt::format("no database on this server that has service {}", in_quotes(service.text()));
-        findings_.add(Kind::local_route_with_unknown_identifier, table_, routes,
-                      fmt::format("{} LOCAL, but the broker identifier{} belongs to {}.",
-                                  routes_with_verb(routes, "is", "are"), shown, owner),
-                      disabled != nullptr ? enable_or_redirect
-                                          : "Set BROKER_INSTANCE to the target database's current "
-                                            "service_broker_guid, which changes with NEW_BROKER.");
+        auto& finding =
+            findings_.add(Kind::local_route_with_unknown_identifier, table_, routes,
+                          fmt::format("{} LOCAL, but the broker identifier{} belongs to {}.",
+                                      routes_with_verb(routes, "is", "are"), shown, owner),
+                          disabled != nullptr ? enable_or_redirect
+                                              : "Set BROKER_INSTANCE to the target database's current "
+                                                "service_broker_guid, which changes with NEW_BROKER.");
+        if (disabled != nullptr) finding.possible_faults = {table_.disabled_broker(*disabled)};
     }
 
     // MATCH-3 takes routes with an identifier for conversations without one, and so keeps them from the LOCAL
@@ -247,13 +252,16 @@ private:
         if (hidden.empty()) return;
 
         auto const routes = pointers(name.all());
-        findings_.add(Kind::identifier_hides_local_service, table_, routes,
-                      fmt::format("Conversations to {} without a broker identifier use {} instead of {}, "
-                                  "although the service is also in {}.",
-                                  in_quotes(service.text()), routes_listed(routes),
-                                  listed(pointers(table_.last_resort().local())), databases_listed(hidden)),
-                      "If they should stay on this server, create a LOCAL route with the service name and no "
-                      "BROKER_INSTANCE.");
+        auto& finding = findings_.add(
+            Kind::identifier_hides_local_service, table_, routes,
+            fmt::format("Conversations to {} without a broker identifier use {} instead of {}, "
+                        "although the service is also in {}.",
+                        in_quotes(service.text()), routes_listed(routes),
+                        listed(pointers(table_.last_resort().local())), databases_listed(hidden)),
+            "If they should stay on this server, create a LOCAL route with the service name and no "
+            "BROKER_INSTANCE.");
+        if (routes.size() == 1)
+            finding.possible_faults = {table_.fault(Kind::route_for_another_identifier, *routes.front())};
     }
 
     [[nodiscard]] bool is_reached(RoutesOfOneName const& name, Database const& database) const {

@@ -37,8 +37,9 @@ TEST(LocalRouteChecks, ALocalRouteNeedsTheServiceInTheInstance) {
 TEST(LocalRouteChecks, AServiceOfADisabledBrokerIsAbsent) {
     auto const one = instance().in({database("Sales").routing_by({auto_created_local(), to_svc()}),
                                     database("Parts").disabled().offering({"Svc"})});
-    EXPECT_THAT(found(Kind::local_route_for_absent_service, one), ElementsAre("Sales.R"));
-    EXPECT_THAT(said(Kind::local_route_for_absent_service, one),
+    diagnosis::LintOptions const without_cause{.ignored = {Kind::disabled_broker}};
+    EXPECT_THAT(found(Kind::local_route_for_absent_service, {one}, without_cause), ElementsAre("Sales.R"));
+    EXPECT_THAT(said(Kind::local_route_for_absent_service, {one}, without_cause),
                 HasSubstr("'Parts', where Service Broker is disabled"));
 }
 
@@ -106,7 +107,8 @@ TEST(LocalRouteChecks, ALocalRouteWithTheRightIdentifierHidesNothing) {
                       beside_svc({auto_created_local(), to_svc().with(guid_1)})),
                 IsEmpty());
     EXPECT_THAT(found(Kind::identifier_hides_local_service,
-                      beside_svc({auto_created_local(), to_svc().with(guid_3)})),
+                      {beside_svc({auto_created_local(), to_svc().with(guid_3)})},
+                      {.ignored = {Kind::local_route_to_database_without_service}}),
                 ElementsAre("Sales.R"));
 }
 

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include "diagnosis/checks/dialog_checks.hpp"
@@ -70,20 +69,23 @@ CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);)",
     },
 };
 
-// Identifies a fault by its cause and the object that has it.
-std::string fault_key(Kind cause, Diagnostic const& one, std::string_view route) {
-    return fmt::format("{}\n{}\n{}\n{}", id(cause), one.server, one.database, route);
+// The fault under which a table check would report the cause.
+Fault table_fault(Diagnostic const& cause) {
+    return {cause.kind, cause.server, cause.database, cause.routes.empty() ? "" : cause.routes.front()};
+}
+
+// Equal for all messages that the same route, missing route or setting blocks, in either direction.
+Fault fault_behind(Diagnostic const& cause) {
+    if (cause.kind == Kind::forwarding_loop) return {cause.kind, "", "", cause.message};
+    if (!cause.routes.empty() || cause.kind == Kind::broker_disabled) return table_fault(cause);
+    if (auto const* route = cause.fix ? resulting_route(cause.fix->change) : nullptr)
+        return {Kind::route_missing, cause.server, cause.database,
+                route->remote_service_name->text() + '\0' + route->address.text()};
+    return {cause.kind, cause.server, cause.database, cause.message};
 }
 
 // These kinds name the effect of a fault on some messages, whatever its cause is.
 bool is_effect(Kind kind) { return kind == Kind::no_delivery_elsewhere || kind == Kind::no_way_back; }
-
-// If the grades are equal, the later fix wins, because known conversations come after the probes.
-void offer_fix(Diagnostic& finding, Diagnostic const& cause) {
-    if (!cause.fix || (finding.fix && finding.fix->grade < cause.fix->grade)) return;
-    finding.fix = cause.fix;
-    finding.fix_server = cause.fix_server;
-}
 
 std::string_view effect_text(Kind effect) {
     return effect == Kind::no_way_back ? "get no acknowledgement" : "are not delivered";
@@ -92,21 +94,17 @@ std::string_view effect_text(Kind effect) {
 class PathCheck {
 public:
     PathCheck(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings)
-        : estate_(estate), options_(options), findings_(findings), probes_(probes_for(estate, findings)) {
+        : estate_(estate), options_(options), probes_(probes_for(estate, findings)) {
         for (auto const& probe : probes_) conversations_.push_back(probe.conversation);
         auto const& known = estate.index().conversations;
         conversations_.insert(conversations_.end(), known.begin(), known.end());
-        for (std::size_t index = 0; index < findings.size(); ++index) {
-            auto const& one = findings[index];
-            auto const cause = entry(one.kind).cause;
-            if (!cause) continue;
-            if (one.routes.empty()) table_findings_.emplace(fault_key(*cause, one, ""), index);
-            for (auto const& route : one.routes)
-                table_findings_.emplace(fault_key(*cause, one, route), index);
-        }
+        for (auto& one : findings)
+            if (entry(one.kind).cause)
+                for (auto& fault : faults_of_table_finding(one))
+                    table_findings_.emplace(std::move(fault), &one);
     }
 
-    Plan run() {
+    PathResult run() && {
         auto plan = plan_fixes(estate_, conversations_,
                                {{}, options_.progress, [this](std::size_t index, Diagnostic const& cause) {
                                     return stays_unfixed(index, cause);
@@ -119,22 +117,14 @@ public:
                 report(index, problem);
             if (plan.causes[index].empty()) report_status(index);
         }
-        return plan;
+        return {std::move(plan), std::move(found_)};
     }
 
 private:
-    // The first finding about a fault, which collects the fault's further effects as notes.
-    struct Reported {
-        std::size_t finding = 0;
-        /// The note that replaces it if a more severe finding about the fault follows.
-        std::string summary;
-    };
-
     // The finding of a table check that describes the same fault.
     [[nodiscard]] Diagnostic* table_finding(Diagnostic const& cause) const {
-        auto const found = table_findings_.find(
-            fault_key(cause.kind, cause, cause.routes.empty() ? "" : cause.routes.front()));
-        return found == table_findings_.end() ? nullptr : &findings_[found->second];
+        auto const found = table_findings_.find(table_fault(cause));
+        return found == table_findings_.end() ? nullptr : found->second;
     }
 
     // The id under which `lint` reports a cause. Empty if the cause only supplies a fix.
@@ -169,56 +159,30 @@ private:
         return existing == nullptr || conversations_[index].message.to_service_name.text().empty();
     }
 
-    // Each fault gets one finding. Ignoring that finding's id does not hide an effect that has another id.
     void report(std::size_t index, Diagnostic const& cause) {
         auto* const existing = table_finding(cause);
         if (existing != nullptr) offer_fix(*existing, cause);
         auto const kind = reported_as(index, cause);
         if (!kind) return;
 
-        auto finding = cause;
+        PathFinding found{cause, existing != nullptr ? table_fault(cause) : fault_behind(cause)};
+        auto& finding = found.diagnostic;
         finding.kind = *kind;
         finding.severity = severity_of(*kind, cause);
         bool const is_about_route = conversations_[index].is_implied && is_effect(*kind);
-        if (is_about_route) attribute_to_route(finding, probes_[index]);
-        auto summary = is_effect(*kind) ? describe_effect(index, *kind) : std::string();
-        auto const fault = cause.kind == Kind::forwarding_loop ? cause.message : problem_key(cause);
+        if (is_about_route) attribute_to_route(finding, probes_[index], cause);
+        if (is_effect(*kind)) found.summary = describe_effect(index, *kind);
 
+        // Ignoring a finding hides the same problem in known conversations, but not its effects on routes.
+        auto const problem = cause.kind == Kind::forwarding_loop ? cause.message : problem_key(cause);
         if (is_ignored(*kind)) {
-            silenced_[fault] = std::max(silenced_[fault], finding.severity);
+            silenced_[problem] = std::max(silenced_[problem], finding.severity);
             return;
         }
-        if (existing != nullptr && !is_ignored(existing->kind))
-            return add_effect(*existing, finding, summary);
-        auto const silenced = silenced_.find(fault);
-        if (!is_about_route && silenced != silenced_.end() && silenced->second >= finding.severity) return;
-
-        auto const [position, is_new] = reported_.try_emplace(fault, Reported{findings_.size(), summary});
-        if (is_new)
-            findings_.push_back(std::move(finding));
-        else if (finding.severity > findings_[position->second.finding].severity)
-            replace(position->second, std::move(finding), std::move(summary));
-        else if (is_about_route)
-            add_effect(findings_[position->second.finding], finding, summary);
-        if (!is_new) offer_fix(findings_[position->second.finding], cause);
-    }
-
-    // The more severe finding takes the place of the earlier one, which becomes a note.
-    void replace(Reported& earlier, Diagnostic finding, std::string summary) {
-        auto& kept = findings_[earlier.finding];
-        auto const replaced = std::exchange(kept, std::move(finding));
-        offer_fix(kept, replaced);
-        auto notes = replaced.notes;
-        for (auto& note : kept.notes) add_once(notes, std::move(note));
-        kept.notes = std::move(notes);
-        add_effect(kept, replaced, std::exchange(earlier.summary, std::move(summary)));
-    }
-
-    void add_effect(Diagnostic& finding, Diagnostic const& effect, std::string const& summary) {
-        if (summary.empty()) return;
-        finding.severity = std::max(finding.severity, effect.severity);
-        for (auto const& one : effect.assumptions) add_once(finding.assumptions, one);
-        if (noted_.emplace(&finding - findings_.data(), summary).second) finding.notes.push_back(summary);
+        auto const silenced = silenced_.find(problem);
+        bool const is_noted = is_about_route || (existing != nullptr && !is_ignored(existing->kind));
+        if (is_noted || silenced == silenced_.end() || silenced->second < finding.severity)
+            found_.push_back(std::move(found));
     }
 
     [[nodiscard]] std::string describe_effect(std::size_t index, Kind kind) const {
@@ -237,7 +201,7 @@ private:
                         entry(kind).severity);
     }
 
-    void attribute_to_route(Diagnostic& finding, Probe const& probe) const {
+    void attribute_to_route(Diagnostic& finding, Probe const& probe, Diagnostic const& cause) const {
         auto const& server = estate_.server(probe.conversation.server);
         finding.message = fmt::format("Messages that take route {} {}. On {}: {}", probe.routes.front(),
                                       effect_text(finding.kind), finding.server, finding.message);
@@ -246,6 +210,10 @@ private:
         finding.database = probe.conversation.message.origin_database.value_or("msdb");
         finding.routes = probe.routes;
         finding.place = server.place_of(finding.database, probe.routes.front());
+        // The probe took its misspelled name from the route.
+        if (cause.kind == Kind::message_to_another_service)
+            finding.possible_faults.push_back(
+                {Kind::route_for_another_service, finding.server, finding.database, probe.routes.front()});
     }
 
     void report_status(std::size_t index) {
@@ -264,21 +232,19 @@ private:
 
     Estate const& estate_;
     LintOptions const& options_;
-    std::vector<Diagnostic>& findings_;
     std::vector<Probe> probes_;
-    std::vector<Conversation> conversations_;            // the probes, then the known conversations
-    std::map<std::string, std::size_t> table_findings_;  // indexes into the findings
-    std::map<std::string, Reported> reported_;
-    std::set<std::pair<std::ptrdiff_t, std::string>> noted_;  // the effects that each finding lists already
-    std::map<std::string, Severity>
-        silenced_;  // the highest severity that --ignore has hidden for each fault
+    std::vector<Conversation> conversations_;  // the probes, then the known conversations
+    std::map<Fault, Diagnostic*> table_findings_;
+    // The highest severity that --ignore has hidden for each problem.
+    std::map<std::string, Severity> silenced_;
+    std::vector<PathFinding> found_;
 };
 
 }  // namespace
 
 Topic path_topic() { return {"Paths to a service", path_kinds}; }
 
-Plan check_paths(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings) {
+PathResult check_paths(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings) {
     return PathCheck(estate, options, findings).run();
 }
 

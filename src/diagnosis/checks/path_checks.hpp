@@ -3,13 +3,19 @@
 
 #include <vector>
 
+#include "diagnosis/checks/faults.hpp"
 #include "diagnosis/checks/lint.hpp"
 #include "diagnosis/fixes/planner.hpp"
 
 namespace ssbroute::diagnosis {
 
-/// Adds one finding for each new fault. A fault that a table check has found gets its fix and its effects
-/// attached to that finding.
-Plan check_paths(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings);
+struct PathResult {
+    Plan plan;
+    /// Several of them can have the same fault. Ignored kinds are left out.
+    std::vector<PathFinding> findings;
+};
+
+/// Also gives the table findings their fixes.
+PathResult check_paths(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings);
 
 }  // namespace ssbroute::diagnosis

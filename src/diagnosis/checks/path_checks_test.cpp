@@ -56,8 +56,10 @@ TEST(BetweenInstances, ARouteBackToAnotherServiceIsNoWayBack) {
     auto const misspelled = findings_of({initiator({to("Stock", at_b)}), target({to("orders", at_a)})});
     ASSERT_FALSE(misspelled.empty());
     EXPECT_EQ(misspelled[0].kind, Kind::similar_service_names);
-    EXPECT_THAT(misspelled[0].notes, ElementsAre(AllOf(HasSubstr("ToStock"), HasSubstr("no-way-back"))));
-    EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("Orders", at_b)})}),
+    EXPECT_THAT(misspelled[0].notes,
+                testing::Contains(AllOf(HasSubstr("ToStock"), HasSubstr("no-way-back"))));
+    EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("Orders", at_b)})},
+                      {.ignored = {Kind::own_address_without_delivery}}),
                 ElementsAre("Sales.ToStock"));
 }
 
@@ -152,8 +154,8 @@ TEST(BetweenInstances, OneFaultIsOneFindingWithTheSeverityOfItsWorstEffect) {
 
 // SCOPE-2, MATCH-5, CHOOSE-5.
 TEST(BetweenInstances, AServiceThatIsNotThereIsTold) {
-    EXPECT_THAT(found(Kind::no_delivery_elsewhere, {initiator({to("stock", at_b)}), target({})}),
-                ElementsAre("Sales.Tostock"));
+    EXPECT_THAT(found(Kind::no_delivery_elsewhere, {initiator({to("Prices", at_b)}), target({})}),
+                ElementsAre("Sales.ToPrices"));
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, {initiator({to("Stock", at_b)}), target({})}), IsEmpty());
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, {initiator({to("stock", "TCP://d:4022")}), target({})}),
                 IsEmpty());
@@ -240,7 +242,9 @@ TEST(BetweenInstances, InstancesOnOneHostAreToldApartByTheirPorts) {
         one("First", "4022", {database("Sales").routing_by({to("Stock", "TCP://localhost:4023")})});
     auto const second =
         one("Second", "4023", {database("Parts").offering({"stock"}).routing_by({auto_created_local()})});
-    EXPECT_THAT(found(Kind::no_delivery_elsewhere, {first, second}), ElementsAre("Sales.ToStock"));
+    EXPECT_THAT(
+        found(Kind::no_delivery_elsewhere, {first, second}, {.ignored = {Kind::similar_service_names}}),
+        ElementsAre("Sales.ToStock"));
     EXPECT_THAT(found(Kind::own_address, {first, second}), IsEmpty());
 }
 

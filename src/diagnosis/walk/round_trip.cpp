@@ -1,6 +1,8 @@
 #include "diagnosis/walk/round_trip.hpp"
 
+#include <algorithm>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include "diagnosis/lookup.hpp"
@@ -53,10 +55,13 @@ public:
         return first;
     }
 
-    // The first walk that is not blocked, or else the first.
+    // The first walk that is not blocked, or else the one for the most likely sender.
     [[nodiscard]] Walk to_any(std::vector<ServiceName const*> const& services) const {
         auto first = to(*services.front());
         if (!first.is_blocked()) return first;
+        auto const likely = std::find_if(services.begin(), services.end(),
+                                         [&](ServiceName const* one) { return has_return_route(*one); });
+        if (likely != services.end() && likely != services.begin()) first = to(**likely);
         // Services without any route all get the same result, so one of them is enough.
         bool tried_unrouted = false;
         for (auto const* service : services) {
@@ -70,6 +75,14 @@ public:
     }
 
 private:
+    // An expired or misspelled route still shows which service the receiver expects to answer.
+    [[nodiscard]] bool has_return_route(ServiceName const& service) const {
+        auto const& routes = estate_.database(receiver_).routes;
+        auto const has_routes = [&](std::string_view name) { return !routes.named(name).empty(); };
+        return has_routes(service.text()) ||
+               any_of(estate_.service_names().look_alikes(service.text()), has_routes);
+    }
+
     [[nodiscard]] Walk walk(ServiceName const& service, BrokerIdentifier const& identifier) const {
         auto const leg = receiver_.server == sender_.server ? Leg::reply : Leg::acknowledgement;
         return walk_from(estate_, receiver_.server,
