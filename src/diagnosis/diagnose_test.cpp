@@ -30,6 +30,14 @@ TEST_F(Diagnose, TheMirrorPartnerWithTheDatabaseIsThePrincipal) {
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
 }
 
+TEST_F(Diagnose, ThePrincipalMayBeAnotherInstanceOfAGivenComputer) {
+    hosts["standby"].port = 4023;
+    sales.routes = {route_via("Stock", "standby").with(guid_2).mirrored_at("TCP://depot:4022")};
+    facts("depot", "Parts").role = {{ReplicaRole::mirror}};
+    EXPECT_EQ(result(), "cannot tell; server-not-given shop");
+    EXPECT_EQ(answered().diagnostics.at(0).unknown_address, "TCP://standby:4022");
+}
+
 TEST_F(Diagnose, ANamesakeOnAMirroringPartnerIsNotThePrincipal) {
     sales.routes = {route_via("Stock", "standby").with(guid_3).mirrored_at("TCP://depot:4022")};
     EXPECT_EQ(result(), "cannot tell; not-given shop");

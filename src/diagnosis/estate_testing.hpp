@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,7 +23,7 @@ struct TestHost {
         bool is_enabled = true;
     };
     std::map<std::string, Contents> databases = {{"msdb", {}}};
-    int port = 4022;
+    std::optional<int> port = 4022;
     bool forwards = false;
     Background background = {
         .facts = {.endpoint = {.name = Known<std::string>{"Broker"}, .state = Known<EndpointState>{}}}};
@@ -62,8 +63,8 @@ public:
     [[nodiscard]] diagnosis::Estate estate() const {
         std::vector<diagnosis::Server> servers;
         for (auto const& [name, host] : hosts) {
-            InstanceParts made{host.forwards ? MessageForwarding::enabled : MessageForwarding::disabled,
-                               {Address("TCP://" + name + ":" + std::to_string(host.port))}};
+            InstanceParts made{host.forwards ? MessageForwarding::enabled : MessageForwarding::disabled};
+            if (host.port) made.addresses.emplace_back("TCP://" + name + ":" + std::to_string(*host.port));
             for (auto [called, contents] : host.databases) {
                 contents.routes.push_back(auto_created_local());
                 auto one = database(called).offering(contents.services).routing_by(contents.routes);

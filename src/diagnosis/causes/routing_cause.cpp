@@ -64,7 +64,9 @@ Diagnostic disabled(TripHop const& at, Site const& site) {
 
 // The disabled database to which a route has led, although another server has an enabled one.
 std::optional<Site> local_copy(TripHop const& at) {
-    if (!at.is_incoming() || at.walk.intended) return std::nullopt;
+    auto const& route = at.lookup.route;
+    bool const is_named_here = route && route->address.is_local() && route->broker_instance;
+    if ((!at.is_incoming() && !is_named_here) || at.walk.intended) return std::nullopt;
     for (auto const& site : at.estate.sites_with(at.service()))
         if (site.server == at.hop.server && at.estate.database(site).broker == Broker::disabled &&
             !at.server().is_standby(site.database) && may_receive(at.estate, site, at.walk.addressee(at.hop)))

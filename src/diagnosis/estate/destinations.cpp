@@ -88,9 +88,11 @@ std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Addr
                            Addressee const& addressee) {
     std::vector<Link> links;
     Address const* unresolved = nullptr;
+    Address const* without_listener = nullptr;  // its host may be given, but with another port
     for (auto const& address : addresses) {
         auto const matches = estate.index().hosts.resolve(from, address);
         if (matches.empty() && unresolved == nullptr) unresolved = &address;
+        if (!any_of(matches, [](HostMatch const& one) { return one.has_port; })) without_listener = &address;
         if (!matches.empty() && addresses.size() == 1)
             if (auto link = link_to_primary(address, matches)) return {std::move(*link)};
         for (auto const& match : matches) links.push_back({address, match});
@@ -107,7 +109,8 @@ std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Addr
     if (best <= Claim::forwarder) {
         auto const elsewhere = destinations_of(estate, addressee);
         bool const is_unlocated = elsewhere.sites.empty() || elsewhere.is_guess;
-        if (unresolved != nullptr && (best == Claim::standby || is_unlocated)) return {{*unresolved}};
+        if (without_listener != nullptr && best == Claim::standby) return {{*without_listener}};
+        if (unresolved != nullptr && is_unlocated) return {{*unresolved}};
         if (addresses.size() == 1 && best == Claim::none && is_unlocated) return {{addresses.front()}};
     }
     std::erase_if(links,

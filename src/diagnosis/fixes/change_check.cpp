@@ -93,37 +93,66 @@ std::optional<Objection> depends_on_unknown_sender(Proposal const& proposal) {
     return std::nullopt;
 }
 
-// Whether the address is also used for a service that no given database has, which suggests another instance.
-bool may_serve_unknown_service(TripHop const& at) {
+// Whether routes for other services suggest a second instance at the address: one of those services is in no
+// given database, or the computer's other port is in use too.
+bool has_other_users(TripHop const& at) {
     if (!at.lookup.route->remote_service_name) return true;
     auto const& index = at.estate.index();
+    bool const uses_both_ports = index.addresses.contains(at.hop.link->to->server);
     return any_of(index.tables, [&](auto const& entry) {
-        return !index.services.contains(entry.first) && any_of(entry.second, [&](Site const& table) {
+        if (index.services.contains(entry.first) && (!uses_both_ports || entry.first == at.service().text()))
+            return false;
+        return any_of(entry.second, [&](Site const& table) {
             return any_of(at.estate.database(table).routes.named(entry.first).all(),
                           [&](Route const& route) { return route.address == at.hop.link->address; });
         });
     });
 }
 
-// A computer with a named instance usually has others. A failed connection shows that none uses the port.
-std::optional<Objection> depends_on_other_instance(Proposal const& proposal) {
+// Nothing but the port is wrong, and nothing suggests a second instance. A computer with a named instance
+// usually has others.
+bool is_mistyped_port(Proposal const& proposal) {
     auto const& at = proposal.at;
-    if (!may_reach_other_instance(at.hop)) return std::nullopt;
     auto const id = at.hop.link->to->server;
     auto const& given = at.estate.server(id);
     auto const& own_name = given.background.facts.server_name;
-    auto const& status = at.conversation.transmission_status;
     bool const is_named_instance = (own_name ? own_name->value : given.name).find('\\') != std::string::npos;
+    bool const keeps_host =
+        any_of(network_addresses_of(*resulting_route(proposal.change())), [&](Address const& address) {
+            return any_of(at.estate.index().hosts.resolve(at.hop.server, address),
+                          [&](HostMatch const& match) { return match.server == id; });
+        });
+    return keeps_host && !is_named_instance && !has_other_users(at);
+}
+
+// A failed connection shows that no other instance uses the port.
+std::optional<Objection> depends_on_other_instance(Proposal const& proposal) {
+    auto const& at = proposal.at;
+    if (!may_reach_other_instance(at.hop)) return std::nullopt;
+    auto const& status = at.conversation.transmission_status;
     bool const connection_fails = status && !is_blank_status(*status) && !at.walk.answers;
     auto const destinations = at.destinations();
     bool const is_for_given_database = !destinations.is_guess && !destinations.sites.empty();
-    if (!at.conversation.is_implied && id != at.hop.server && is_for_given_database &&
-        (connection_fails || (!is_named_instance && !may_serve_unknown_service(at))))
+    if (!at.conversation.is_implied && at.hop.link->to->server != at.hop.server && is_for_given_database &&
+        (connection_fails || is_mistyped_port(proposal)))
         return std::nullopt;
     return Objection{
         Condition::known,
         fmt::format("The route is correct as it is if an instance that was not given listens at {}.",
                     at.hop.link->address.text())};
+}
+
+std::optional<Objection> guesses_port(Proposal const& proposal) {
+    auto const* route = resulting_route(proposal.change());
+    if (route == nullptr) return std::nullopt;
+    auto const& estate = proposal.at.estate;
+    for (auto const& match : estate.index().hosts.resolve(proposal.site.server, route->address))
+        if (match.has_port && !estate.server(match.server).port() &&
+            !estate.index().addresses.contains(match.server))
+            return Objection{Condition::known,
+                             fmt::format("Neither an endpoint nor a route shows the port of {}.",
+                                         estate.server(match.server).name)};
+    return std::nullopt;
 }
 
 std::optional<Objection> breaks_after_failover(Proposal const& proposal) {
@@ -248,6 +277,7 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    depends_on_unknown_sender,
                                    breaks_after_failover,
                                    depends_on_other_instance,
+                                   guesses_port,
                                    has_no_known_use};
     Proposal const proposal{at, cause, {at.estate.index().servers.at(cause.fix_server), cause.database}};
     for (auto const check : checks)

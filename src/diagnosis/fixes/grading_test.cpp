@@ -286,6 +286,79 @@ TEST_F(Grading, APortThatRoutesUseForAnUnknownServiceMayBeRight) {
     EXPECT_THAT(objection(), HasSubstr("incomplete input"));
 }
 
+TEST_F(Grading, RoutesToTwoPortsOfAComputerSuggestTwoInstances) {
+    parts.services.emplace_back("Prices");
+    sales.routes = {route_via("Stock", "").at("TCP://depot:4023"),
+                    route_via("Prices", "").at("TCP://depot:4023")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    sales.routes.push_back(route_via("Audit", "depot"));
+    EXPECT_THAT(objection(), HasSubstr("an instance that was not given"));
+}
+
+TEST_F(Grading, AnotherPortOfAThirdComputerMayBeRight) {
+    hosts["other"] = {};
+    sales.routes = {route_via("Stock", "").at("TCP://other:4023")};
+    EXPECT_THAT(objection(), HasSubstr("an instance that was not given"));
+}
+
+TEST_F(Grading, AGuessedPortIsNotExecutable) {
+    hosts["shop"].port.reset();
+    parts.routes.clear();
+    EXPECT_THAT(objection(), HasSubstr("Neither an endpoint nor a route shows the port of shop"));
+    parts.routes = {route_via("Audit", "shop")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
+TEST_F(Grading, ACatchAllRouteDoesNotVouchForADisabledSenderWithoutARoute) {
+    sales.is_enabled = false;
+    parts.routes = {route("Any").at("TCP://shop:4022")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    sales.routes.clear();
+    EXPECT_THAT(objection(), HasSubstr("may be a copy"));
+}
+
+TEST_F(Grading, ALocalRouteToADisabledDatabaseIsNotRedirected) {
+    hosts["shop"].databases["Parts"] = {guid_2, {"Stock"}, {}, false};
+    hosts["shop"].databases["Other"] = {guid_3, {"Stock"}};
+    sales.routes = {route("Here").to("Stock").with(guid_2)};
+    EXPECT_EQ(result(), "blocked; broker-disabled shop");
+}
+
+// A return route to west would take a share of the dialogs that Parts begins with Orders (MATCH-3).
+TEST_F(Grading, AReturnRouteDoesNotWidenASetThatDialogsMayUse) {
+    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
+    parts.routes = {route_via("orders", "shop").with(guid_1),
+                    route("ToWest").to("Orders").with(guid_3).at("TCP://west:4022")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    other_conversations = {{0, {"Sales", SentBy::initiator, ServiceName("Orders")}, ServiceName("Orders")}};
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
+TEST_F(Grading, AStaleRouteInMsdbIsNotPointedAtOneOfSeveralDatabases) {
+    hosts.erase("depot");
+    sales.services = {"Orders", "Stock"};
+    sales.routes = {route_via("Stock", "shop").with(guid_4)};
+    hosts["shop"].databases["msdb"].routes = {route("Here").to("Stock").with(guid_4)};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["shop"].databases["Warehouse"] = {guid_2, {"Stock"}};
+    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+}
+
+TEST_F(Grading, OneSendersRoutesDoNotMakeTargetsInterchangeableForAnother) {
+    add_hub() = {route_via("Stock", "depot").with(guid_2), route_via("Orders", "shop"),
+                 route_via("Invoices", "shop")};
+    parts.routes.push_back(route_via("Invoices", "hub"));
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://hub:4022"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://hub:4022")};
+    order.message.to_broker_instance.emplace(guid_3);
+    hosts["shop"].databases["Billing"] = {guid_4, {"Invoices"}, {route_via("Stock", "hub")}};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    other_conversations = {
+        {0, {"Billing", SentBy::initiator, ServiceName("Stock")}, ServiceName("Invoices")}};
+    EXPECT_THAT(objection(), HasSubstr("messages for 'Stock' from Billing"));
+}
+
 TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {
     order.transmission_status = "";
     sales.routes = {route_via("Stock", "retired")};

@@ -3,6 +3,7 @@
 #include "diagnosis/fixes/harm.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <fmt/format.h>
 #include <map>
 #include <set>
@@ -59,6 +60,14 @@ bool gains_unknown_end(Walk const& was, Walk const& is) {
     });
 }
 
+// A message without an identifier may gain a destination only if a route names that database for the service:
+// such routes declare their databases interchangeable (MATCH-3). This says which routes count.
+enum class Witness : std::uint8_t {
+    given_on_path,  // given routes in the tables that the message passes
+    given,
+    any,  // the routes of the fixes too
+};
+
 class HarmSearch {
 public:
     HarmSearch(Estate const& before, Estate const& after) : before_(before), after_(after) {}
@@ -80,7 +89,7 @@ public:
             if (!affected_.contains(one.message.to_service_name) && one.from_service &&
                 !affected_.contains(*one.from_service))
                 continue;
-            if (auto harm = harm_to(one, before_)) return harm;
+            if (auto harm = harm_to(one, Witness::given_on_path)) return harm;
         }
         for (auto const& [service, tables] : affected_)
             if (auto harm = harm_to(service, tables)) return harm;
@@ -129,7 +138,8 @@ private:
                 auto const was = walk_from(before_, table.server, {message});
                 auto const is = walk_from(after_, table.server, {message});
                 Conversation const probe{table.server, message};
-                if (diverts(was, is, after_)) return Harm{describe(probe)};
+                if (diverts(was, is, may_begin_dialogs(table, service) ? Witness::given : Witness::any))
+                    return Harm{describe(probe)};
                 if ((arrives(was) && is.is_blocked()) ||
                     (may_arrive_on_every_path(was) && !may_arrive_on_every_path(is)))
                     return Harm{describe(probe), probe};
@@ -137,6 +147,15 @@ private:
                     gains_destination = true;
             }
         return gains_destination ? harm_to_senders(service) : std::nullopt;
+    }
+
+    // Routes with identifiers are usually return routes, and then another one takes no dialogs away from
+    // them. That cannot be assumed if the service is a known target, or if the database has it too.
+    [[nodiscard]] bool may_begin_dialogs(Site const& table, ServiceName const& service) const {
+        auto const& index = before_.index();
+        return has_service(before_.database(table), service) ||
+               any_of(values_of(index.conversations_to, service.text()),
+                      [&](std::size_t one) { return !index.conversations[one].message.to_broker_instance; });
     }
 
     // A running database whose conversations cannot be checked.
@@ -171,17 +190,17 @@ private:
                             service.text(), site_name(before_, *unknown))};
         for (auto const& sender : possible_sending_services(service))
             for (auto const& site : before_.sites_with(sender))
-                if (auto harm =
-                        harm_to({site.server, {site.database, SentBy::initiator, service}, sender}, after_))
+                if (auto harm = harm_to({site.server, {site.database, SentBy::initiator, service}, sender},
+                                        Witness::any))
                     return harm;
         return std::nullopt;
     }
 
-    [[nodiscard]] std::optional<Harm> harm_to(Conversation const& conversation, Estate const& routed) const {
+    [[nodiscard]] std::optional<Harm> harm_to(Conversation const& conversation, Witness witness) const {
         auto const was = round_trip(before_, conversation);
         if (was.is_blocked() || !arrives(was.outward())) return std::nullopt;
         auto const is = round_trip(after_, conversation);
-        if (diverts(was.outward(), is.outward(), routed)) return Harm{describe(conversation)};
+        if (diverts(was.outward(), is.outward(), witness)) return Harm{describe(conversation)};
         if (is.is_blocked()) return Harm{describe(conversation), conversation};
         Arrivals const old_ends(was.outward());
         for (auto const& site : Arrivals(is.outward()).sites) {
@@ -193,9 +212,7 @@ private:
         return std::nullopt;
     }
 
-    // A message without an identifier may gain a destination only if a route of `routed` names that database
-    // for the service: such routes declare their databases interchangeable (MATCH-3).
-    [[nodiscard]] bool diverts(Walk const& was, Walk const& is, Estate const& routed) const {
+    [[nodiscard]] bool diverts(Walk const& was, Walk const& is, Witness witness) const {
         Arrivals const old_ends(was);
         Arrivals const new_ends(is);
         if (!std::includes(new_ends.sites.begin(), new_ends.sites.end(), old_ends.sites.begin(),
@@ -205,13 +222,13 @@ private:
             return true;
         if (!arrives(was)) return false;
         return gains_unknown_end(was, is) || any_of(new_ends.sites, [&](Site const& site) {
-                   return !old_ends.sites.contains(site) &&
-                          !is_named_by_route(routed, was.message.to_service_name, site);
+                   return !old_ends.sites.contains(site) && !is_named_by_route(was, site, witness);
                });
     }
 
-    [[nodiscard]] bool is_named_by_route(Estate const& estate, ServiceName const& service,
-                                         Site const& site) const {
+    [[nodiscard]] bool is_named_by_route(Walk const& walk, Site const& site, Witness witness) const {
+        auto const& estate = witness == Witness::any ? after_ : before_;
+        auto const& service = walk.message.to_service_name;
         auto const& identifier = *estate.database(site).service_broker_guid;
         auto const names_it = [&](Site const& table) {
             auto const routes = estate.database(table).routes.named(service.text());
@@ -221,6 +238,13 @@ private:
                        return route.broker_instance && estate.sites_with(*route.broker_instance).empty();
                    });
         };
+        if (witness == Witness::given_on_path)
+            return any_of(walk.hops, [&](Hop const& hop) {
+                auto const& looped = hop.decision.looped;
+                auto const& table = hop.decision.lookup.table;
+                return (looped && names_it({hop.server, looped->table})) ||
+                       (!table.empty() && names_it({hop.server, table}));
+            });
         return any_of(values_of(estate.index().tables, service.text()), names_it) ||
                any_of(values_of(changed_tables_, service), names_it);
     }

@@ -115,7 +115,10 @@ private:
         auto const answer = back(receiver);
         if (answer.lead == Lead::elsewhere) return leads_elsewhere(answer, "Return route", sender_);
         // A restored copy has the routes of its original, so only the other side can vouch for it.
-        if (was_fenced_off(hop) && answer.lead != Lead::there && receiver.server != sender_.server)
+        // A catch-all route vouches only for a link that the sender's routes show too.
+        bool const is_expected = answer.lead == Lead::there &&
+                                 (answer.route->remote_service_name || outward(receiver).lead == Lead::there);
+        if (was_fenced_off(hop) && !is_expected && receiver.server != sender_.server)
             return Objection{
                 Condition::corroborated,
                 fmt::format("No route in {} leads back to {}, which may be a copy that was cut off "
@@ -217,7 +220,7 @@ private:
     [[nodiscard]] bool is_established(Hop const& delivery, std::vector<Site> const& rivals) const {
         Site const receiver{delivery.server, delivery.database};
         if (!follows_given_routes(trip_.outward(), delivery)) return false;
-        if (receiver == sender_) return true;  // LOCATE-2
+        if (receiver == sender_ && !delivery.decision.looped) return true;  // LOCATE-2
         return given_.database(receiver).broker == Broker::enabled && back(receiver).lead == Lead::there &&
                !any_of(rivals, [&](Site const& rival) {
                    return rival.server == receiver.server || !has_service(given_.database(rival), service_) ||
