@@ -69,6 +69,23 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     return std::nullopt;
 }
 
+// A route for the service comes before the catch-all route that serves local databases (MATCH-2, MATCH-5).
+std::optional<Objection> may_hide_local_service(Proposal const& proposal) {
+    auto const* create = std::get_if<sql::CreateRoute>(&proposal.change());
+    if (create == nullptr || create->route.address.is_local() || create->route.broker_instance ||
+        proposal.at.walk.answers)
+        return std::nullopt;
+    for (auto const& database : proposal.at.estate.routing(proposal.site.server).databases())
+        if (database.broker == Broker::enabled &&
+            has_unknown_services(proposal.at.estate, {proposal.site.server, database.name}))
+            return Objection{
+                Condition::known,
+                fmt::format("This would take messages away from database {} if it has the service "
+                            "too. Its services were not given.",
+                            database.name)};
+    return std::nullopt;
+}
+
 std::optional<Objection> releases_unknown_messages(Proposal const& proposal) {
     if (!std::holds_alternative<sql::StartEndpoint>(proposal.change())) return std::nullopt;
     auto const& server = proposal.server();
@@ -278,6 +295,7 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    breaks_after_failover,
                                    depends_on_other_instance,
                                    guesses_port,
+                                   may_hide_local_service,
                                    has_no_known_use};
     Proposal const proposal{at, cause, {at.estate.index().servers.at(cause.fix_server), cause.database}};
     for (auto const check : checks)

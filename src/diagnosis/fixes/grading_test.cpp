@@ -359,6 +359,27 @@ TEST_F(Grading, OneSendersRoutesDoNotMakeTargetsInterchangeableForAnother) {
     EXPECT_THAT(objection(), HasSubstr("messages for 'Stock' from Billing"));
 }
 
+// The route's identifier is not sent, so on west the dialogs could reach either database (LOCATE-3).
+TEST_F(Grading, APartlyWorkingSetDoesNotGainADatabaseThatNoRouteNames) {
+    hosts["former"] = {};
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://depot:4022"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://former:4022")};
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["west"].databases["Other"] = {guid_4, {"Stock"}};
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
+TEST_F(Grading, ARouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
+    sales.routes = {route("Here").to("Stock"), route_via("Stock", "depot").with(guid_2)};
+    facts("shop", "Sales").services["Orders"] = {};
+    hosts["shop"].databases["Unlisted"] = {guid_3};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
+    EXPECT_THAT(objection(), HasSubstr("away from database Unlisted"));
+}
+
 TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {
     order.transmission_status = "";
     sales.routes = {route_via("Stock", "retired")};
@@ -412,6 +433,8 @@ TEST_F(Grading, ACopyOnAForwarderIsNotEnabled) {
     EXPECT_THAT(objection(), StartsWith("executable"));
     hosts["live"] = {};
     hosts["shop"].databases["msdb"].routes = {route_via("Orders", "").at("TCP://live:4023")};
+    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    hosts["shop"].databases["msdb"].routes = {route("Any").at("TCP://live:4023")};
     EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
 }
 

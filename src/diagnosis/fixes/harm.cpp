@@ -29,7 +29,7 @@ bool arrives(Walk const& walk) {
 // identifier can rule a database out, because a route's identifier is not sent with the message.
 bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
     Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
-    return hop.previous && hop.decision.misses_service &&
+    return walk.is_incoming(hop) && hop.decision.misses_service &&
            any_of(estate.routing(hop.server).databases(), [&](Database const& one) {
                Site const site{hop.server, one.name};
                return has_unknown_services(estate, site) && may_receive(estate, site, addressee);
@@ -40,6 +40,12 @@ bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
 bool may_arrive(Estate const& estate, Walk const& walk) {
     return !any_of(walk.hops,
                    [&](Hop const& hop) { return hop.is_blocked() && !may_be_delivered(estate, walk, hop); });
+}
+
+bool may_arrive_on_some_path(Estate const& estate, Walk const& walk) {
+    return any_of(walk.hops, [&](Hop const& hop) {
+        return hop.is_blocked() ? may_be_delivered(estate, walk, hop) : hop.ending != Ending::none;
+    });
 }
 
 // The message is delivered on some paths, and the others may lead to an instance that was not given.
@@ -138,8 +144,7 @@ private:
                 auto const was = walk_from(before_, table.server, {message});
                 auto const is = walk_from(after_, table.server, {message});
                 Conversation const probe{table.server, message};
-                if (diverts(was, is, may_begin_dialogs(table, service) ? Witness::given : Witness::any))
-                    return Harm{describe(probe)};
+                if (diverts(was, is, witness_for(table, service))) return Harm{describe(probe)};
                 if ((arrives(was) && is.is_blocked()) ||
                     (may_arrive_on_every_path(was) && !may_arrive_on_every_path(is)))
                     return Harm{describe(probe), probe};
@@ -151,11 +156,15 @@ private:
 
     // Routes with identifiers are usually return routes, and then another one takes no dialogs away from
     // them. That cannot be assumed if the service is a known target, or if the database has it too.
-    [[nodiscard]] bool may_begin_dialogs(Site const& table, ServiceName const& service) const {
+    [[nodiscard]] Witness witness_for(Site const& table, ServiceName const& service) const {
         auto const& index = before_.index();
-        return has_service(before_.database(table), service) ||
-               any_of(values_of(index.conversations_to, service.text()),
-                      [&](std::size_t one) { return !index.conversations[one].message.to_broker_instance; });
+        bool const may_carry_dialogs =
+            has_service(before_.database(table), service) ||
+            any_of(values_of(index.conversations_to, service.text()),
+                   [&](std::size_t one) { return !index.conversations[one].message.to_broker_instance; });
+        if (!may_carry_dialogs) return Witness::any;
+        // A probe that starts in msdb has not passed the table of its sender.
+        return table.database == "msdb" ? Witness::given : Witness::given_on_path;
     }
 
     // A running database whose conversations cannot be checked.
@@ -220,8 +229,8 @@ private:
             !std::includes(new_ends.exits.begin(), new_ends.exits.end(), old_ends.exits.begin(),
                            old_ends.exits.end()))
             return true;
-        if (!arrives(was)) return false;
-        return gains_unknown_end(was, is) || any_of(new_ends.sites, [&](Site const& site) {
+        if (arrives(was) && gains_unknown_end(was, is)) return true;
+        return may_arrive_on_some_path(before_, was) && any_of(new_ends.sites, [&](Site const& site) {
                    return !old_ends.sites.contains(site) && !is_named_by_route(was, site, witness);
                });
     }

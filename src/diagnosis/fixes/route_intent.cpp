@@ -109,11 +109,16 @@ private:
         }
     }
 
-    // A network route for the service in msdb takes its messages away, even if its destination is unclear.
+    // A network route for the service in msdb takes its messages away, even if its destination is unclear. So
+    // does a catch-all route to a server that was not given.
     [[nodiscard]] RouteIntent passed_on_by(ServerId id) const {
-        auto const routes = estate_.routing(id).msdb().routes.named(service_.text());
-        for (auto const& route : routes.without_identifier().all())
+        auto const& routes = estate_.routing(id).msdb().routes;
+        for (auto const& route : routes.named(service_.text()).without_identifier().all())
             if (route.address.is_network()) return {Lead::elsewhere, &route, {id, "msdb"}};
+        for (auto const& route : routes.unnamed().without_identifier().all())
+            if (route.address.is_network() && !any_of(estate_.index().hosts.resolve(id, route.address),
+                                                      [](HostMatch const& match) { return match.has_port; }))
+                return {Lead::elsewhere, &route, {id, "msdb"}};
         return {};
     }
 
