@@ -75,6 +75,8 @@ struct Diagnostic {
     std::string unknown_address = {};
     /// The main route's faulty column in sys.routes. Empty if no single column is at fault.
     std::string_view route_column = {};
+    /// The one service whose route is missing, for a table finding that names no route.
+    std::string_view service = {};
     /// Faults that would explain this problem. If `lint` reports one, this becomes a note of that finding.
     std::vector<Fault> possible_faults = {};
 };

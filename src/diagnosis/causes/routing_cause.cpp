@@ -275,13 +275,6 @@ MaybeCause shadowed_by_dynamic_routing(TripHop const& at) {
         add_route(at));
 }
 
-// An msdb with LOCAL routes for single services lacks its catch-all route on purpose.
-bool exposes_only_chosen_services(TripHop const& at) {
-    return at.table().database == "msdb" && any_of(at.routes().as_given(), [](Route const* route) {
-               return route->remote_service_name && route->address.is_local();
-           });
-}
-
 MaybeCause no_route_to_local_service(TripHop const& at) {
     auto const site = local_destination(at);
     if (!site || !has_service(at.estate.database(*site), at.service())) return std::nullopt;
@@ -293,7 +286,7 @@ MaybeCause no_route_to_local_service(TripHop const& at) {
         at, Kind::route_missing, route,
         fmt::format("Service '{}' is in {}, but {}.", at.service().text(), site_in_words(at, *site), problem),
         add_route(at));
-    if (at.lookup.is_unnamed && !exposes_only_chosen_services(at))
+    if (at.lookup.is_unnamed)
         found.possible_faults = {{Kind::auto_created_local_missing, found.server, found.database}};
     return found;
 }

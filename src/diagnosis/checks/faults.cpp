@@ -116,7 +116,8 @@ private:
 
 std::vector<Fault> faults_of_table_finding(Diagnostic const& finding) {
     auto const kind = entry(finding.kind).cause.value_or(finding.kind);
-    if (finding.routes.empty()) return {{kind, finding.server, finding.database}};
+    if (finding.routes.empty())
+        return {{kind, finding.server, finding.database, std::string(finding.service)}};
     std::vector<Fault> faults;
     faults.reserve(finding.routes.size());
     for (auto const& route : finding.routes)

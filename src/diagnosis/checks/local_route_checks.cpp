@@ -325,13 +325,16 @@ private:
     // The procedures of msdb begin a dialog with this service for each mail.
     void check_database_mail() {
         if (!table_.live.named(database_mail).empty()) return;
-        findings_.add(
-            Kind::auto_created_local_missing, table_, {},
-            fmt::format("No route in msdb leads to {}, so Database Mail cannot send mail. Server-level event "
-                        "notifications also need a route.",
-                        in_quotes(database_mail)),
-            "If you use these features, create a LOCAL route for this service and for each notified service. "
-            "Restoring AutoCreatedLocal would expose every service to incoming messages.");
+        findings_
+            .add(Kind::auto_created_local_missing, table_, {},
+                 fmt::format(
+                     "No route in msdb leads to {}, so Database Mail cannot send mail. Server-level event "
+                     "notifications also need a route.",
+                     in_quotes(database_mail)),
+                 "If you use these features, create a LOCAL route for this service and for each notified "
+                 "service. "
+                 "Restoring AutoCreatedLocal would expose every service to incoming messages.")
+            .service = database_mail;
     }
 
     static bool is_as_made(Route const& route) {
