@@ -166,14 +166,14 @@ private:
         auto const elsewhere = having(table_.owner, service);
         auto const where =
             elsewhere.empty() ? "" : fmt::format(" The service is in {}.", databases_listed(elsewhere));
-        findings_
-            .add(Kind::local_route_to_database_without_service, table_, routes,
-                 fmt::format("{} the broker identifier of database {}, where service {} was not found.{}",
-                             routes_with_verb(routes, "has", "have"), in_quotes(database->name),
-                             in_quotes(service.text()), where),
-                 "Set BROKER_INSTANCE to the service_broker_guid of the database that has the service.",
-                 note_if(table_.owner.assumed(Unknown::services) != nullptr))
-            .possible_faults = {table_.fault(Kind::route_for_another_service, *routes.front())};
+        auto& finding = findings_.add(
+            Kind::local_route_to_database_without_service, table_, routes,
+            fmt::format("{} the broker identifier of database {}, where service {} was not found.{}",
+                        routes_with_verb(routes, "has", "have"), in_quotes(database->name),
+                        in_quotes(service.text()), where),
+            "Set BROKER_INSTANCE to the service_broker_guid of the database that has the service.",
+            note_if(table_.owner.assumed(Unknown::services) != nullptr));
+        finding.possible_faults = {table_.fault(Kind::route_for_another_service, *routes.front())};
     }
 
     // A finding that more input could refute is only a note.
@@ -195,16 +195,17 @@ private:
         auto const problem = is_disabled ? fmt::format("is in database {}, where Service Broker is disabled",
                                                        in_quotes(disabled->second->name))
                                          : "was not found on this server";
-        findings_
-            .add(Kind::local_route_for_absent_service, table_, routes,
-                 fmt::format("{} LOCAL, but service {} {}.", routes_with_verb(routes, "is", "are"),
-                             in_quotes(service.text()), problem),
-                 is_disabled ? enable_or_redirect
-                             : "Check the service name. If the service is on another server, use that "
-                               "server's address.",
-                 note_if(!is_disabled && may_have_other_services(table_.owner)))
-            .possible_faults = {is_disabled ? table_.disabled_broker(*disabled->second)
-                                            : table_.fault(Kind::route_for_another_service, *routes.front())};
+        auto& finding = findings_.add(
+            Kind::local_route_for_absent_service, table_, routes,
+            fmt::format("{} LOCAL, but service {} {}.", routes_with_verb(routes, "is", "are"),
+                        in_quotes(service.text()), problem),
+            is_disabled ? enable_or_redirect
+                        : "Check the service name. If the service is on another server, use that "
+                          "server's address.",
+            note_if(!is_disabled && may_have_other_services(table_.owner)));
+        finding.possible_faults = {is_disabled
+                                       ? table_.disabled_broker(*disabled->second)
+                                       : table_.fault(Kind::route_for_another_service, *routes.front())};
     }
 
     void unconfirmed_identifier(std::vector<Route const*> const& routes) {
@@ -325,16 +326,14 @@ private:
     // The procedures of msdb begin a dialog with this service for each mail.
     void check_database_mail() {
         if (!table_.live.named(database_mail).empty()) return;
-        findings_
-            .add(Kind::auto_created_local_missing, table_, {},
-                 fmt::format(
-                     "No route in msdb leads to {}, so Database Mail cannot send mail. Server-level event "
-                     "notifications also need a route.",
-                     in_quotes(database_mail)),
-                 "If you use these features, create a LOCAL route for this service and for each notified "
-                 "service. "
-                 "Restoring AutoCreatedLocal would expose every service to incoming messages.")
-            .service = database_mail;
+        auto& finding = findings_.add(
+            Kind::auto_created_local_missing, table_, {},
+            fmt::format("No route in msdb leads to {}, so Database Mail cannot send mail. Server-level event "
+                        "notifications also need a route.",
+                        in_quotes(database_mail)),
+            "If you use these features, create a LOCAL route for this service and for each notified service. "
+            "Restoring AutoCreatedLocal would expose every service to incoming messages.");
+        finding.service = database_mail;
     }
 
     static bool is_as_made(Route const& route) {
