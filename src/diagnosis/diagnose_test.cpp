@@ -38,6 +38,13 @@ TEST_F(Diagnose, ThePrincipalMayBeAnotherInstanceOfAGivenComputer) {
     EXPECT_EQ(answered().diagnostics.at(0).unknown_address, "TCP://standby:4022");
 }
 
+TEST_F(Diagnose, AnUnknownPartnerMayBeTheSendersOwnServer) {
+    sales.routes = {route_via("Stock", "alias").with(guid_2).mirrored_at("TCP://depot:4022")};
+    hosts["shop"].databases["Parts"] = {guid_2, {}, {}, false};
+    facts("shop", "Parts").role = {{ReplicaRole::mirror}};
+    EXPECT_EQ(result(), "cannot tell; server-not-given shop");
+}
+
 TEST_F(Diagnose, ANamesakeOnAMirroringPartnerIsNotThePrincipal) {
     sales.routes = {route_via("Stock", "standby").with(guid_3).mirrored_at("TCP://depot:4022")};
     EXPECT_EQ(result(), "cannot tell; not-given shop");

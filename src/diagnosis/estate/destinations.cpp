@@ -99,6 +99,9 @@ std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Addr
     }
     if (links.empty()) return {{addresses.front()}};
     if (links.size() == 1 && unresolved == nullptr) return links;
+    // The sender's server has the mirror, so the first address may be its own (LOOP-1).
+    if (unresolved == &addresses.front() && claim_of(estate, from, addressee) == Claim::standby)
+        return {{*unresolved}};
 
     auto best = Claim::none;
     std::optional<ServerId> on_other_port;

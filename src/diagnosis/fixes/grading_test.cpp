@@ -92,6 +92,13 @@ TEST_F(Grading, AReturnRouteToAnotherDatabaseContradictsTheLink) {
     }
 }
 
+TEST_F(Grading, AMisspelledRouteWithTheSendersIdentifierOutweighsARouteWithoutOne) {
+    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
+    parts.routes = {route_via("Orders", "west"),
+                    route("ToShop").to("orders").with(guid_1).at("TCP://shop:4022")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
 TEST_F(Grading, ATenantIsOfferedItsOwnTargetAndNotItsNeighbors) {
     hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, sales.routes};
     sales.routes.clear();
@@ -378,6 +385,25 @@ TEST_F(Grading, ARouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
     EXPECT_THAT(objection(), StartsWith("executable"));
     hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
     EXPECT_THAT(objection(), HasSubstr("away from database Unlisted"));
+}
+
+TEST_F(Grading, ARoutesIdentifierDoesNotRuleOutAnUnlistedDatabaseBesideTheTarget) {
+    sales.routes = {route_via("Stock", "depot").with(guid_2)};
+    stop_endpoint("depot");
+    facts("depot", "Parts").services["Stock"] = {};
+    hosts["depot"].databases["Unlisted"] = {guid_3};
+    hosts["depot"].background.assumptions = {{Unknown::services, "", ""}};
+    EXPECT_THAT(objection(), HasSubstr("may also be in database Unlisted"));
+    order.message.to_broker_instance.emplace(guid_2);
+    EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
+TEST_F(Grading, AStartDoesNotReleaseMessagesToAnInstanceThatWasNotGiven) {
+    hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}};
+    stop_endpoint("shop");
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    sales.routes.push_back(route_via("Invoices", "").at("TCP://depot:4023"));
+    EXPECT_THAT(objection(), HasSubstr("also releases messages for 'Invoices'"));
 }
 
 TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {

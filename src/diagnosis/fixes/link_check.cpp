@@ -1,5 +1,7 @@
 #include "diagnosis/fixes/link_check.hpp"
 
+#include <algorithm>
+#include <cstddef>
 #include <fmt/format.h>
 #include <set>
 #include <utility>
@@ -9,6 +11,7 @@
 #include "diagnosis/fixes/route_intent.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/unseen.hpp"
 #include "model/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
@@ -107,7 +110,8 @@ private:
     // --- evidence against a link ---
 
     [[nodiscard]] MaybeObjection contradict(Hop const& hop) const {
-        if (hop.ending == Ending::leaves) return check_exit(hop);
+        if (hop.ending == Ending::leaves || (may_reach_other_instance(hop) && was_path_closed(hop)))
+            return check_exit(hop);
         Site const receiver{hop.server, hop.database};
         if (hop.ending != Ending::delivered || receiver == sender_) return std::nullopt;
         if (auto const* twin = twin_of(given_, receiver); twin != nullptr && !arrived_before(hop))
@@ -230,6 +234,13 @@ private:
 
     [[nodiscard]] MaybeObjection check_receiver(Hop const& delivery) const {
         Site const receiver{delivery.server, delivery.database};
+        // A route's identifier is not sent, so the server picks any database that has the service (LOCATE-3).
+        if (auto const* other = possible_other_receiver(given_, trip_.outward(), delivery);
+            other != nullptr && !arrived_before(delivery))
+            return Objection{
+                Condition::unambiguous,
+                fmt::format("Service '{}' is in {}, and may also be in database {} on the same server.",
+                            service_.text(), name(receiver), other->name)};
         auto const intent = outward(receiver);
         if (is_named_by_message(receiver) || (intent.lead == Lead::there && intent.names_database))
             return arrived_before(delivery) ? std::nullopt : check_identifier(receiver, service_);
@@ -374,8 +385,15 @@ void add_implied_conversations(Estate const& estate, Site const& table, std::vec
     }
 }
 
+std::ptrdiff_t unknown_ends(Walk const& walk) {
+    return std::count_if(walk.hops.begin(), walk.hops.end(), [](Hop const& hop) {
+        return hop.ending == Ending::undecided || may_reach_other_instance(hop);
+    });
+}
+
 bool gets_further(RoundTrip const& was, RoundTrip const& is) {
-    return (was.is_blocked() && !is.is_blocked()) || Arrivals(was.outward()) != Arrivals(is.outward());
+    return (was.is_blocked() && !is.is_blocked()) || Arrivals(was.outward()) != Arrivals(is.outward()) ||
+           unknown_ends(is.outward()) > unknown_ends(was.outward());
 }
 
 }  // namespace

@@ -28,15 +28,16 @@ public:
         for (auto const name : estate_.service_names().look_alikes(service_.text()))
             if (!is_service(name)) names.push_back(name);
         RouteIntent found;
-        for (auto const name : names) {
-            auto const named = routes.named(name);
-            for (auto const& matching : {named.with_identifier(identifier_), named.without_identifier()}) {
+        for (bool const has_identifier : {true, false})
+            for (auto const name : names) {
+                auto const named = routes.named(name);
+                auto const matching =
+                    has_identifier ? named.with_identifier(identifier_) : named.without_identifier();
                 consider(table, matching.all(), found);
                 if (found.lead == Lead::there ||
                     (found.lead == Lead::elsewhere && estate_.is_live(*found.route)))
                     return found;
             }
-        }
         for (auto const name : names)
             for (auto const& others : routes.named(name).by_identifier())
                 consider(table, others.all(), found);

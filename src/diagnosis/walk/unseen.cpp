@@ -21,20 +21,20 @@ bool lacks_database_row(Server const& server, std::string_view database) {
                   [](auto const& one) { return !one.second.routes.empty(); });
 }
 
-// LOCATE-3 picks any database that has the service, including one whose services were not exported.
-bool may_have_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
+}  // namespace
+
+Database const* possible_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
     bool const stays_in_origin =  // LOCATE-2
         !walk.is_incoming(hop) && !hop.decision.looped && hop.database == walk.message.origin_database;
-    if (hop.ending != Ending::delivered || stays_in_origin) return false;
+    if (hop.ending != Ending::delivered || stays_in_origin) return nullptr;
     Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
-    return any_of(estate.routing(hop.server).databases(), [&](Database const& database) {
-        Site const site{hop.server, database.name};
-        return database.broker == Broker::enabled && has_unknown_services(estate, site) &&
-               may_receive(estate, site, addressee);
-    });
+    for (auto const& database : estate.routing(hop.server).databases())
+        if (Site const site{hop.server, database.name}; database.broker == Broker::enabled &&
+                                                        has_unknown_services(estate, site) &&
+                                                        may_receive(estate, site, addressee))
+            return &database;
+    return nullptr;
 }
-
-}  // namespace
 
 bool may_reach_other_instance(Hop const& hop) {
     return hop.ending == Ending::wrong_port && hop.link->to &&
@@ -50,7 +50,7 @@ std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& 
                          "Service Broker is enabled in its databases, and none is a standby (sys.databases "
                          "was not given)"});
     if (auto const* services = server.assumed(Unknown::services);
-        services != nullptr && may_have_other_receiver(estate, walk, hop))
+        services != nullptr && possible_other_receiver(estate, walk, hop) != nullptr)
         found.push_back(assumed_on(server, *services));
     if (may_reach_other_instance(hop))
         found.push_back(
