@@ -112,7 +112,8 @@ std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Addr
     if (best <= Claim::forwarder) {
         auto const elsewhere = destinations_of(estate, addressee);
         bool const is_unlocated = elsewhere.sites.empty() || elsewhere.is_guess;
-        if (without_listener != nullptr && best == Claim::standby) return {{*without_listener}};
+        if (addresses.size() > 1 && without_listener != nullptr && best == Claim::standby)
+            return {{*without_listener}};
         if (unresolved != nullptr && is_unlocated) return {{*unresolved}};
         if (addresses.size() == 1 && best == Claim::none && is_unlocated) return {{addresses.front()}};
     }

@@ -39,6 +39,11 @@ bool enables_broker(sql::Change const& change) {
            std::holds_alternative<sql::NewBroker>(change);
 }
 
+// Only an export gives the identifier, and an export without routes says nothing about them.
+bool lacks_exported_routes(Server const& server, Database const& database) {
+    return server.knows_identifier(database.name) && has_only_assumed_routes(server, database);
+}
+
 std::optional<Objection> opens_port(Proposal const& proposal) {
     if (!std::holds_alternative<sql::CreateEndpoint>(proposal.change())) return std::nullopt;
     return Objection{Condition::known, "The input does not show how the servers authenticate each other."};
@@ -62,9 +67,7 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     auto const& database = proposal.site.database;
     if (auto const doubt = doubt_on(proposal.at.estate, proposal.cause))
         return Objection{Condition::known, fmt::format("This depends on {}.", describe(*doubt))};
-    // Only an export gives the identifier, and an export without routes says nothing about them.
-    if (proposal.changes_route() && server.knows_identifier(database) &&
-        has_only_assumed_routes(server, *server.instance.database(database)))
+    if (proposal.changes_route() && lacks_exported_routes(server, *server.instance.database(database)))
         return Objection{Condition::known, routes_gap(database).sentence};
     return std::nullopt;
 }
@@ -72,9 +75,10 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
 // A route for the service comes before the catch-all route that serves local databases (MATCH-2, MATCH-5).
 std::optional<Objection> may_hide_local_service(Proposal const& proposal) {
     auto const* create = std::get_if<sql::CreateRoute>(&proposal.change());
-    if (create == nullptr || create->route.address.is_local() || create->route.broker_instance ||
-        proposal.at.walk.answers)
+    if (create == nullptr || create->route.address.is_local() || proposal.at.walk.answers)
         return std::nullopt;
+    // With an identifier, it takes only messages that have none (MATCH-3). Any server may send those to msdb.
+    if (create->route.broker_instance && proposal.site.database != "msdb") return std::nullopt;
     for (auto const& database : proposal.at.estate.routing(proposal.site.server).databases())
         if (database.broker == Broker::enabled &&
             has_unknown_services(proposal.at.estate, {proposal.site.server, database.name}))
@@ -95,6 +99,13 @@ std::optional<Objection> releases_unknown_messages(Proposal const& proposal) {
                 Condition::known,
                 fmt::format("This also releases the messages of database {}, which could not be read.",
                             name)};
+    for (auto const& database : server.instance.databases())
+        if (database.name != "msdb" && !user_services(database).empty() &&
+            lacks_exported_routes(server, database))
+            return Objection{
+                Condition::known,
+                fmt::format("This also releases the messages of database {}, whose routes were not given.",
+                            database.name)};
     return std::nullopt;
 }
 

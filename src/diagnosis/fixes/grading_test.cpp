@@ -162,6 +162,14 @@ TEST_F(Grading, AnEndpointIsNotStartedForADatabaseThatCouldNotBeRead) {
     EXPECT_THAT(objection(), HasSubstr("database Locked, which could not be read"));
 }
 
+TEST_F(Grading, AnEndpointIsNotStartedForADatabaseWhoseRoutesWereNotExported) {
+    hosts["shop"].databases["Billing"] = {guid_3, {"Invoices"}};
+    stop_endpoint("shop");
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["shop"].background.assumptions = {{Unknown::routes, "Billing", ""}};
+    EXPECT_THAT(objection(), HasSubstr("database Billing, whose routes were not given"));
+}
+
 TEST_F(Grading, ACopyBesideItsOriginalIsNotConnectedToALocalTarget) {
     hosts.erase("depot");
     sales.routes.clear();
@@ -404,6 +412,15 @@ TEST_F(Grading, AStartDoesNotReleaseMessagesToAnInstanceThatWasNotGiven) {
     EXPECT_THAT(objection(), StartsWith("executable"));
     sales.routes.push_back(route_via("Invoices", "").at("TCP://depot:4023"));
     EXPECT_THAT(objection(), HasSubstr("also releases messages for 'Invoices'"));
+}
+
+TEST_F(Grading, AForwardersRouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
+    add_hub() = {route_via("Orders", "shop")};
+    order.message.to_broker_instance.emplace(guid_2);
+    hosts["hub"].databases["Unlisted"] = {guid_3};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["hub"].background.assumptions = {{Unknown::services, "", ""}};
+    EXPECT_THAT(objection(), HasSubstr("away from database Unlisted"));
 }
 
 TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {

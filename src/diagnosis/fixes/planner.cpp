@@ -167,6 +167,8 @@ private:
             auto const& conversation = conversations_[index];
             if (conversation.is_implied || trial.still_blocked.contains(index)) continue;
             auto const trip = round_trip(trial.estate, conversation, options_.limits);
+            // Among several targets, one that the later messages cannot reach may not be meant at all.
+            if (Arrivals(trip.outward()).sites.size() > 1) continue;
             for (auto& later : blocked_later_messages(trial.estate, conversation, trip))
                 is_new |= add_companion(index, {std::move(later), blocks_later_messages});
         }
