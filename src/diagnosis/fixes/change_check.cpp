@@ -34,6 +34,11 @@ bool is_managed(Server const& server) {
     return is_known_to_be(server.background.facts.is_managed_instance, true);
 }
 
+bool is_named_instance(Server const& server) {
+    auto const& own_name = server.background.facts.server_name;
+    return (own_name ? own_name->value : server.name).find('\\') != std::string::npos;
+}
+
 bool enables_broker(sql::Change const& change) {
     return std::holds_alternative<sql::EnableBroker>(change) ||
            std::holds_alternative<sql::NewBroker>(change);
@@ -142,15 +147,12 @@ bool has_other_users(TripHop const& at) {
 bool is_mistyped_port(Proposal const& proposal) {
     auto const& at = proposal.at;
     auto const id = at.hop.link->to->server;
-    auto const& given = at.estate.server(id);
-    auto const& own_name = given.background.facts.server_name;
-    bool const is_named_instance = (own_name ? own_name->value : given.name).find('\\') != std::string::npos;
     bool const keeps_host =
         any_of(network_addresses_of(*resulting_route(proposal.change())), [&](Address const& address) {
             return any_of(at.estate.index().hosts.resolve(at.hop.server, address),
                           [&](HostMatch const& match) { return match.server == id; });
         });
-    return keeps_host && !is_named_instance && !has_other_users(at);
+    return keeps_host && !is_named_instance(at.estate.server(id)) && !has_other_users(at);
 }
 
 // A failed connection shows that no other instance uses the port.
@@ -170,16 +172,25 @@ std::optional<Objection> depends_on_other_instance(Proposal const& proposal) {
                     at.hop.link->address.text())};
 }
 
+bool uses_unusual_port(Estate const& estate) {
+    for (ServerId id = 0; id < estate.size(); ++id)
+        if (estate.server(id).port().value_or(usual_broker_port) != usual_broker_port) return true;
+    return false;
+}
+
+// The usual port is a fair assumption, unless the instance shares its computer or the estate uses others.
 std::optional<Objection> guesses_port(Proposal const& proposal) {
     auto const* route = resulting_route(proposal.change());
     if (route == nullptr) return std::nullopt;
     auto const& estate = proposal.at.estate;
-    for (auto const& match : estate.index().hosts.resolve(proposal.site.server, route->address))
-        if (match.has_port && !estate.server(match.server).port() &&
-            !estate.index().addresses.contains(match.server))
-            return Objection{Condition::known,
-                             fmt::format("Neither an endpoint nor a route shows the port of {}.",
-                                         estate.server(match.server).name)};
+    for (auto const& match : estate.index().hosts.resolve(proposal.site.server, route->address)) {
+        auto const& server = estate.server(match.server);
+        if (match.has_port && !server.port() && !estate.index().addresses.contains(match.server) &&
+            (is_named_instance(server) || uses_unusual_port(estate)))
+            return Objection{
+                Condition::known,
+                fmt::format("Neither an endpoint nor a route shows the port of {}.", server.name)};
+    }
     return std::nullopt;
 }
 

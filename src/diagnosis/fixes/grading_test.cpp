@@ -316,9 +316,11 @@ TEST_F(Grading, AnotherPortOfAThirdComputerMayBeRight) {
     EXPECT_THAT(objection(), HasSubstr("an instance that was not given"));
 }
 
-TEST_F(Grading, AGuessedPortIsNotExecutable) {
+TEST_F(Grading, TheUsualPortIsNotAssumedWhereOthersAreInUse) {
     hosts["shop"].port.reset();
     parts.routes.clear();
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["other"].port = 5022;
     EXPECT_THAT(objection(), HasSubstr("Neither an endpoint nor a route shows the port of shop"));
     parts.routes = {route_via("Audit", "shop")};
     EXPECT_THAT(objection(), StartsWith("executable"));
