@@ -16,15 +16,15 @@ using testing::HasSubstr;
 
 class OneFindingPerFault : public EstateTest {
 public:
-    [[nodiscard]] std::vector<diagnosis::Diagnostic> problems(std::vector<Kind> ignored = {}) const {
-        auto findings = diagnosis::lint(estate(), {.ignored = std::move(ignored)}).findings;
+    [[nodiscard]] std::vector<diagnosis::Diagnostic> problems(std::vector<Kind> const& ignored = {}) const {
+        auto findings = diagnosis::lint(estate(), {.ignored = ignored}).findings;
         std::erase_if(findings, [](auto const& one) { return one.severity == Severity::note; });
         return findings;
     }
 
-    [[nodiscard]] std::vector<std::string_view> ids(std::vector<Kind> ignored = {}) const {
+    [[nodiscard]] std::vector<std::string_view> ids(std::vector<Kind> const& ignored = {}) const {
         std::vector<std::string_view> found;
-        for (auto const& one : problems(std::move(ignored))) found.push_back(id(one.kind));
+        for (auto const& one : problems(ignored)) found.push_back(id(one.kind));
         return found;
     }
 };
