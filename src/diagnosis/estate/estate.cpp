@@ -5,6 +5,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/built_in_services.hpp"
@@ -107,6 +108,15 @@ void index_databases(ServerId id, Instance const& instance, EstateIndex& index) 
         index.forwarders.push_back(id);
 }
 
+void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
+    for (auto const& [name, facts] : estate.server(id).background.facts.databases)
+        if (!facts.doubted_services.empty() || facts.broker.doubt() != nullptr)
+            index.doubted_databases[id].push_back(name);
+    for (auto const& database : estate.routing(id).databases())
+        if (Site site{id, database.name}; has_unknown_services(estate, site))
+            index.unlisted_databases[id].push_back(std::move(site));
+}
+
 std::vector<std::string> all_service_names(EstateIndex const& index) {
     std::vector<std::string> names;
     for (auto const& one : index.services) names.push_back(one.first);
@@ -167,7 +177,9 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
         index_databases(id, estate.routing(id), *index);
     }
     estate.service_names_ = std::make_shared<NameIndex const>(all_service_names(*index));
-    estate.index_ = std::move(index);
+    estate.index_ = index;
+    // This needs the identifiers of all servers.
+    for (ServerId id = 0; id < estate.size(); ++id) index_gaps(estate, id, *index);
     return estate;
 }
 

@@ -55,6 +55,10 @@ struct EstateIndex {
     std::vector<std::set<ServerId>> neighbors = {};
     /// The address by which existing routes reach a server.
     std::map<ServerId, Address> addresses = {};
+    /// For each server, the databases whose services or broker state a script leaves in doubt.
+    std::map<ServerId, std::vector<std::string>> doubted_databases = {};
+    /// For each server, the databases that may have services that the input does not list.
+    std::map<ServerId, std::vector<Site>> unlisted_databases = {};
     /// Servers that have forwarding enabled, or a network route in msdb.
     std::vector<ServerId> forwarders = {};
     HostNames hosts = {};

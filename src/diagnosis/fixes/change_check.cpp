@@ -84,14 +84,14 @@ std::optional<Objection> may_hide_local_service(Proposal const& proposal) {
         return std::nullopt;
     // With an identifier, it takes only messages that have none (MATCH-3). Any server may send those to msdb.
     if (create->route.broker_instance && proposal.site.database != "msdb") return std::nullopt;
-    for (auto const& database : proposal.at.estate.routing(proposal.site.server).databases())
-        if (database.broker == Broker::enabled &&
-            has_unknown_services(proposal.at.estate, {proposal.site.server, database.name}))
+    auto const& estate = proposal.at.estate;
+    for (auto const& site : values_of(estate.index().unlisted_databases, proposal.site.server))
+        if (estate.database(site).broker == Broker::enabled)
             return Objection{
                 Condition::known,
                 fmt::format("This would take messages away from database {} if it has the service "
                             "too. Its services were not given.",
-                            database.name)};
+                            site.database)};
     return std::nullopt;
 }
 

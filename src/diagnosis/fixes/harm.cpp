@@ -30,10 +30,8 @@ bool arrives(Walk const& walk) {
 bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
     Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
     return walk.is_incoming(hop) && hop.decision.misses_service &&
-           any_of(estate.routing(hop.server).databases(), [&](Database const& one) {
-               Site const site{hop.server, one.name};
-               return has_unknown_services(estate, site) && may_receive(estate, site, addressee);
-           });
+           any_of(values_of(estate.index().unlisted_databases, hop.server),
+                  [&](Site const& site) { return may_receive(estate, site, addressee); });
 }
 
 // The message arrives, or only a gap in the input keeps it from arriving.

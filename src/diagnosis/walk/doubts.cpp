@@ -65,7 +65,8 @@ private:
         auto const identifier = walk_.addressee(hop_).identifier;
         bool const is_own = !walk_.is_incoming(hop_) && hop_.database == walk_.message.origin_database;
         if (is_delivered && (identifier || is_own)) return of_service_in(hop_.database, true);
-        for (auto const& [database, facts] : server_.background.facts.databases) {
+        for (auto const& database : values_of(estate_.index().doubted_databases, hop_.server)) {
+            auto const& facts = server_.facts(database);
             // An unrelated database with unknown contents, such as a restored one, is no reason to doubt
             // where a given service is. CREATE SERVICE with an unknown name is.
             bool const has_unknown_contents =

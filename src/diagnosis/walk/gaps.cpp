@@ -26,10 +26,8 @@ Gap unlisted_gap(Server const& server, std::string const& database, Addressee co
 // The databases of a server that may be the addressee, although their services are unknown.
 std::vector<std::string> unlisted_candidates(Estate const& estate, Addressee const& addressee, ServerId id) {
     std::vector<std::string> names;
-    for (auto const& database : estate.routing(id).databases())
-        if (Site const site{id, database.name};
-            has_unknown_services(estate, site) && may_receive(estate, site, addressee))
-            names.push_back(database.name);
+    for (auto const& site : values_of(estate.index().unlisted_databases, id))
+        if (may_receive(estate, site, addressee)) names.push_back(site.database);
     return names;
 }
 

@@ -28,10 +28,9 @@ Database const* possible_other_receiver(Estate const& estate, Walk const& walk, 
         !walk.is_incoming(hop) && !hop.decision.looped && hop.database == walk.message.origin_database;
     if (hop.ending != Ending::delivered || stays_in_origin) return nullptr;
     Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
-    for (auto const& database : estate.routing(hop.server).databases())
-        if (Site const site{hop.server, database.name}; database.broker == Broker::enabled &&
-                                                        has_unknown_services(estate, site) &&
-                                                        may_receive(estate, site, addressee))
+    for (auto const& site : values_of(estate.index().unlisted_databases, hop.server))
+        if (auto const& database = estate.database(site);
+            database.broker == Broker::enabled && may_receive(estate, site, addressee))
             return &database;
     return nullptr;
 }
