@@ -114,6 +114,24 @@ std::optional<Objection> releases_unknown_messages(Proposal const& proposal) {
     return std::nullopt;
 }
 
+// An enabled database competes for its services with the routes of its neighbors (CHOOSE-2).
+std::optional<Objection> may_attract_unknown_messages(Proposal const& proposal) {
+    if (!enables_broker(proposal.change())) return std::nullopt;
+    auto const& server = proposal.server();
+    auto const& estate = proposal.at.estate;
+    if (!any_of(user_services(estate.database(proposal.site)),
+                [&](ServiceName const* service) { return estate.sites_with(*service).size() > 1; }))
+        return std::nullopt;
+    for (auto const& database : server.instance.databases())
+        if (database.name != proposal.site.database && !user_services(database).empty() &&
+            lacks_exported_routes(server, database))
+            return Objection{
+                Condition::known,
+                fmt::format("This may divert messages from database {}, whose routes were not given.",
+                            database.name)};
+    return std::nullopt;
+}
+
 std::optional<Objection> depends_on_unknown_sender(Proposal const& proposal) {
     auto const& at = proposal.at;
     if (!at.walk.answers || !proposal.changes_route()) return std::nullopt;
@@ -152,7 +170,10 @@ bool is_mistyped_port(Proposal const& proposal) {
             return any_of(at.estate.index().hosts.resolve(at.hop.server, address),
                           [&](HostMatch const& match) { return match.server == id; });
         });
-    return keeps_host && !is_named_instance(at.estate.server(id)) && !has_other_users(at);
+    bool const is_on_path =
+        at.estate.routing(id).message_forwarding() == MessageForwarding::enabled ||
+        any_of(at.destinations().sites, [&](Site const& site) { return site.server == id; });
+    return keeps_host && is_on_path && !is_named_instance(at.estate.server(id)) && !has_other_users(at);
 }
 
 // A failed connection shows that no other instance uses the port.
@@ -312,6 +333,7 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    depends_on_unknown_table,
                                    releases_unknown_messages,
                                    may_enable_copy,
+                                   may_attract_unknown_messages,
                                    may_expose_copy,
                                    depends_on_unknown_sender,
                                    breaks_after_failover,

@@ -170,6 +170,16 @@ TEST_F(Grading, AnEndpointIsNotStartedForADatabaseWhoseRoutesWereNotExported) {
     EXPECT_THAT(objection(), HasSubstr("database Billing, whose routes were not given"));
 }
 
+TEST_F(Grading, ASharedServiceIsNotEnabledBesideADatabaseWhoseRoutesWereNotExported) {
+    hosts["depot"].databases["Billing"] = {guid_3, {"Invoices"}};
+    hosts["west"].databases["Parts"] = {guid_4, {"Stock"}};
+    order.message.to_broker_instance.emplace(guid_2);
+    parts.is_enabled = false;
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["depot"].background.assumptions = {{Unknown::routes, "Billing", ""}};
+    EXPECT_THAT(objection(), HasSubstr("divert messages from database Billing"));
+}
+
 TEST_F(Grading, ACopyBesideItsOriginalIsNotConnectedToALocalTarget) {
     hosts.erase("depot");
     sales.routes.clear();
@@ -307,6 +317,14 @@ TEST_F(Grading, RoutesToTwoPortsOfAComputerSuggestTwoInstances) {
                     route_via("Prices", "").at("TCP://depot:4023")};
     EXPECT_THAT(objection(), StartsWith("executable"));
     sales.routes.push_back(route_via("Audit", "depot"));
+    EXPECT_THAT(objection(), HasSubstr("an instance that was not given"));
+}
+
+TEST_F(Grading, AnotherPortOfAServerThatDoesNotForwardMayBeRight) {
+    add_hub();
+    sales.routes = {route_via("Stock", "").at("TCP://hub:4023")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["hub"].forwards = false;
     EXPECT_THAT(objection(), HasSubstr("an instance that was not given"));
 }
 
