@@ -21,10 +21,12 @@ struct Member {
 
 using Group = std::vector<Member>;
 
-std::string note_about(Member const& member) {
+// The note names a server only if it is not that of the main finding.
+std::string note_about(Member const& member, Diagnostic const& main) {
     if (!member.summary.empty()) return member.summary;
     auto const& one = member.diagnostic;
-    return fmt::format("Also in {} on {} ({}): {}", one.database, one.server, id(one.kind), one.message);
+    return fmt::format("Also{}{} ({}): {}", one.database.empty() ? "" : " in " + one.database,
+                       one.server == main.server ? "" : " on " + one.server, id(one.kind), one.message);
 }
 
 // A table check points at the faulty object itself. Among path findings, the first of the most severe wins.
@@ -39,14 +41,14 @@ Diagnostic merged(Group& group) {
     auto const main = main_member(group);
     auto result = main->diagnostic;
     bool const keeps_fix = main->is_from_table && result.fix;
-    std::set<std::string> noted = {note_about(*main)};
+    std::set<std::string> noted = {note_about(*main, result)};
     for (auto const& member : group) {
         auto const& other = member.diagnostic;
         result.severity = std::max(result.severity, other.severity);
         for (auto const& one : other.assumptions) add_once(result.assumptions, one);
         if (!keeps_fix) offer_fix(result, other);
         if (other.message == result.message && other.database == result.database) continue;
-        if (auto note = note_about(member); noted.insert(note).second)
+        if (auto note = note_about(member, result); noted.insert(note).second)
             result.notes.push_back(std::move(note));
     }
     return result;

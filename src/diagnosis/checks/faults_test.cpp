@@ -48,9 +48,8 @@ TEST_F(OneFindingPerFault, ADisabledBrokerTakesTheSeverityOfTheRoutesThatItBreak
     parts.routes.push_back(route_via("History", "depot"));
     ASSERT_THAT(ids(), ElementsAre("disabled-broker"));
     EXPECT_EQ(problems()[0].severity, Severity::error);
-    EXPECT_THAT(problems()[0].notes,
-                ElementsAre(HasSubstr("in Parts on depot (own-address-without-delivery)"),
-                            HasSubstr("in msdb on depot (local-route-with-unknown-identifier)")));
+    EXPECT_THAT(problems()[0].notes, ElementsAre(HasSubstr("in Parts (own-address-without-delivery)"),
+                                                 HasSubstr("in msdb (local-route-with-unknown-identifier)")));
     EXPECT_EQ(problems({Kind::local_route_with_unknown_identifier})[0].severity, Severity::warning);
 }
 
