@@ -192,6 +192,15 @@ TEST_F(Diagnose, BlamesTheRoute) {
     }
 }
 
+TEST_F(Diagnose, AnExpiredRouteDoesNotMakeAServerAForwarder) {
+    sales.routes = {route_via("Stock", "former")};
+    hosts["former"].databases["Ledger"] = {guid_3, {"Invoices"}};
+    auto& in_msdb = hosts["former"].databases["msdb"].routes = {route_via("Stock", "depot")};
+    EXPECT_EQ(result(), "blocked; forwarding-disabled former ToStock");
+    in_msdb = {route_via("Stock", "retired").until("2025-01-01T00:00:00Z")};
+    EXPECT_EQ(result(), "blocked; route-with-wrong-address shop ToStock");
+}
+
 TEST_F(Diagnose, DynamicRoutingShadowsOnlyALocalService) {
     sales.routes = {route("Dynamic").to(dynamic_routing_service)};
     EXPECT_EQ(result(), "cannot tell; waiting-for-dynamic-routing shop");

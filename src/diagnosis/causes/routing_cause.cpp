@@ -208,6 +208,22 @@ Diagnostic stale(TripHop const& at, Route const& route, Site const& site, sql::F
                  std::move(fix));
 }
 
+// LOCATE-1. A LOCAL route names a database that has moved, and a local one has the service too.
+MaybeCause local_route_to_moved_database(TripHop const& at) {
+    auto const& route = at.lookup.route;
+    if (at.identifier() || !route || !route->address.is_local() || !route->broker_instance ||
+        at.estate.routing(at.hop.server).databases_with_service(at.service()).empty())
+        return std::nullopt;
+    auto const destinations = at.destinations();
+    if (destinations.is_guess || destinations.sites.empty() || local_destination(at)) return std::nullopt;
+    auto const site = *likely_destination(at, destinations);
+    if (!has_service(at.estate.database(site), at.service())) return std::nullopt;
+    return blame(at, Kind::route_with_wrong_address, &*route,
+                 fmt::format("Route {} leads to LOCAL, but its broker identifier belongs to {}.", route->name,
+                             site_in_words(at, site)),
+                 redirect(at));
+}
+
 // LOCATE-1. The identifier that no database has comes from a route, not from the conversation.
 MaybeCause chosen_route_is_stale(TripHop const& at) {
     auto const here = at.estate.routing(at.hop.server).databases_with_service(at.service());
@@ -489,6 +505,7 @@ Diagnostic routing_cause(TripHop const& at) {
         disabled_broker,
         forwarding_off,
         offline_database,
+        local_route_to_moved_database,
         chosen_route_is_stale,
         expired_route,
         look_alike_route,

@@ -25,7 +25,7 @@ std::optional<HostMatch> match_for(Estate const& estate, ServerId from, Address 
 
 bool forwards_service(Estate const& estate, ServerId server, ServiceName const& service) {
     return any_of(estate.routing(server).msdb().routes.named(service.text()).all(),
-                  [](Route const& route) { return route.address.is_network(); });
+                  [&](Route const& route) { return route.address.is_network() && estate.is_live(route); });
 }
 
 // The server from which this one received the message that is now being acknowledged.
