@@ -84,6 +84,13 @@ Destinations destinations_of(Estate const& estate, Addressee const& addressee) {
     return found;
 }
 
+bool leads_to_given_server(Estate const& estate, ServerId from, Route const& route) {
+    return route.address.is_local() || any_of(network_addresses_of(route), [&](Address const& address) {
+               return any_of(estate.index().hosts.resolve(from, address),
+                             [](HostMatch const& match) { return match.has_port; });
+           });
+}
+
 std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,
                            Addressee const& addressee) {
     std::vector<Link> links;

@@ -25,6 +25,9 @@ struct Destinations {
 
 Destinations destinations_of(Estate const& estate, Addressee const& addressee);
 
+/// Whether the route is LOCAL, or one of its addresses has the host and port of a given server.
+bool leads_to_given_server(Estate const& estate, ServerId from, Route const& route);
+
 /// A connection that a server tries to open.
 struct Link {
     Address address;

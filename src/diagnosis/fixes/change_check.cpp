@@ -67,6 +67,21 @@ std::optional<Objection> cannot_run(Proposal const& proposal) {
     return std::nullopt;
 }
 
+// A readable secondary has the name, routes and services of its primary. Only sys.databases tells them apart.
+std::optional<Objection> may_be_standby(Proposal const& proposal) {
+    auto const& estate = proposal.at.estate;
+    auto const& name = proposal.site.database;
+    if (!proposal.changes_route() || !lacks_database_row(proposal.server(), name)) return std::nullopt;
+    for (ServerId id = 0; id < estate.size(); ++id)
+        if (id != proposal.site.server &&
+            is_known_to_be(estate.server(id).facts(name).role, ReplicaRole::primary))
+            return Objection{
+                Condition::runnable,
+                fmt::format("This may be a secondary replica of {} (sys.databases was not given).",
+                            site_name(estate, {id, name}))};
+    return std::nullopt;
+}
+
 std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     auto const& server = proposal.server();
     auto const& database = proposal.site.database;
@@ -247,13 +262,9 @@ Route const* route_to_possible_original(Estate const& estate, Site const& site) 
     auto const& database = estate.database(site);
     for (auto const* service : user_services(database))
         for (auto const& table : values_of(estate.index().tables, service->text())) {
-            auto const is_given = [&](Address const& address) {
-                return any_of(estate.index().hosts.resolve(table.server, address),
-                              [](HostMatch const& match) { return match.has_port; });
-            };
             auto const routes = estate.database(table).routes.named(service->text());
             for (auto const& route : routes.with_identifier(*database.service_broker_guid).all())
-                if (route.address.is_network() && !any_of(network_addresses_of(route), is_given))
+                if (route.address.is_network() && !leads_to_given_server(estate, table.server, route))
                     return &route;
         }
     return nullptr;
@@ -329,6 +340,7 @@ std::string advice_instead_of(Estate const& estate, Site const& site, sql::Fix c
 
 std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause) {
     constexpr std::array checks = {cannot_run,
+                                   may_be_standby,
                                    opens_port,
                                    depends_on_unknown_table,
                                    releases_unknown_messages,

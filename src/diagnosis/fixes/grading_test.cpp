@@ -15,6 +15,7 @@ using testing::HasSubstr;
 using testing::StartsWith;
 
 constexpr auto guid_4 = "44444444-4444-4444-4444-444444444444";
+constexpr auto guid_5 = "55555555-5555-5555-5555-555555555555";
 
 class Grading : public EstateTest {
 public:
@@ -97,6 +98,15 @@ TEST_F(Grading, AMisspelledRouteWithTheSendersIdentifierOutweighsARouteWithoutOn
     parts.routes = {route_via("Orders", "west"),
                     route("ToShop").to("orders").with(guid_1).at("TCP://shop:4022")};
     EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
+TEST_F(Grading, AStaleReturnRouteToTheSendersServerOutweighsARouteWithoutAnIdentifier) {
+    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
+    parts.routes = {route_via("Orders", "west"),
+                    route("ToShop").to("Orders").with(guid_4).at("TCP://shop:4022")};
+    EXPECT_THAT(objection(), AllOf(StartsWith("executable: depot: CREATE ROUTE"), HasSubstr(guid_1)));
+    hosts["shop"].databases["Neighbor"] = {guid_4, {"Orders"}};
+    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
 }
 
 TEST_F(Grading, ATenantIsOfferedItsOwnTargetAndNotItsNeighbors) {
@@ -406,6 +416,20 @@ TEST_F(Grading, APartlyWorkingSetDoesNotGainADatabaseThatNoRouteNames) {
     EXPECT_THAT(objection(), HasSubstr("affects other messages"));
 }
 
+// Only Billing has a route to Other, which says nothing about the dialogs that Sales may begin.
+TEST_F(Grading, AnUnknownDialogDoesNotGainADatabaseThatOnlyAnotherSenderNames) {
+    add_hub() = {route_via("Stock", "depot").with(guid_2), route_via("Orders", "shop")};
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://hub:4022"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://hub:4022"),
+                    route("Any").at("TCP://west:4022")};
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["west"].databases["Other"] = {guid_4, {"Stock"}, parts.routes};
+    hosts["east"].databases["Billing"] = {guid_5, {"Invoices"}, {route_via("Stock", "west").with(guid_4)}};
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
 TEST_F(Grading, ARouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
     sales.routes = {route("Here").to("Stock"), route_via("Stock", "depot").with(guid_2)};
     facts("shop", "Sales").services["Orders"] = {};
@@ -434,6 +458,19 @@ TEST_F(Grading, AStartDoesNotReleaseMessagesToAnInstanceThatWasNotGiven) {
     EXPECT_THAT(objection(), HasSubstr("also releases messages for 'Invoices'"));
 }
 
+// The route's identifier is not sent, so the unreadable database receives the messages if it has the service.
+TEST_F(Grading, AStartDoesNotReleaseMessagesToAnUnreadableDatabase) {
+    hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}};
+    hosts["west"].databases["Locked"] = {guid_4};
+    order.message.to_broker_instance.emplace(guid_2);
+    sales.routes.push_back(route_via("Invoices", "west").with(guid_3));
+    other_conversations = {{0, {"Sales", SentBy::initiator, ServiceName("Invoices")}, ServiceName("Orders")}};
+    stop_endpoint("shop");
+    EXPECT_THAT(objection(), StartsWith("executable: shop: ALTER ENDPOINT"));
+    facts("west", "Locked").is_unreadable = true;
+    EXPECT_THAT(objection(), AllOf(HasSubstr("incomplete input"), HasSubstr("database Locked on west")));
+}
+
 TEST_F(Grading, AForwardersRouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
     add_hub() = {route_via("Orders", "shop")};
     order.message.to_broker_instance.emplace(guid_2);
@@ -441,6 +478,45 @@ TEST_F(Grading, AForwardersRouteIsNotAddedInFrontOfADatabaseWithUnknownServices)
     EXPECT_THAT(objection(), StartsWith("executable"));
     hosts["hub"].background.assumptions = {{Unknown::services, "", ""}};
     EXPECT_THAT(objection(), HasSubstr("away from database Unlisted"));
+}
+
+// A second route with an identifier takes a share of the dialogs that name none (MATCH-3).
+TEST_F(Grading, DialogsThatMayReachAnotherInstanceDoNotGainADatabaseThatNoRouteNames) {
+    hosts["west"] = {};
+    sales.routes = {route("ToWest").to("Stock").with(guid_3).at("TCP://west:4023")};
+    order.message.to_broker_instance.emplace(guid_2);
+    sales.routes.push_back(route_via("stock", "depot").with(guid_2));
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["depot"].databases["Other"] = {guid_4, {"Stock"}};
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
+TEST_F(Grading, DialogsDoNotGainADatabaseWhoseIdentifierWasNotGiven) {
+    add_hub() = {route_via("Stock", "depot").with(guid_2), route_via("Orders", "shop"),
+                 route("Any").at("TCP://former:4022")};
+    hosts["former"] = {};
+    hosts["hub"].databases["Parts"] = {guid_3, {"Stock"}, {route_via("Orders", "shop")}};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://hub:4022"),
+                    route("ToHub").to("Stock").with(guid_3).at("TCP://hub:4022")};
+    order.message.to_broker_instance.emplace(guid_3);
+    hosts["hub"].databases["Parts"].identifier.clear();
+    EXPECT_THAT(objection(), HasSubstr("affects other messages"));
+}
+
+TEST_F(Grading, ALocalRouteFollowsItsDatabaseAndNotANamesake) {
+    hosts["shop"].databases["Other"] = {guid_3, {"Stock"}};
+    sales.routes = {route("Here").to("Stock").with(guid_2)};
+    EXPECT_EQ(result(), "blocked; route-with-wrong-address shop Here");
+    EXPECT_EQ(fixes(sql::Grade::your_decision), "shop: ALTER ROUTE Here WITH ADDRESS = 'TCP://depot:4022';");
+}
+
+TEST_F(Grading, ADatabaseThatMayBeASecondaryReplicaIsNotChanged) {
+    parts = {"", {"Stock"}, {route_via("orders", "shop")}};
+    facts("depot", "Parts").routes["Toorders"] = {"routes.csv", 2};
+    hosts["west"].databases["Parts"] = {guid_2, {"Stock"}};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    facts("west", "Parts").role = {{ReplicaRole::primary}};
+    EXPECT_THAT(objection(), HasSubstr("may not run"));
 }
 
 TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {
@@ -499,6 +575,15 @@ TEST_F(Grading, ACopyOnAForwarderIsNotEnabled) {
     EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
     hosts["shop"].databases["msdb"].routes = {route("Any").at("TCP://live:4023")};
     EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+}
+
+TEST_F(Grading, AForwardersRouteWithAnUnknownIdentifierMayLeadToTheOriginal) {
+    hosts["shop"].forwards = true;
+    sales.is_enabled = false;
+    hosts["shop"].databases["msdb"].routes = {route_via("Orders", "west").with(guid_3)};
+    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}};
+    EXPECT_THAT(objection(), StartsWith("executable"));
 }
 
 TEST_F(Grading, AMirroredRouteKeepsBothPartners) {

@@ -25,24 +25,17 @@ bool arrives(Walk const& walk) {
     });
 }
 
-// Whether an undeliverable message may be for a database whose services are unknown. Only the message's own
-// identifier can rule a database out, because a route's identifier is not sent with the message.
-bool may_be_delivered(Estate const& estate, Walk const& walk, Hop const& hop) {
-    Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
-    return walk.is_incoming(hop) && hop.decision.misses_service &&
-           any_of(values_of(estate.index().unlisted_databases, hop.server),
-                  [&](Site const& site) { return may_receive(estate, site, addressee); });
-}
-
 // The message arrives, or only a gap in the input keeps it from arriving.
 bool may_arrive(Estate const& estate, Walk const& walk) {
-    return !any_of(walk.hops,
-                   [&](Hop const& hop) { return hop.is_blocked() && !may_be_delivered(estate, walk, hop); });
+    return !any_of(walk.hops, [&](Hop const& hop) {
+        return hop.is_blocked() && possible_receiver(estate, walk, hop) == nullptr;
+    });
 }
 
 bool may_arrive_on_some_path(Estate const& estate, Walk const& walk) {
     return any_of(walk.hops, [&](Hop const& hop) {
-        return hop.is_blocked() ? may_be_delivered(estate, walk, hop) : hop.ending != Ending::none;
+        return hop.is_blocked() ? possible_receiver(estate, walk, hop) != nullptr
+                                : hop.ending != Ending::none;
     });
 }
 
@@ -50,6 +43,15 @@ bool may_arrive_on_some_path(Estate const& estate, Walk const& walk) {
 bool may_arrive_on_every_path(Walk const& walk) {
     return !Arrivals(walk).sites.empty() && !any_of(walk.hops, [](Hop const& hop) {
         return hop.is_blocked() && !may_reach_other_instance(hop);
+    });
+}
+
+// Whether both walks have a path to the same address at which an instance that was not given may listen.
+bool keeps_path_to_other_instance(Walk const& was, Walk const& is) {
+    return any_of(is.hops, [&](Hop const& hop) {
+        return may_reach_other_instance(hop) && any_of(was.hops, [&](Hop const& old) {
+                   return may_reach_other_instance(old) && old.link->address == hop.link->address;
+               });
     });
 }
 
@@ -68,8 +70,9 @@ bool gains_unknown_end(Walk const& was, Walk const& is) {
 // such routes declare their databases interchangeable (MATCH-3). This says which routes count.
 enum class Witness : std::uint8_t {
     given_on_path,  // given routes in the tables that the message passes
+    any_on_path,    // the routes of the fixes too
     given,
-    any,  // the routes of the fixes too
+    any,
 };
 
 class HarmSearch {
@@ -198,7 +201,7 @@ private:
         for (auto const& sender : possible_sending_services(service))
             for (auto const& site : before_.sites_with(sender))
                 if (auto harm = harm_to({site.server, {site.database, SentBy::initiator, service}, sender},
-                                        Witness::any))
+                                        Witness::any_on_path))
                     return harm;
         return std::nullopt;
     }
@@ -211,10 +214,11 @@ private:
         if (is.is_blocked()) return Harm{describe(conversation), conversation};
         Arrivals const old_ends(was.outward());
         for (auto const& site : Arrivals(is.outward()).sites) {
-            auto const later = old_ends.sites.contains(site)
-                                   ? std::nullopt
-                                   : walk_of_later_messages(after_, conversation, site);
-            if (later && later->is_blocked()) return Harm{describe(conversation)};
+            if (old_ends.sites.contains(site)) continue;
+            // The later messages cannot be followed to a database whose identifier was not given.
+            auto const later = walk_of_later_messages(after_, conversation, site);
+            if (later ? later->is_blocked() : !conversation.message.to_broker_instance)
+                return Harm{describe(conversation)};
         }
         return std::nullopt;
     }
@@ -228,13 +232,15 @@ private:
                            old_ends.exits.end()))
             return true;
         if (arrives(was) && gains_unknown_end(was, is)) return true;
-        return may_arrive_on_some_path(before_, was) && any_of(new_ends.sites, [&](Site const& site) {
-                   return !old_ends.sites.contains(site) && !is_named_by_route(was, site, witness);
-               });
+        if (!may_arrive_on_some_path(before_, was) && !keeps_path_to_other_instance(was, is)) return false;
+        auto const& path = witness == Witness::any_on_path ? is : was;
+        return any_of(new_ends.sites, [&](Site const& site) {
+            return !old_ends.sites.contains(site) && !is_named_by_route(path, site, witness);
+        });
     }
 
     [[nodiscard]] bool is_named_by_route(Walk const& walk, Site const& site, Witness witness) const {
-        auto const& estate = witness == Witness::any ? after_ : before_;
+        auto const& estate = witness == Witness::any || witness == Witness::any_on_path ? after_ : before_;
         auto const& service = walk.message.to_service_name;
         auto const& identifier = *estate.database(site).service_broker_guid;
         auto const names_it = [&](Site const& table) {
@@ -242,10 +248,11 @@ private:
             if (!routes.with_identifier(identifier).empty()) return true;
             // After a restore, the database's route in a load-balanced set still has its old identifier.
             return routes.by_identifier().size() > 1 && any_of(routes.all(), [&](Route const& route) {
-                       return route.broker_instance && estate.sites_with(*route.broker_instance).empty();
+                       return route.broker_instance && estate.sites_with(*route.broker_instance).empty() &&
+                              leads_to_given_server(estate, table.server, route);
                    });
         };
-        if (witness == Witness::given_on_path)
+        if (witness == Witness::given_on_path || witness == Witness::any_on_path)
             return any_of(walk.hops, [&](Hop const& hop) {
                 auto const& looped = hop.decision.looped;
                 auto const& table = hop.decision.lookup.table;

@@ -107,11 +107,23 @@ private:
         });
     }
 
+    [[nodiscard]] bool reached_before(ServerId server) const {
+        return any_of(given_walk_.hops, [&](Hop const& hop) {
+            return hop.server == server && possible_receiver(given_, given_walk_, hop) != nullptr;
+        });
+    }
+
     // --- evidence against a link ---
 
     [[nodiscard]] MaybeObjection contradict(Hop const& hop) const {
         if (hop.ending == Ending::leaves || (may_reach_other_instance(hop) && was_path_closed(hop)))
             return check_exit(hop);
+        if (auto const* site = possible_receiver(given_, trip_.outward(), hop);
+            site != nullptr && !reached_before(hop.server))
+            return Objection{Condition::known,
+                             fmt::format("The messages would reach {} if it has the service. Its services "
+                                         "were not given.",
+                                         name(*site))};
         Site const receiver{hop.server, hop.database};
         if (hop.ending != Ending::delivered || receiver == sender_) return std::nullopt;
         if (auto const* twin = twin_of(given_, receiver); twin != nullptr && !arrived_before(hop))
@@ -385,15 +397,16 @@ void add_implied_conversations(Estate const& estate, Site const& table, std::vec
     }
 }
 
-std::ptrdiff_t unknown_ends(Walk const& walk) {
-    return std::count_if(walk.hops.begin(), walk.hops.end(), [](Hop const& hop) {
-        return hop.ending == Ending::undecided || may_reach_other_instance(hop);
+std::ptrdiff_t unknown_ends(Estate const& estate, Walk const& walk) {
+    return std::count_if(walk.hops.begin(), walk.hops.end(), [&](Hop const& hop) {
+        return hop.ending == Ending::undecided || may_reach_other_instance(hop) ||
+               possible_receiver(estate, walk, hop) != nullptr;
     });
 }
 
-bool gets_further(RoundTrip const& was, RoundTrip const& is) {
+bool gets_further(Estate const& estate, RoundTrip const& was, RoundTrip const& is) {
     return (was.is_blocked() && !is.is_blocked()) || Arrivals(was.outward()) != Arrivals(is.outward()) ||
-           unknown_ends(is.outward()) > unknown_ends(was.outward());
+           unknown_ends(estate, is.outward()) > unknown_ends(estate, was.outward());
 }
 
 }  // namespace
@@ -441,7 +454,7 @@ std::optional<Objection> LinkCheck::check_released(Estate const& before, Estate 
             !(one.from_service && services.contains(*one.from_service)))
             continue;
         auto const trip = round_trip(after, one);
-        if (!gets_further(round_trip(before, one), trip)) continue;
+        if (!gets_further(given_, round_trip(before, one), trip)) continue;
         auto found = one.is_implied ? contradict(one, trip) : check(after, one, trip);
         if (!found) continue;
         auto const& service = one.message.to_service_name.text();

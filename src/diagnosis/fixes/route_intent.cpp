@@ -53,9 +53,27 @@ public:
         return found;
     }
 
+    // Replies always carry an identifier. A route with a stale one was therefore written to come before the
+    // routes without one (MATCH-1), which may serve other senders.
+    RouteIntent of_replies_from(Site const& table) {
+        auto found = from(table);
+        if (found.lead != Lead::elsewhere || found.names_database || found.route->broker_instance)
+            return found;
+        passed_.clear();
+        for (auto const& route : estate_.database(table).routes.named(service_.text()).all()) {
+            if (!route.broker_instance || names_given_database(route) || !estate_.is_live(route)) continue;
+            if (auto stale = of_route(table, route); stale.lead == Lead::there) return stale;
+        }
+        return found;
+    }
+
 private:
     [[nodiscard]] bool is_service(std::string_view name) const {
         return estate_.index().services.contains(std::string(name));
+    }
+
+    [[nodiscard]] bool names_given_database(Route const& route) const {
+        return route.broker_instance && !estate_.sites_with(*route.broker_instance).empty();
     }
 
     void consider(Site const& table, std::span<Route const> routes, RouteIntent& best) {
@@ -71,7 +89,7 @@ private:
     RouteIntent of_route(Site const& table, Route const& route) {
         bool const names_it = route.broker_instance == identifier_;
         RouteIntent found{Lead::nowhere, &route, table, names_it};
-        if (route.broker_instance && !names_it && !estate_.sites_with(*route.broker_instance).empty()) {
+        if (!names_it && names_given_database(route)) {
             found.lead = Lead::elsewhere;
         } else if (route.address.is_local()) {
             if (route.remote_service_name || table.server == to_.server) found.lead = at_server(table.server);
@@ -110,15 +128,15 @@ private:
         }
     }
 
-    // A network route for the service in msdb takes its messages away, even if its destination is unclear. So
-    // does a catch-all route to a server that was not given.
+    // A network route for the service in msdb takes its messages away, even if its destination is unclear,
+    // unless it names a given database. So does a catch-all route to a server that was not given.
     [[nodiscard]] RouteIntent passed_on_by(ServerId id) const {
         auto const& routes = estate_.routing(id).msdb().routes;
-        for (auto const& route : routes.named(service_.text()).without_identifier().all())
-            if (route.address.is_network()) return {Lead::elsewhere, &route, {id, "msdb"}};
+        for (auto const& route : routes.named(service_.text()).all())
+            if (route.address.is_network() && !names_given_database(route))
+                return {Lead::elsewhere, &route, {id, "msdb"}};
         for (auto const& route : routes.unnamed().without_identifier().all())
-            if (route.address.is_network() && !any_of(estate_.index().hosts.resolve(id, route.address),
-                                                      [](HostMatch const& match) { return match.has_port; }))
+            if (route.address.is_network() && !leads_to_given_server(estate_, id, route))
                 return {Lead::elsewhere, &route, {id, "msdb"}};
         return {};
     }
@@ -152,10 +170,10 @@ RouteIntent route_intent(Estate const& estate, Site const& from, ServiceName con
 
 RouteIntent return_intent(Estate const& estate, Site const& receiver,
                           std::optional<ServiceName> const& from_service, Site const& sender) {
-    if (from_service) return route_intent(estate, receiver, *from_service, sender);
+    if (from_service) return IntentSearch(estate, *from_service, sender).of_replies_from(receiver);
     RouteIntent best;
     for (auto const* service : user_services(estate.database(sender))) {
-        auto one = route_intent(estate, receiver, *service, sender);
+        auto one = IntentSearch(estate, *service, sender).of_replies_from(receiver);
         if (one.lead > best.lead) best = std::move(one);
         if (best.lead == Lead::there) break;
     }

@@ -10,9 +10,7 @@
 #include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {
-namespace {
 
-// The routes of the database were exported, but sys.databases was not.
 bool lacks_database_row(Server const& server, std::string_view database) {
     auto const& facts = server.facts(database);
     return !facts.broker && facts.broker.doubt() == nullptr && !server.knows_identifier(database) &&
@@ -20,8 +18,6 @@ bool lacks_database_row(Server const& server, std::string_view database) {
            any_of(server.background.facts.databases,
                   [](auto const& one) { return !one.second.routes.empty(); });
 }
-
-}  // namespace
 
 Database const* possible_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
     bool const stays_in_origin =  // LOCATE-2
@@ -32,6 +28,14 @@ Database const* possible_other_receiver(Estate const& estate, Walk const& walk, 
         if (auto const& database = estate.database(site);
             database.broker == Broker::enabled && may_receive(estate, site, addressee))
             return &database;
+    return nullptr;
+}
+
+Site const* possible_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
+    if (!hop.is_blocked() || !walk.is_incoming(hop) || !hop.decision.misses_service) return nullptr;
+    Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
+    for (auto const& site : values_of(estate.index().unlisted_databases, hop.server))
+        if (may_receive(estate, site, addressee)) return &site;
     return nullptr;
 }
 

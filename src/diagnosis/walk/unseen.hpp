@@ -1,14 +1,22 @@
 // Servers and views that were not given, and that would change the outcome of a hop if they were.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "diagnosis/walk/walk.hpp"
 
 namespace ssbroute::diagnosis {
 
+/// Whether the routes of the database were exported, but sys.databases was not.
+bool lacks_database_row(Server const& server, std::string_view database);
+
 /// A database with unknown services that LOCATE-3 may pick instead of the hop's; nullptr if there is none.
 Database const* possible_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop);
+
+/// A database with unknown services that may receive a message that is blocked for want of the service;
+/// nullptr if there is none. A route's identifier rules out no database, because it is not sent.
+Site const* possible_receiver(Estate const& estate, Walk const& walk, Hop const& hop);
 
 /// Whether the hop's address has the host of a given server, and a port that another instance could use.
 bool may_reach_other_instance(Hop const& hop);
