@@ -91,6 +91,11 @@ bool leads_to_given_server(Estate const& estate, ServerId from, Route const& rou
            });
 }
 
+bool is_stale(Estate const& estate, ServerId from, Route const& route) {
+    return route.broker_instance && estate.sites_with(*route.broker_instance).empty() &&
+           leads_to_given_server(estate, from, route);
+}
+
 std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,
                            Addressee const& addressee) {
     std::vector<Link> links;

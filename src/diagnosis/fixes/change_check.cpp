@@ -257,6 +257,50 @@ std::optional<Objection> has_no_known_use(Proposal const& proposal) {
     return std::nullopt;
 }
 
+// Whether the input shows that the service only begins dialogs. Messages to it then always have an
+// identifier.
+bool is_only_initiator(Estate const& estate, ServiceName const& service) {
+    auto const& index = estate.index();
+    if (index.conversations_to.contains(service.text())) return false;
+    auto const may_have_contract = [&](Site const& site) {
+        auto const& services = estate.server(site.server).facts(site.database).services;
+        auto const found = services.find(service.text());
+        return found == services.end() || !found->second.contracts || !found->second.contracts->value.empty();
+    };
+    return !any_of(estate.sites_with(service), may_have_contract) ||
+           any_of(index.conversations, [&](Conversation const& one) { return one.from_service == service; });
+}
+
+// MATCH-3. Whether a table on the path has routes for other databases, among which it spreads the messages
+// that have no identifier.
+bool passes_load_balanced_set(TripHop const& at, BrokerIdentifier const& identifier) {
+    auto const routes = at.routes().named(at.service().text());
+    auto const is_live = [&](Route const& route) { return at.estate.is_live(route); };
+    auto const is_for_another_database = [&](Route const& route) {
+        return is_live(route) && route.broker_instance != identifier &&
+               !is_stale(at.estate, at.hop.server, route);
+    };
+    if (!any_of(routes.without_identifier().all(), is_live) && any_of(routes.all(), is_for_another_database))
+        return true;
+    auto const upstream = at.upstream();
+    return upstream && passes_load_balanced_set(*upstream, identifier);
+}
+
+// Not all senders that use a load-balanced set are known, so only a message justifies adding to it.
+std::optional<Objection> widens_set_without_need(Proposal const& proposal) {
+    auto const& at = proposal.at;
+    auto const* create = std::get_if<sql::CreateRoute>(&proposal.change());
+    if (!at.conversation.is_implied || create == nullptr || !create->route.broker_instance ||
+        !passes_load_balanced_set(at, *create->route.broker_instance) ||
+        is_only_initiator(at.estate, at.service()))
+        return std::nullopt;
+    return Objection{
+        Condition::needed,
+        fmt::format("No known message needs this, and it would take a share of the dialogs to '{}' "
+                    "that name no broker identifier.",
+                    at.service().text())};
+}
+
 // A route that names the database's identifier but leads to no given server suggests that this is a copy.
 Route const* route_to_possible_original(Estate const& estate, Site const& site) {
     auto const& database = estate.database(site);
@@ -352,7 +396,8 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    depends_on_other_instance,
                                    guesses_port,
                                    may_hide_local_service,
-                                   has_no_known_use};
+                                   has_no_known_use,
+                                   widens_set_without_need};
     Proposal const proposal{at, cause, {at.estate.index().servers.at(cause.fix_server), cause.database}};
     for (auto const check : checks)
         if (auto objection = check(proposal)) return objection;

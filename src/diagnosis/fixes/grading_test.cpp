@@ -503,6 +503,53 @@ TEST_F(Grading, DialogsDoNotGainADatabaseWhoseIdentifierWasNotGiven) {
     EXPECT_THAT(objection(), HasSubstr("affects other messages"));
 }
 
+// Without a message, nothing shows that the dialogs which name no identifier are meant for west too.
+TEST_F(Grading, LintDoesNotWidenALoadBalancedSetThatNoMessageNeeds) {
+    add_hub() = {route_via("Stock", "depot").with(guid_2), route_via("Orders", "shop")};
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://hub:4022"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://hub:4022")};
+    auto const executable = [&] { return steps(diagnosis::lint(estate(), {}).plan, sql::Grade::verified); };
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(executable(), HasSubstr("TCP://west:4022"));
+    order.message = {"Sales", SentBy::initiator, ServiceName("Orders")};
+    EXPECT_EQ(executable(), "");
+    facts("depot", "Parts").services["Stock"].contracts = Known<std::vector<std::string>>{};
+    facts("west", "Parts").services["Stock"].contracts = Known<std::vector<std::string>>{};
+    EXPECT_THAT(executable(), HasSubstr("TCP://west:4022"));
+}
+
+TEST_F(Grading, LintAddsTheReturnRouteForAnotherSenderWithAKnownSendingService) {
+    parts.routes = {route_via("Orders", "shop").with(guid_1)};
+    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, {route_via("Stock", "hub").with(guid_2)}};
+    parts.routes.push_back(route("ToWest").to("Orders").with(guid_3).at("TCP://hub:4022"));
+    hosts["hub"].forwards = true;
+    hosts["hub"].databases["msdb"].routes = {route_via("Stock", "depot")};
+    EXPECT_THAT(steps(diagnosis::lint(estate(), {}).plan, sql::Grade::verified),
+                AllOf(StartsWith("hub: CREATE ROUTE"), HasSubstr("TCP://west:4022")));
+}
+
+TEST_F(Grading, AShadowedRouteDoesNotChooseAmongDatabasesWithTheService) {
+    hosts["former"] = {};
+    sales.routes = {route_via("Stock", "former"),
+                    route("Pinned").to("Stock").with(guid_2).at("TCP://depot:4022")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+}
+
+// A restore disables the broker and keeps the identifier.
+TEST_F(Grading, AnIdentifierAloneDoesNotShowThatADisabledDatabaseIsTheTarget) {
+    order.message.to_broker_instance.emplace(guid_2);
+    sales.routes.clear();
+    parts.routes.clear();
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    parts.is_enabled = false;
+    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    sales.routes = {route_via("Stock", "depot")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+}
+
 TEST_F(Grading, ALocalRouteFollowsItsDatabaseAndNotANamesake) {
     hosts["shop"].databases["Other"] = {guid_3, {"Stock"}};
     sales.routes = {route("Here").to("Stock").with(guid_2)};

@@ -248,8 +248,7 @@ private:
             if (!routes.with_identifier(identifier).empty()) return true;
             // After a restore, the database's route in a load-balanced set still has its old identifier.
             return routes.by_identifier().size() > 1 && any_of(routes.all(), [&](Route const& route) {
-                       return route.broker_instance && estate.sites_with(*route.broker_instance).empty() &&
-                              leads_to_given_server(estate, table.server, route);
+                       return is_stale(estate, table.server, route);
                    });
         };
         if (witness == Witness::given_on_path || witness == Witness::any_on_path)

@@ -85,6 +85,19 @@ private:
         return true;
     }
 
+    // Whether a changed route decides where the message goes, and no route that it takes names the receiver.
+    [[nodiscard]] bool is_chosen_by_fix(Hop const& delivery) const {
+        auto const& identifier = given_.database({delivery.server, delivery.database}).service_broker_guid;
+        auto const names_receiver = [&](TableLookup const& lookup) {
+            return lookup.route && lookup.route->broker_instance == identifier;
+        };
+        for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop))
+            if (names_receiver(hop->decision.lookup) ||
+                (hop->decision.looped && names_receiver(*hop->decision.looped)))
+                return false;
+        return !follows_given_routes(trip_.outward(), delivery);
+    }
+
     // Whether a disabled broker or a stopped endpoint kept the sender from sending this way.
     [[nodiscard]] bool was_fenced_off(Hop const& last) const {
         return given_.database(sender_).broker == Broker::disabled ||
@@ -254,7 +267,8 @@ private:
                 fmt::format("Service '{}' is in {}, and may also be in database {} on the same server.",
                             service_.text(), name(receiver), other->name)};
         auto const intent = outward(receiver);
-        if (is_named_by_message(receiver) || (intent.lead == Lead::there && intent.names_database))
+        if (is_named_by_message(receiver) ||
+            (intent.lead == Lead::there && intent.names_database && !is_chosen_by_fix(delivery)))
             return arrived_before(delivery) ? std::nullopt : check_identifier(receiver, service_);
         if (delivery.gap && intent.lead != Lead::there)
             return Objection{Condition::known, delivery.gap->sentence};
@@ -361,11 +375,14 @@ private:
         if (auto found = check_rival_senders(receiver, intent, answer)) return found;
         // The sender's own messages and routes prove nothing if it may be a restored copy.
         bool const can_vouch = given_.database(sender_).broker == Broker::enabled;
-        if (can_vouch && (is_named || intent.lead == Lead::there)) return std::nullopt;
+        // A disabled receiver may be a restored copy too, and would then have the message's identifier.
+        bool const is_running = given_.database(receiver).broker == Broker::enabled;
+        if (can_vouch && ((is_named && is_running) || intent.lead == Lead::there)) return std::nullopt;
         if (answer.lead != Lead::there && receiver.server != sender_.server)
             return Objection{
                 Condition::corroborated,
-                fmt::format("Only the service name connects {} with {}; neither has a route to the other.",
+                fmt::format("Only the {} connects {} with {}; neither has a route to the other.",
+                            is_named ? "broker identifier, which a restored copy keeps," : "service name",
                             name(sender_), name(receiver))};
         if (auto const* neighbor = answer.names_database ? nullptr : sending_neighbor(receiver))
             return Objection{
