@@ -88,6 +88,7 @@ diagnosis_tests = executable(
         'diff/comparison_test.cpp',
         'fixes/grading_test.cpp',
         'estate/listeners_test.cpp',
+        'estate/simulated_network_test.cpp',
         'fixes/planner_test.cpp',
         'kinds_test.cpp',
         'status/known_status_test.cpp',

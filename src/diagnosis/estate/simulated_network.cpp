@@ -55,8 +55,12 @@ private:
         auto const addresses = network_addresses_of(route);
         for (auto const& address : addresses) add_link(table, route, address, addressee);
         if (addresses.size() < 2) return;
-        if (auto const principal = links_to(estate_, table.server, addresses, addressee).front().to)
-            make_principal(principal->server, addressee);
+        auto const links = links_to(estate_, table.server, addresses, addressee);
+        auto const gives_role = [&](Link const& link) {
+            return link.to && has_role(link.to->server, addressee.service);
+        };
+        if (links.front().to && !any_of(links, gives_role))
+            make_principal(links.front().to->server, addressee);
     }
 
     void add_link(Site const& table, Route const& route, Address const& address, Addressee const& addressee) {
@@ -83,11 +87,13 @@ private:
         network_.parts.instances[table.server].links->emplace(address, match->server);
     }
 
-    // Only where the input does not give the roles.
+    [[nodiscard]] bool has_role(ServerId id, ServiceName const& service) const {
+        return any_of(estate_.routing(id).databases_with_service(service), [&](Database const* one) {
+            return estate_.server(id).facts(one->name).role.has_value();
+        });
+    }
+
     void make_principal(ServerId id, Addressee const& addressee) {
-        if (any_of(estate_.routing(id).databases_with_service(addressee.service),
-                   [&](Database const* one) { return estate_.server(id).facts(one->name).role.has_value(); }))
-            return;
         auto& setup = network_.parts.instances[id];
         auto const* database = addressee.identifier
                                    ? estate_.routing(id).database_with_identifier(*addressee.identifier)
