@@ -330,6 +330,20 @@ std::optional<Objection> may_enable_copy(Proposal const& proposal) {
     return std::nullopt;
 }
 
+// The local database may be a copy that was restored on a forwarder.
+std::optional<Objection> may_divert_to_copy(Proposal const& proposal) {
+    auto const& at = proposal.at;
+    auto const* added = resulting_route(proposal.change());
+    auto const& used = at.lookup.route;
+    if (added == nullptr || !added->address.is_local() || at.hop.decision.last_rule != Rule::forward_1 ||
+        !used->remote_service_name || leads_to_given_server(at.estate, at.hop.server, *used))
+        return std::nullopt;
+    return Objection{
+        Condition::corroborated,
+        fmt::format("Route {} sends these messages to {}, which was not given and may have the original.",
+                    used->name, used->address.text())};
+}
+
 // Senders that were not given, or could not be read, may reach the copy as soon as the endpoint starts.
 std::optional<Objection> may_expose_copy(Proposal const& proposal) {
     if (!std::holds_alternative<sql::StartEndpoint>(proposal.change())) return std::nullopt;
@@ -390,6 +404,7 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    releases_unknown_messages,
                                    may_enable_copy,
                                    may_attract_unknown_messages,
+                                   may_divert_to_copy,
                                    may_expose_copy,
                                    depends_on_unknown_sender,
                                    breaks_after_failover,

@@ -536,6 +536,17 @@ TEST_F(Grading, AShadowedRouteDoesNotChooseAmongDatabasesWithTheService) {
     EXPECT_THAT(objection(), StartsWith("executable"));
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+    hosts["depot"].databases["msdb"].routes = {route("Here").to("Stock").with(guid_2)};
+    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+}
+
+TEST_F(Grading, ALocalRouteDoesNotOverrideARouteToAServerThatWasNotGiven) {
+    hosts["former"] = {};
+    order.message.to_broker_instance.emplace(guid_2);
+    auto& in_msdb = hosts["depot"].databases["msdb"].routes = {route_via("Stock", "former")};
+    EXPECT_THAT(objection(), StartsWith("executable: depot"));
+    in_msdb = {route_via("Stock", "").at("TCP://former:4023")};
+    EXPECT_THAT(objection(), AllOf(HasSubstr("unconfirmed link"), HasSubstr("TCP://former:4023")));
 }
 
 // A restore disables the broker and keeps the identifier.

@@ -85,17 +85,25 @@ private:
         return true;
     }
 
-    // Whether a changed route decides where the message goes, and no route that it takes names the receiver.
+    // Whether a changed route decides where the message goes before one of the user's routes names the
+    // receiver. A LOCAL route at the end of the path decides nothing.
     [[nodiscard]] bool is_chosen_by_fix(Hop const& delivery) const {
         auto const& identifier = given_.database({delivery.server, delivery.database}).service_broker_guid;
-        auto const names_receiver = [&](TableLookup const& lookup) {
-            return lookup.route && lookup.route->broker_instance == identifier;
+        bool is_chosen = false;
+        // The lookups are visited last to first, so the earliest one that matters wins.
+        auto const visit = [&](ServerId server, TableLookup const& lookup) {
+            if (lookup.route && lookup.route->broker_instance == identifier &&
+                corrects_given_route(server, lookup))
+                is_chosen = false;
+            else if (!is_given(server, lookup))
+                is_chosen = true;
         };
-        for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop))
-            if (names_receiver(hop->decision.lookup) ||
-                (hop->decision.looped && names_receiver(*hop->decision.looped)))
-                return false;
-        return !follows_given_routes(trip_.outward(), delivery);
+        for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop)) {
+            auto const& looped = hop->decision.looped;
+            if (hop != &delivery || (!hop->previous && !looped)) visit(hop->server, hop->decision.lookup);
+            if (looped) visit(hop->server, *looped);
+        }
+        return is_chosen;
     }
 
     // Whether a disabled broker or a stopped endpoint kept the sender from sending this way.
@@ -199,16 +207,17 @@ private:
                 return unconfirmed(
                     fmt::format("The service is in {}, which has a return route.", name(site)));
         for (auto const* one = &hop; one != nullptr; one = trip_.outward().before(*one))
-            if (!is_given(one->server, one->decision.lookup) && !corrects_given_route(*one))
+            if (!is_given(one->server, one->decision.lookup) &&
+                !corrects_given_route(one->server, one->decision.lookup))
                 return unconfirmed(fmt::format("No route in {} shows that they belong there.",
                                                name({one->server, one->decision.lookup.table})));
         return std::nullopt;
     }
 
-    // Whether the table already had a route for these messages to the host that the hop uses.
-    [[nodiscard]] bool corrects_given_route(Hop const& hop) const {
-        auto const& routes = given_.database({hop.server, hop.decision.lookup.table}).routes;
-        auto const& fixed = *hop.decision.lookup.route;
+    // Whether the table already had a route for these messages to the host that the lookup chose.
+    [[nodiscard]] bool corrects_given_route(ServerId server, TableLookup const& lookup) const {
+        auto const& routes = given_.database({server, lookup.table}).routes;
+        auto const& fixed = *lookup.route;
         auto const is_model = [&](Route const& route) {
             return (!route.broker_instance || route.broker_instance == fixed.broker_instance) &&
                    (route.name == fixed.name || route.address == fixed.address);
