@@ -173,7 +173,12 @@ MaybeCause look_alike_route(TripHop const& at) {
     for (auto const name : at.estate.service_names().look_alikes(at.service().text())) {
         auto const* route = route_for_unused_name(at, name);
         if (route == nullptr) continue;
-        if (at.estate.index().conversations_to.contains(std::string(name)) || !at.estate.is_live(*route))
+        // With the right name and no identifier, the route would also take the messages for a local namesake.
+        bool const hides_namesake =
+            at.identifier() && !route->broker_instance && !route->address.is_local() &&
+            !at.estate.routing(at.hop.server).databases_with_service(at.service()).empty();
+        if (at.estate.index().conversations_to.contains(std::string(name)) || !at.estate.is_live(*route) ||
+            hides_namesake)
             return misnamed(at, *route, add_route(at, route));
         auto renamed = *route;
         renamed.remote_service_name = at.service();

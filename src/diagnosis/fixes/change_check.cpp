@@ -44,11 +44,6 @@ bool enables_broker(sql::Change const& change) {
            std::holds_alternative<sql::NewBroker>(change);
 }
 
-// Only an export gives the identifier, and an export without routes says nothing about them.
-bool lacks_exported_routes(Server const& server, Database const& database) {
-    return server.knows_identifier(database.name) && has_only_assumed_routes(server, database);
-}
-
 std::optional<Objection> opens_port(Proposal const& proposal) {
     if (!std::holds_alternative<sql::CreateEndpoint>(proposal.change())) return std::nullopt;
     return Objection{Condition::known, "The input does not show how the servers authenticate each other."};

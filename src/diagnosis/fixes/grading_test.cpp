@@ -540,6 +540,54 @@ TEST_F(Grading, AShadowedRouteDoesNotChooseAmongDatabasesWithTheService) {
     EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
 }
 
+// Alone, the return route would take the dialogs that Parts begins with the local Orders (MATCH-3).
+TEST_F(Grading, AReturnRouteComesWithALocalRouteForANamesakeOfTheSender) {
+    hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
+    parts.routes.clear();
+    EXPECT_EQ(result(), "blocked; route-missing depot; identifier-hides-local-service depot");
+    EXPECT_EQ(fixes(),
+              std::string("depot: CREATE ROUTE To_Orders WITH SERVICE_NAME = 'Orders', ADDRESS = 'LOCAL';\n"
+                          "depot: CREATE ROUTE To_Orders_11111111 WITH SERVICE_NAME = 'Orders', "
+                          "BROKER_INSTANCE = '") +
+                  guid_1 + "', ADDRESS = 'TCP://shop:4022';");
+    EXPECT_EQ(
+        steps(diagnosis::lint(estate(), {.ignored = {diagnosis::Kind::identifier_hides_local_service}}).plan,
+              sql::Grade::verified),
+        "");
+}
+
+TEST_F(Grading, AMisspelledReturnRouteIsCopiedIfRenamingItWouldDivertLocalDialogs) {
+    hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
+    parts.routes = {route_via("orders", "shop")};
+    EXPECT_THAT(fixes(), AllOf(HasSubstr("ADDRESS = 'LOCAL'"), HasSubstr(guid_1)));
+}
+
+TEST_F(Grading, AStartMayReleaseMessagesWhosePathWasNotGiven) {
+    parts.services.emplace_back("Invoices");
+    other_conversations = {{0, {"Sales", SentBy::initiator, ServiceName("Invoices")}, ServiceName("Orders")}};
+    sales.routes.push_back(route_via("Invoices", "gateway"));
+    stop_endpoint("depot");
+    EXPECT_THAT(objection(), StartsWith("executable: depot: ALTER ENDPOINT"));
+    hosts["west"].databases["Ledger"] = {guid_3, {"Invoices"}};
+    EXPECT_THAT(objection(), AllOf(HasSubstr("ambiguous destination"), HasSubstr("'Invoices'")));
+}
+
+TEST_F(Grading, AStartDoesNotReleaseMessagesPastAnUnreadableCopy) {
+    add_hub() = {route("Any").at("TCP://depot:4022"), route_via("Orders", "shop")};
+    hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}, {}, false};
+    hosts["hub"].databases["Ledger"] = {guid_4};
+    facts("hub", "Ledger").is_unreadable = true;
+    order.message.to_broker_instance.emplace(guid_2);
+    sales.routes = {route_via("Stock", "hub").with(guid_2), route_via("Invoices", "hub").with(guid_3)};
+    other_conversations = {{0,
+                            {"Sales", SentBy::initiator, ServiceName("Invoices"), BrokerIdentifier(guid_3)},
+                            ServiceName("Orders")}};
+    stop_endpoint("shop");
+    EXPECT_THAT(objection(), StartsWith("executable: shop: ALTER ENDPOINT"));
+    hosts["hub"].databases["Ledger"].identifier = guid_3;
+    EXPECT_THAT(objection(), AllOf(HasSubstr("incomplete input"), HasSubstr("database Ledger on hub")));
+}
+
 TEST_F(Grading, ALocalRouteDoesNotOverrideARouteToAServerThatWasNotGiven) {
     hosts["former"] = {};
     order.message.to_broker_instance.emplace(guid_2);

@@ -56,7 +56,12 @@ bool keeps_path_to_other_instance(Walk const& was, Walk const& is) {
 }
 
 // Whether the second walk has a path whose end cannot be determined, and the first does not have that path.
-bool gains_unknown_end(Walk const& was, Walk const& is) {
+bool gains_unknown_end(Estate const& estate, Walk const& was, Walk const& is) {
+    auto const may_reach_unlisted_database = [&](Walk const& walk) {
+        return any_of(walk.hops,
+                      [&](Hop const& hop) { return possible_other_receiver(estate, walk, hop) != nullptr; });
+    };
+    if (may_reach_unlisted_database(is) && !may_reach_unlisted_database(was)) return true;
     return any_of(is.hops, [&](Hop const& hop) {
         return (hop.ending == Ending::undecided || hop.ending == Ending::leaves) &&
                !any_of(was.hops, [&](Hop const& old) {
@@ -231,7 +236,7 @@ private:
             !std::includes(new_ends.exits.begin(), new_ends.exits.end(), old_ends.exits.begin(),
                            old_ends.exits.end()))
             return true;
-        if (arrives(was) && gains_unknown_end(was, is)) return true;
+        if (arrives(was) && gains_unknown_end(before_, was, is)) return true;
         if (!may_arrive_on_some_path(before_, was) && !keeps_path_to_other_instance(was, is)) return false;
         auto const& path = witness == Witness::any_on_path ? is : was;
         return any_of(new_ends.sites, [&](Site const& site) {

@@ -435,6 +435,48 @@ bool gets_further(Estate const& estate, RoundTrip const& was, RoundTrip const& i
            unknown_ends(estate, is.outward()) > unknown_ends(estate, was.outward());
 }
 
+// Whether the fix can let incoming messages into the database.
+bool opens(PlannedFix const& planned, Site const& site) {
+    auto const& change = planned.fix.change;
+    auto const* enable = std::get_if<sql::EnableBroker>(&change);
+    return planned.server == site.server &&
+           (std::holds_alternative<sql::StartEndpoint>(change) ||
+            (enable != nullptr && (enable->database == "msdb" || enable->database == site.database)));
+}
+
+bool has_unknown_next_hop(Estate const& estate, Hop const& hop) {
+    auto const& table = hop.decision.lookup.table;
+    return hop.ending == Ending::leaves || hop.ending == Ending::undecided || may_reach_other_instance(hop) ||
+           (hop.is_blocked() && !table.empty() &&
+            lacks_exported_routes(estate.server(hop.server), estate.database({hop.server, table})));
+}
+
+// A message that cannot be followed to its end may be waiting for the start too. That does no harm if only
+// one database can be its target.
+std::optional<Objection> check_unfollowed(Estate const& estate, PlannedFix const& start) {
+    for (auto const& one : estate.index().conversations) {
+        auto const& message = one.message;
+        if (message.to_broker_instance || !message.origin_database || one.server == start.server) continue;
+        auto const& sites = estate.sites_with(message.to_service_name);
+        auto const opened = std::find_if(sites.begin(), sites.end(), [&](Site const& site) {
+            return opens(start, site) && !estate.server(site.server).is_standby(site.database);
+        });
+        if (opened == sites.end() ||
+            !any_of(sites, [&](Site const& site) { return !is_same_database(estate, *opened, site); }))
+            continue;
+        if (any_of(walk_from(estate, one.server, {message}).hops,
+                   [&](Hop const& hop) { return has_unknown_next_hop(estate, hop); }))
+            return Objection{
+                Condition::unambiguous,
+                fmt::format(
+                    "Messages for '{}' from {} may then reach {}. Their path was not given, and other "
+                    "databases have that service too.",
+                    message.to_service_name.text(), site_name(estate, {one.server, *message.origin_database}),
+                    site_name(estate, *opened))};
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 LinkCheck::LinkCheck(Estate const& given) : given_(given) {
@@ -474,6 +516,7 @@ std::optional<Objection> LinkCheck::check_released(Estate const& before, Estate 
             services.insert(*route->remote_service_name);
         else
             affects_all = true;
+        if (auto found = route == nullptr ? check_unfollowed(given_, one) : std::nullopt) return found;
     }
     for (auto const& one : blocked_conversations()) {
         if (!affects_all && !services.contains(one.message.to_service_name) &&

@@ -128,6 +128,10 @@ private:
 
     [[nodiscard]] UtcTime now() const { return plan_.fixed.now(); }
 
+    [[nodiscard]] bool is_ignored(std::size_t index, Diagnostic const& cause) const {
+        return options_.is_ignored && options_.is_ignored(index, cause);
+    }
+
     void settle(Batch const& batch) {
         auto trial = try_fixes(batch);
         auto& proposing = trial.proposing;
@@ -257,16 +261,21 @@ private:
                 trial.still_blocked.insert(index);
                 TripHop const at{trial.estate, conversation, trip, walk, hop};
                 auto cause = cause_of(at);
-                if (options_.is_ignored && options_.is_ignored(index, cause)) cause.fix.reset();
+                if (is_ignored(index, cause)) cause.fix.reset();
                 bool const is_complete = cause.fix && cause.fix->grade != sql::Grade::needs_value;
                 auto objection = is_complete ? check_change(at, cause) : std::nullopt;
-                if (is_complete && !objection && propose(cause, trial, round)) has_candidate = true;
+                bool const is_candidate = is_complete && !objection;
+                auto safeguard = is_candidate ? safeguard_for(at, cause) : std::nullopt;
+                if (safeguard && is_ignored(index, *safeguard)) safeguard.reset();
+                if (safeguard) propose(*safeguard, trial, round);
+                if (is_candidate && propose(cause, trial, round)) has_candidate = true;
                 if (companion != nullptr) {
                     if (records_[index].contains(problem_key(cause))) continue;
                     cause.severity = Severity::warning;
                     cause.notes.emplace_back(companion->note);
                 }
                 record(index, std::move(cause), std::move(objection));
+                if (safeguard) record(index, std::move(*safeguard), std::nullopt);
             }
         return has_candidate;
     }

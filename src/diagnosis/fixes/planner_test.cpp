@@ -47,10 +47,10 @@ TEST_F(Fixes, AnotherShardGetsItsOwnRoute) {
                 MatchesRegex("shop: CREATE ROUTE .*" + std::string(guid_3) + ".*'TCP://west:4022';"));
 }
 
-// MATCH-3 comes before MATCH-5, so the new route would capture dialogs that are delivered locally today.
+// MATCH-3 comes before MATCH-5, so the new route would capture dialogs that go to west today.
 TEST_F(Fixes, AHarmfulFixIsWithheldAndTheOthersAreKept) {
-    sales.routes.clear();
-    hosts["shop"].databases["Local"] = {guid_3, {"Stock"}};
+    sales.routes = {route("Any").at("TCP://west:4022")};
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     parts.services.emplace_back("Prices");
     other_conversations = {order};
     other_conversations[0].message.to_service_name = ServiceName("Prices");

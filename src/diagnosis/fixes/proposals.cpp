@@ -151,6 +151,11 @@ sql::Fix add_route(TripHop const& at, Route const* model) {
     return fix;
 }
 
+sql::Fix add_local_route(TripHop const& at) {
+    return {sql::CreateRoute{at.table().database,
+                             {new_route_name(at, std::nullopt), at.service(), {}, {}, Address("LOCAL"), {}}}};
+}
+
 sql::Fix redirect(TripHop const& at) {
     auto const& route = *at.lookup.route;
     bool const serves_others = !route.remote_service_name || (at.identifier() && !route.broker_instance &&

@@ -12,6 +12,9 @@ namespace ssbroute::diagnosis {
 /// them to be wrong.
 sql::Fix add_route(TripHop const& at, Route const* model = nullptr);
 
+/// A LOCAL route without an identifier for the message's service, in the hop's table.
+sql::Fix add_local_route(TripHop const& at);
+
 /// Sends the message toward its destination instead of where the hop's route leads.
 sql::Fix redirect(TripHop const& at);
 

@@ -19,6 +19,11 @@ bool lacks_database_row(Server const& server, std::string_view database) {
                   [](auto const& one) { return !one.second.routes.empty(); });
 }
 
+// Only an export gives the identifier, and an export without routes says nothing about them.
+bool lacks_exported_routes(Server const& server, Database const& database) {
+    return server.knows_identifier(database.name) && has_only_assumed_routes(server, database);
+}
+
 Database const* possible_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
     bool const stays_in_origin =  // LOCATE-2
         !walk.is_incoming(hop) && !hop.decision.looped && hop.database == walk.message.origin_database;
@@ -32,7 +37,7 @@ Database const* possible_other_receiver(Estate const& estate, Walk const& walk, 
 }
 
 Site const* possible_receiver(Estate const& estate, Walk const& walk, Hop const& hop) {
-    if (!hop.is_blocked() || !walk.is_incoming(hop) || !hop.decision.misses_service) return nullptr;
+    if (!walk.is_incoming(hop) || !hop.decision.misses_service) return nullptr;
     Addressee const addressee{walk.message.to_service_name, walk.message.to_broker_instance};
     for (auto const& site : values_of(estate.index().unlisted_databases, hop.server))
         if (may_receive(estate, site, addressee)) return &site;

@@ -11,11 +11,14 @@ namespace ssbroute::diagnosis {
 /// Whether the routes of the database were exported, but sys.databases was not.
 bool lacks_database_row(Server const& server, std::string_view database);
 
+/// Whether an export lists the database, but not its routes.
+bool lacks_exported_routes(Server const& server, Database const& database);
+
 /// A database with unknown services that LOCATE-3 may pick instead of the hop's; nullptr if there is none.
 Database const* possible_other_receiver(Estate const& estate, Walk const& walk, Hop const& hop);
 
-/// A database with unknown services that may receive a message that is blocked for want of the service;
-/// nullptr if there is none. A route's identifier rules out no database, because it is not sent.
+/// A database with unknown services that may receive an incoming message for which the hop found no
+/// service; nullptr if there is none. A route's identifier rules out no database, because it is not sent.
 Site const* possible_receiver(Estate const& estate, Walk const& walk, Hop const& hop);
 
 /// Whether the hop's address has the host of a given server, and a port that another instance could use.
