@@ -49,6 +49,7 @@ diagnosis_library = static_library(
         'fixes/proposals.cpp',
         'fixes/route_intent.cpp',
         'fixes/topology.cpp',
+        'fixes/trip_check.cpp',
         'kinds.cpp',
         'question.cpp',
         'status/inner_error.cpp',

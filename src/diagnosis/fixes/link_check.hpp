@@ -1,20 +1,15 @@
 // Checks that the messages that a fix releases reach the database that they are meant for.
 #pragma once
 
-#include <map>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/trip_check.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
-
-/// For each service, the databases that may have it although the input does not show it. Those under
-/// `any_name` may have any service.
-using UnlistedServices = std::map<std::string, std::vector<Site>>;
 
 /// All evidence comes from the estate as it was given, so that one fix never vouches for another.
 class LinkCheck {
