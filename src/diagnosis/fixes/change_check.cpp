@@ -256,7 +256,7 @@ std::optional<Objection> has_no_known_use(Proposal const& proposal) {
 // identifier.
 bool is_only_initiator(Estate const& estate, ServiceName const& service) {
     auto const& index = estate.index();
-    if (index.conversations_to.contains(service.text())) return false;
+    if (index.conversations_to.contains(service.text()) || estate.sites_with(service).empty()) return false;
     auto const may_have_contract = [&](Site const& site) {
         auto const& services = estate.server(site.server).facts(site.database).services;
         auto const found = services.find(service.text());

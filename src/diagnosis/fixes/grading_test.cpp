@@ -545,15 +545,25 @@ TEST_F(Grading, AReturnRouteComesWithALocalRouteForANamesakeOfTheSender) {
     hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
     parts.routes.clear();
     EXPECT_EQ(result(), "blocked; route-missing depot; identifier-hides-local-service depot");
-    EXPECT_EQ(fixes(),
-              std::string("depot: CREATE ROUTE To_Orders WITH SERVICE_NAME = 'Orders', ADDRESS = 'LOCAL';\n"
-                          "depot: CREATE ROUTE To_Orders_11111111 WITH SERVICE_NAME = 'Orders', "
-                          "BROKER_INSTANCE = '") +
-                  guid_1 + "', ADDRESS = 'TCP://shop:4022';");
+    EXPECT_EQ(
+        fixes(),
+        std::string("depot: CREATE ROUTE Local_Orders WITH SERVICE_NAME = 'Orders', ADDRESS = 'LOCAL';\n"
+                    "depot: CREATE ROUTE To_Orders_11111111 WITH SERVICE_NAME = 'Orders', "
+                    "BROKER_INSTANCE = '") +
+            guid_1 + "', ADDRESS = 'TCP://shop:4022';");
     EXPECT_EQ(
         steps(diagnosis::lint(estate(), {.ignored = {diagnosis::Kind::identifier_hides_local_service}}).plan,
               sql::Grade::verified),
         "");
+}
+
+TEST_F(Grading, AReturnRouteThatNeedsAValueIsOfferedWithItsLocalRoute) {
+    hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
+    parts.routes.clear();
+    sales.identifier.clear();
+    EXPECT_EQ(fixes(), "");
+    EXPECT_THAT(fixes(sql::Grade::needs_value), HasSubstr("<service_broker_guid>"));
+    EXPECT_THAT(fixes(sql::Grade::your_decision), HasSubstr("ADDRESS = 'LOCAL'"));
 }
 
 TEST_F(Grading, AMisspelledReturnRouteIsCopiedIfRenamingItWouldDivertLocalDialogs) {

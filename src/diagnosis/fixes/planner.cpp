@@ -265,17 +265,17 @@ private:
                 bool const is_complete = cause.fix && cause.fix->grade != sql::Grade::needs_value;
                 auto objection = is_complete ? check_change(at, cause) : std::nullopt;
                 bool const is_candidate = is_complete && !objection;
-                auto safeguard = is_candidate ? safeguard_for(at, cause) : std::nullopt;
+                auto safeguard = cause.fix ? safeguard_for(at, cause) : std::nullopt;
                 if (safeguard && is_ignored(index, *safeguard)) safeguard.reset();
-                if (safeguard) propose(*safeguard, trial, round);
+                if (is_candidate && safeguard) propose(*safeguard, trial, round);
                 if (is_candidate && propose(cause, trial, round)) has_candidate = true;
                 if (companion != nullptr) {
                     if (records_[index].contains(problem_key(cause))) continue;
                     cause.severity = Severity::warning;
                     cause.notes.emplace_back(companion->note);
                 }
-                record(index, std::move(cause), std::move(objection));
-                if (safeguard) record(index, std::move(*safeguard), std::nullopt);
+                record(index, std::move(cause), objection);
+                if (safeguard) record(index, std::move(*safeguard), std::move(objection));
             }
         return has_candidate;
     }

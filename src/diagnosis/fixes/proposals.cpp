@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "diagnosis/estate/copies.hpp"
@@ -19,7 +20,8 @@ namespace {
 constexpr auto port_query = "SELECT port FROM sys.tcp_endpoints WHERE type_desc = 'SERVICE_BROKER';";
 
 // To_OrderParts, or To_shop_Orders_1a2b3c4d with an identifier.
-std::string new_route_name(TripHop const& at, std::optional<BrokerIdentifier> const& identifier) {
+std::string new_route_name(TripHop const& at, std::optional<BrokerIdentifier> const& identifier,
+                           std::string_view prefix = "To") {
     constexpr std::size_t longest_stem = 100;
     constexpr std::size_t identifier_digits = 8;
     std::string stem;
@@ -32,9 +34,9 @@ std::string new_route_name(TripHop const& at, std::optional<BrokerIdentifier> co
     if (stem.size() > longest_stem) stem.erase(0, stem.size() - longest_stem);
     if (identifier && identifier->is_guid())
         stem += '_' + identifier->canonical().substr(0, identifier_digits);
-    auto name = "To_" + stem;
+    auto name = fmt::format("{}_{}", prefix, stem);
     for (int number = 2; at.estate.has_route_named(at.table(), name); ++number)
-        name = fmt::format("To_{}_{}", stem, number);
+        name = fmt::format("{}_{}_{}", prefix, stem, number);
     return name;
 }
 
@@ -152,8 +154,9 @@ sql::Fix add_route(TripHop const& at, Route const* model) {
 }
 
 sql::Fix add_local_route(TripHop const& at) {
-    return {sql::CreateRoute{at.table().database,
-                             {new_route_name(at, std::nullopt), at.service(), {}, {}, Address("LOCAL"), {}}}};
+    return {sql::CreateRoute{
+        at.table().database,
+        {new_route_name(at, std::nullopt, "Local"), at.service(), {}, {}, Address("LOCAL"), {}}}};
 }
 
 sql::Fix redirect(TripHop const& at) {
