@@ -557,6 +557,19 @@ TEST_F(Grading, AReturnRouteComesWithALocalRouteForANamesakeOfTheSender) {
         "");
 }
 
+// The copy has a new identifier, but its old message still names the production database.
+TEST_F(Grading, ACopyOfALocalSenderIsNotConnectedToTheOriginalsTarget) {
+    order.message.to_broker_instance.emplace(guid_2);
+    parts.routes.clear();
+    sales.routes.clear();
+    auto& original = hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
+    EXPECT_THAT(objection(), HasSubstr("is not a copy"));
+    sales.routes = {route("Any").at("TCP://depot:4022")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    original.routes = sales.routes;
+    EXPECT_THAT(objection(), HasSubstr("is not a copy"));
+}
+
 TEST_F(Grading, AReturnRouteThatNeedsAValueIsOfferedWithItsLocalRoute) {
     hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
     parts.routes.clear();

@@ -332,6 +332,25 @@ private:
         return nullptr;
     }
 
+    // A database on the receiver's server that has the sending service. It needs no route, so the sender may
+    // be a copy of it, unless the sender has a route of its own to the receiver.
+    [[nodiscard]] Site const* local_rival_sender(Site const& receiver, RouteIntent const& intent) const {
+        if (!conversation_.from_service || is_built_in(*conversation_.from_service)) return nullptr;
+        auto const& own = given_.database(sender_).routes;
+        for (auto const& other : given_.sites_with(*conversation_.from_service)) {
+            if (other.server != receiver.server || is_same_database(given_, sender_, other)) continue;
+            auto const theirs = given_.database(other).routes.as_given();
+            bool const has_own_route = any_of(own.as_given(), [&](Route const* route) {
+                return route->remote_service_name.value_or(service_) == service_ &&
+                       !route->address.is_local() && !any_of(theirs, [&](Route const* one) {
+                           return one->name == route->name && one->address == route->address;
+                       });
+            });
+            if (intent.lead != Lead::there || !has_own_route) return &other;
+        }
+        return nullptr;
+    }
+
     // A database on the sender's server whose route has the receiver's identifier, while the sender's route
     // has one that no given database has. The two may be tenants with a target each.
     [[nodiscard]] Site const* tenant_of(Site const& receiver, RouteIntent const& intent) const {
@@ -364,6 +383,11 @@ private:
                 fmt::format("Service '{}' also sends to {} from {}, and no return route shows that {} is not "
                             "a copy.",
                             conversation_.from_service->text(), name(receiver), name(*rival), name(sender_))};
+        if (auto const* rival = local_rival_sender(receiver, intent))
+            return Objection{
+                Condition::corroborated,
+                fmt::format("Service '{}' is also in {}, and no route shows that {} is not a copy of it.",
+                            conversation_.from_service->text(), name(*rival), name(sender_))};
         return std::nullopt;
     }
 
