@@ -570,6 +570,16 @@ TEST_F(Grading, ACopyOfALocalSenderIsNotConnectedToTheOriginalsTarget) {
     EXPECT_THAT(objection(), HasSubstr("is not a copy"));
 }
 
+TEST_F(Grading, AMemberOfALoadBalancedSetBehindAForwarderIsCorrected) {
+    add_hub() = {route_via("Stock", "depot").with(guid_2),
+                 route("ToWest").to("Stock").with(guid_3).at("TCP://west:4022"), route_via("Orders", "shop")};
+    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://hub:1433"),
+                    route("ToWest").to("Stock").with(guid_3).at("TCP://hub:4022")};
+    stop_endpoint("hub");
+    EXPECT_THAT(fixes(), AllOf(HasSubstr("ALTER ROUTE ToDepot"), HasSubstr("ALTER ENDPOINT")));
+}
+
 TEST_F(Grading, AReturnRouteThatNeedsAValueIsOfferedWithItsLocalRoute) {
     hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
     parts.routes.clear();
@@ -620,14 +630,15 @@ TEST_F(Grading, ALocalRouteDoesNotOverrideARouteToAServerThatWasNotGiven) {
     EXPECT_THAT(objection(), AllOf(HasSubstr("unconfirmed link"), HasSubstr("TCP://former:4023")));
 }
 
-// A restore disables the broker and keeps the identifier.
-TEST_F(Grading, AnIdentifierAloneDoesNotShowThatADisabledDatabaseIsTheTarget) {
+// A test copy of the sender, with its routes removed, still names the production database.
+TEST_F(Grading, AnIdentifierAloneConnectsNothing) {
     order.message.to_broker_instance.emplace(guid_2);
     sales.routes.clear();
     parts.routes.clear();
-    EXPECT_THAT(objection(), StartsWith("executable"));
-    parts.is_enabled = false;
     EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    parts.routes = {route_via("Orders", "shop")};
+    EXPECT_THAT(objection(), StartsWith("executable"));
+    parts.routes.clear();
     sales.routes = {route_via("Stock", "depot")};
     EXPECT_THAT(objection(), StartsWith("executable"));
 }

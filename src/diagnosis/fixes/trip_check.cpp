@@ -79,6 +79,16 @@ private:
         return true;
     }
 
+    // Whether the route has an identifier, and is a given route or a correction of one.
+    [[nodiscard]] bool keeps_given_identifier(ServerId server, TableLookup const& lookup) const {
+        auto const& used = lookup.route;
+        return used && used->broker_instance &&
+               any_of(given_.database({server, lookup.table}).routes.as_given(), [&](Route const* route) {
+                   return route->broker_instance == used->broker_instance &&
+                          (route->name == used->name || route->address == used->address);
+               });
+    }
+
     // Whether a changed route decides where the message goes before one of the user's routes names the
     // receiver. A LOCAL route at the end of the path decides nothing.
     [[nodiscard]] bool is_chosen_by_fix(Hop const& delivery) const {
@@ -86,11 +96,10 @@ private:
         bool is_chosen = false;
         // The lookups are visited last to first, so the earliest one that matters wins.
         auto const visit = [&](ServerId server, TableLookup const& lookup) {
-            if (lookup.route && lookup.route->broker_instance == identifier &&
-                corrects_given_route(server, lookup))
+            if (!keeps_given_identifier(server, lookup))
+                is_chosen |= !is_given(server, lookup);
+            else if (lookup.route->broker_instance == identifier)
                 is_chosen = false;
-            else if (!is_given(server, lookup))
-                is_chosen = true;
         };
         for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop)) {
             auto const& looped = hop->decision.looped;
@@ -201,17 +210,16 @@ private:
                 return unconfirmed(
                     fmt::format("The service is in {}, which has a return route.", name(site)));
         for (auto const* one = &hop; one != nullptr; one = trip_.outward().before(*one))
-            if (!is_given(one->server, one->decision.lookup) &&
-                !corrects_given_route(one->server, one->decision.lookup))
+            if (!is_given(one->server, one->decision.lookup) && !corrects_given_route(*one))
                 return unconfirmed(fmt::format("No route in {} shows that they belong there.",
                                                name({one->server, one->decision.lookup.table})));
         return std::nullopt;
     }
 
-    // Whether the table already had a route for these messages to the host that the lookup chose.
-    [[nodiscard]] bool corrects_given_route(ServerId server, TableLookup const& lookup) const {
-        auto const& routes = given_.database({server, lookup.table}).routes;
-        auto const& fixed = *lookup.route;
+    // Whether the table already had a route for these messages to the host that the hop uses.
+    [[nodiscard]] bool corrects_given_route(Hop const& hop) const {
+        auto const& routes = given_.database({hop.server, hop.decision.lookup.table}).routes;
+        auto const& fixed = *hop.decision.lookup.route;
         auto const is_model = [&](Route const& route) {
             return (!route.broker_instance || route.broker_instance == fixed.broker_instance) &&
                    (route.name == fixed.name || route.address == fixed.address);
@@ -334,7 +342,7 @@ private:
 
     // A database on the receiver's server that has the sending service. It needs no route, so the sender may
     // be a copy of it, unless the sender has a route of its own to the receiver.
-    [[nodiscard]] Site const* local_rival_sender(Site const& receiver, RouteIntent const& intent) const {
+    [[nodiscard]] Site const* local_rival_sender(Site const& receiver) const {
         if (!conversation_.from_service || is_built_in(*conversation_.from_service)) return nullptr;
         auto const& own = given_.database(sender_).routes;
         for (auto const& other : given_.sites_with(*conversation_.from_service)) {
@@ -346,7 +354,7 @@ private:
                            return one->name == route->name && one->address == route->address;
                        });
             });
-            if (intent.lead != Lead::there || !has_own_route) return &other;
+            if (!has_own_route) return &other;
         }
         return nullptr;
     }
@@ -383,7 +391,7 @@ private:
                 fmt::format("Service '{}' also sends to {} from {}, and no return route shows that {} is not "
                             "a copy.",
                             conversation_.from_service->text(), name(receiver), name(*rival), name(sender_))};
-        if (auto const* rival = local_rival_sender(receiver, intent))
+        if (auto const* rival = local_rival_sender(receiver))
             return Objection{
                 Condition::corroborated,
                 fmt::format("Service '{}' is also in {}, and no route shows that {} is not a copy of it.",
@@ -400,11 +408,10 @@ private:
         if (receiver == sender_) return std::nullopt;
         auto const answer = back(receiver);
         if (auto found = check_rival_senders(receiver, intent, answer)) return found;
-        // The sender's own messages and routes prove nothing if it may be a restored copy.
-        bool const can_vouch = given_.database(sender_).broker == Broker::enabled;
-        // A disabled receiver may be a restored copy too, and would then have the message's identifier.
-        bool const is_running = given_.database(receiver).broker == Broker::enabled;
-        if (can_vouch && ((is_named && is_running) || intent.lead == Lead::there)) return std::nullopt;
+        // The sender's routes prove nothing if it may be a restored copy. The identifier in its message never
+        // does, because a copy of either end keeps it.
+        if (given_.database(sender_).broker == Broker::enabled && intent.lead == Lead::there)
+            return std::nullopt;
         if (answer.lead != Lead::there && receiver.server != sender_.server)
             return Objection{
                 Condition::corroborated,
