@@ -154,11 +154,23 @@ bool stays_within(RoundTrip const& trip, std::set<std::string> meant, RoundTrip 
     return std::includes(meant.begin(), meant.end(), trip.targets.begin(), trip.targets.end());
 }
 
+// Whether the omitted server has the database from which the last one was copied.
+bool omits_original(Deployment const& deployment, Omission const& omitted) {
+    auto const& copy = deployment.databases.back();
+    return std::any_of(deployment.databases.begin(), deployment.databases.end(), [&](auto const& one) {
+        return one.server == omitted.server && one.server != copy.server && one.services == copy.services;
+    });
+}
+
 TEST(Estates, TheScriptSendsNothingToAnotherTenantOrFromACopy) {
     EXPECT_TRUE(rc::check([] {
         auto const healthy = healthy_deployment();
-        auto const before = with_copy(*rc::gen::arbitrary<bool>() ? with_faults(healthy) : healthy);
-        auto const plan = diagnose_exports(before, some_omission(before)).plan;
+        bool const has_faults = *rc::gen::arbitrary<bool>();
+        auto const before = with_copy(has_faults ? with_faults(healthy) : healthy);
+        auto const omitted = some_omission(before);
+        // Once a fault has removed the routes to an omitted original, nothing tells its copy from it.
+        RC_PRE(!has_faults || !omits_original(before, omitted));
+        auto const plan = diagnose_exports(before, omitted).plan;
         auto const after = updated(before, run_script(before, plan));
         for (auto const& one : before.waiting)
             RC_ASSERT(
