@@ -206,6 +206,15 @@ TEST_F(Grading, ARouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
     EXPECT_THAT(objection(), HasSubstr("database Unlisted, whose services were not given"));
 }
 
+TEST_F(Grading, ARouteThatMayServeAnUnreadDatabaseIsNotRedirected) {
+    hosts["west"].databases["Sales"] = {guid_3};
+    parts.routes = {route_via("Orders", "west"),
+                    route("ToShop").to("orders").with(guid_1).at("TCP://shop:4022")};
+    EXPECT_THAT(fixes(), HasSubstr("ALTER ROUTE ToOrders"));
+    facts("west", "Sales").is_unreadable = true;
+    EXPECT_THAT(fixes(), testing::Not(HasSubstr("ALTER ROUTE ToOrders")));
+}
+
 TEST_F(Grading, AStartDoesNotReleaseMessagesToAnInstanceThatWasNotGiven) {
     hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}};
     stop_endpoint("shop");

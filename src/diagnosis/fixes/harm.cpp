@@ -11,6 +11,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/round_trip.hpp"
+#include "diagnosis/walk/unseen.hpp"
 #include "model/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
@@ -36,6 +37,14 @@ bool gains_unknown_end(Walk const& was, Walk const& is) {
                    return old.ending == hop.ending && old.server == hop.server &&
                           old.decision.outcome == hop.decision.outcome;
                });
+    });
+}
+
+// A database whose services are unknown may be receiving the messages, so they must still reach its server.
+bool loses_possible_receiver(Estate const& before, Walk const& was, Walk const& is) {
+    return any_of(was.hops, [&](Hop const& old) {
+        return old.ending == Ending::undecided && possible_receiver(before, was, old) != nullptr &&
+               !any_of(is.hops, [&](Hop const& hop) { return hop.server == old.server; });
     });
 }
 
@@ -201,6 +210,7 @@ private:
                            old_ends.exits.end()))
             return true;
         if (arrives(was) && gains_unknown_end(was, is)) return true;
+        if (loses_possible_receiver(before_, was, is)) return true;
         if (!may_arrive_on_some_path(was)) return false;
         auto const& path = witness == Witness::any_on_path ? is : was;
         return any_of(new_ends.sites, [&](Site const& site) {
