@@ -42,6 +42,9 @@ bool DocumentBuilder::parse_error(std::size_t position, std::string const& token
     // The parser reports a string that is cut off at a position beyond the text.
     if (auto const comma = trailing_comma(text_.substr(0, position)); comma && position <= text_.size())
         return fail({"", fmt::format("{}: {}", end_of(text_.substr(0, *comma + 1)), trailing_comma_message)});
+    if (auto const rest = text_.substr(std::min(position - 1, text_.size()));
+        rest.starts_with("//") || rest.starts_with("/*"))
+        return fail({"", end_of(text_.substr(0, position)) + ": JSON does not allow a comment; remove it"});
     // Number overflow is the only error for which the parser gives no position.
     constexpr int number_overflow = 406;
     if (error.id != number_overflow) return fail({"", syntax_error_text(error.what())});

@@ -17,6 +17,7 @@
 #include "json/golden_json.hpp"
 #include "json/own_formats.hpp"
 #include "json/scenario_json.hpp"
+#include "model/utf_8.hpp"
 #include "oracle/answer.hpp"
 #include "oracle/explanation.hpp"
 #include "oracle/follow.hpp"
@@ -39,10 +40,10 @@ struct Question {
     Scenario scenario;
 };
 
-Error not_a_scenario() {
-    return {"",
-            "expected a scenario in JSON, with `instance` and `message`; for T-SQL scripts and exports, use "
-            "`ssbroute where`"};
+Error not_a_scenario(std::string_view found) {
+    return {"", fmt::format("expected a scenario in JSON, with `instance` and `message`, found {}; for T-SQL "
+                            "scripts and exports, use `ssbroute where`",
+                            found)};
 }
 
 // Text that does not begin as JSON is probably meant for another command, so its syntax error would
@@ -52,7 +53,8 @@ std::optional<Error> advice_for_other_text(std::string const& text) {
     auto const first = decoded ? decoded->text.find_first_not_of(" \t\n") : std::string::npos;
     if (first == std::string::npos || decoded->text[first] == '{' || decoded->text[first] == '[')
         return std::nullopt;
-    return not_a_scenario();
+    auto const line = decoded->text.substr(first, decoded->text.find('\n', first) - first);
+    return not_a_scenario(fmt::format("text that begins with '{}'", shortened(line, 60)));
 }
 
 Expected<std::vector<Question>> questions_in_lines(formats::Source const& source) {
@@ -92,7 +94,8 @@ Expected<std::vector<Question>> questions_in(formats::Source source) {
         auto scenario = formats::read_scenario(*document);
         bool const has_rows = document->is_array() && !document->empty();
         if (!scenario)
-            return tl::unexpected(at_file(has_rows ? not_a_scenario() : std::move(scenario.error())));
+            return tl::unexpected(
+                at_file(has_rows ? not_a_scenario("an array") : std::move(scenario.error())));
         questions.push_back({source.name, "", "", std::move(*scenario)});
         return questions;
     }

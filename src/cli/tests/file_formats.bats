@@ -59,6 +59,14 @@ recording() { printf '{"timeline":\n%s,\n"history": [%s]}\n' "$(cat "$timeline")
     refused "comma.json: line 3, column 1: JSON does not allow a trailing comma" ssbroute check-history comma.json
 }
 
+@test "a comment in JSON is named" {
+    printf '{"instance": {"databases": [\n  {"name": "msdb"}  // the only one\n]}}' >comment.json
+    refused "comment.json: line 2, column 21: JSON does not allow a comment" ssbroute decide comment.json
+    printf '// saved by hand\n{"instance": {}}' >comment.json
+    refused "comment.json: expected a scenario in JSON" ssbroute decide comment.json
+    [[ $stderr == *"found text that begins with '// saved by hand'"* ]]
+}
+
 @test "the lines of a recording are counted from the start of the file" {
     recording $'\n{"at": oops}'
     refused "recording.json: /history/0: line $(grep -n oops recording.json | cut -d: -f1), column 8: " ssbroute check-history recording.json

@@ -224,7 +224,8 @@ JSON
 
 @test "decide names the command for scripts and exports" {
     routes_sql
-    refused "routes.sql: expected a scenario in JSON, with \`instance\` and \`message\`; for T-SQL scripts and exports, use \`ssbroute where\`" ssbroute decide routes.sql
+    refused "routes.sql: expected a scenario in JSON" ssbroute decide routes.sql
+    [[ $stderr == *"for T-SQL scripts and exports, use \`ssbroute where\`" ]]
     echo '[{"database_name": "Sales", "to_service_name": "Orders"}]' >queue.json
     refused "queue.json: expected a scenario in JSON" ssbroute decide queue.json
 }
