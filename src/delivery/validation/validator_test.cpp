@@ -226,24 +226,97 @@ TEST_F(ValidatorTest, LetsATargetDiscardOnlyAnEarlyMessage) {
     EXPECT_THAT(verdict(joined({blocked, direct(10), dropped("n")})), StartsWith("4 "));
 }
 
-TEST_F(ValidatorTest, LetsAPinnedInitiatorRejectOnlyAnotherTargetsReply) {
-    auto const reply = [](std::string name, InstanceNumber from) {
-        return event(30, SendMessage{std::move(name), 0, SentBy::target, Endpoint{from, "Parts"}});
+TEST_F(ValidatorTest, DoesNotLetASenderDiscardItsOwnEarlyMessage) {
+    set_up({}, {down(0, at_store), send(0, "m"),
+                event(5, RouteAltered{{at_shop, "Shop"}, route("Out").to("OrderParts")}), send(10, "n")});
+    parts.instances[at_shop] = instance(
+        "shop", {database("Shop").offering({"Orders"}).routing_by({route_to("store")}), target(guid_2)});
+    auto const blocked = step(0, "shop", "m", Kind::unreachable, "store");
+    EXPECT_EQ(verdict({blocked, step(10, "shop", "n", Kind::hold, "Parts")}), "permitted");
+    EXPECT_THAT(verdict({blocked, step(10, "shop", "n", Kind::discard)}), StartsWith("1 "));
+}
+
+TEST_F(ValidatorTest, DoesNotCountAnEarlyMessageAgainstAForwardersMemory) {
+    set_up({route_to("hub")}, {down(0, at_hub), send(0, "m"), up(5, at_hub), send(10, "n"),
+                               event(20, RouteAltered{{at_hub, "msdb"}, route_to("store")}), end(110)});
+    parts.instances[at_hub] = forwarder("hub", {route("Out").to("OrderParts")}, {target(guid_2)});
+    parts.parameters.resend_after = {100};
+    auto const discarded = [](Seconds when) {
+        return History{step(when, "shop", "n", Kind::send, "hub"), step(when, "hub", "n", Kind::discard)};
     };
-    set_up({route_to("store")},
-           {send(0, "m"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(10, "n"),
-            event(20, Acknowledge{"m"}), reply("own", at_store), reply("other", at_hub)});
-    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
-    auto const sent = joined(
-        {direct(0),
-         {step(10, "shop", "n", Kind::send, "depot"), step(10, "depot", "n", Kind::hold, "Parts"),
-          answer(20, "store", Kind::send, "shop"), answer(20, "shop", Kind::pin, guid_1),
-          step(30, "store", "own", Kind::send, "shop"), step(30, "depot", "other", Kind::send, "shop")}});
-    auto const own = step(30, "shop", "own", Kind::deliver, "Shop");
-    EXPECT_EQ(verdict(joined({sent, {own, step(30, "shop", "other", Kind::deliver, "Shop")}})), "permitted");
-    EXPECT_EQ(verdict(joined({sent, {own, step(30, "shop", "other", Kind::drop)}})), "permitted");
-    EXPECT_EQ(verdict(joined({sent, {own, step(30, "shop", "other", Kind::refuse, guid_2)}})), "permitted");
-    EXPECT_THAT(verdict(joined({sent, {step(30, "shop", "own", Kind::drop)}})), StartsWith("8 "));
+    EXPECT_EQ(
+        verdict(joined({{step(0, "shop", "m", Kind::unreachable, "hub")}, discarded(10), discarded(110)})),
+        "permitted");
+}
+
+// The first message reaches the store and the second the depot. Both reply at 30 seconds.
+class TwoRepliesTest : public ValidatorTest {
+public:
+    void set_up_replies(std::vector<Event> const& before, std::vector<Event> const& after = {}) {
+        std::vector events = {send(0, "m"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}),
+                              send(10, "n")};
+        events.insert(events.end(), before.begin(), before.end());
+        events.insert(events.end(), {reply(30, "own", at_store), reply(30, "other", at_hub)});
+        events.insert(events.end(), after.begin(), after.end());
+        set_up({route_to("store")}, std::move(events));
+        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    }
+    static Event reply(Seconds when, std::string name, InstanceNumber from) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target, Endpoint{from, "Parts"}});
+    }
+    static Observation other(Kind kind, std::string object = {}) {
+        return step(30, "shop", "other", kind, std::move(object));
+    }
+
+    Event acknowledgement = event(20, Acknowledge{"m"});
+    History sent =
+        joined({direct(0),
+                {step(10, "shop", "n", Kind::send, "depot"), step(10, "depot", "n", Kind::hold, "Parts")}});
+    History pinned =
+        joined({sent, {answer(20, "store", Kind::send, "shop"), answer(20, "shop", Kind::pin, guid_1)}});
+    History replies = {step(30, "store", "own", Kind::send, "shop"),
+                       step(30, "depot", "other", Kind::send, "shop")};
+    Observation own = step(30, "shop", "own", Kind::deliver, "Shop");
+};
+
+TEST_F(TwoRepliesTest, LetsAPinnedInitiatorRejectOnlyAnotherTargetsReply) {
+    set_up_replies({acknowledgement});
+    for (auto const& arrival : {other(Kind::deliver, "Shop"), other(Kind::drop), other(Kind::stray, "Shop"),
+                                other(Kind::refuse, guid_2)})
+        EXPECT_EQ(verdict(joined({pinned, replies, {own, arrival}})), "permitted")
+            << entry(arrival.kind).word;
+    EXPECT_THAT(verdict(joined({pinned, replies, {step(30, "shop", "own", Kind::drop)}})), StartsWith("8 "));
+    EXPECT_THAT(suggestions(joined({pinned, replies, {own, other(Kind::delay)}})),
+                ElementsAre("deliver ORDER-1"));
+}
+
+TEST_F(TwoRepliesTest, RequiresAnUnpinnedInitiatorToAcceptBothReplies) {
+    set_up_replies({});
+    EXPECT_EQ(verdict(joined({sent, replies, {own, other(Kind::deliver, "Shop")}})), "permitted");
+    EXPECT_THAT(verdict(joined({sent, replies, {own, other(Kind::drop)}})), StartsWith("7 "));
+}
+
+TEST_F(TwoRepliesTest, KeepsTheConversationWithTheFirstTargetAfterARefusal) {
+    set_up_replies({acknowledgement}, {reply(40, "more", at_store), end(50)});
+    auto const refused = joined({pinned, replies, {own, other(Kind::refuse, guid_2)}});
+    History const more = {step(40, "store", "more", Kind::send, "shop"),
+                          step(40, "shop", "more", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({refused, more})), "permitted");
+    EXPECT_EQ(verdict(refused), "missing SEND-1");
+}
+
+TEST_F(TwoRepliesTest, DoesNotCountARejectedReplyAgainstAForwardersMemory) {
+    set_up_replies(
+        {acknowledgement},
+        {event(40, RouteCreated{{at_shop, "msdb"}, route("On").to("Orders").at(address_of("spare"))}),
+         event(40, BrokerChanged{{at_shop, "Shop"}, Broker::disabled}), end(130)});
+    parts.instances[at_shop] = forwarder(
+        "shop", {route("Local")},
+        {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route_to("store")})});
+    parts.parameters.resend_after = {100};
+    History const again = {step(130, "depot", "other", Kind::send, "shop"),
+                           step(130, "shop", "other", Kind::discard)};
+    EXPECT_EQ(verdict(joined({pinned, replies, {own, other(Kind::drop)}, again})), "permitted");
 }
 
 TEST_F(ValidatorTest, LetsAReplyCarryTheAcknowledgementThatPins) {
@@ -332,12 +405,13 @@ TEST_F(ValidatorTest, DiscardsACopyThatWaitsForARequestOnlyForItsLifetime) {
     parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
     parts.parameters.forward_limit = 0;
     parts.conversations[0].lifetime = 20;
-    auto const discarded_at = [&](Seconds when) {
-        return verdict({step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"),
-                        step(when, "hub", "m", Kind::discard)});
+    auto const discarded_at = [&](Seconds when, Kind kind = Kind::discard) {
+        return verdict(
+            {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"), step(when, "hub", "m", kind)});
     };
     EXPECT_EQ(discarded_at(10), "2 DYNAMIC-1");
     EXPECT_EQ(discarded_at(20), "permitted");
+    EXPECT_EQ(discarded_at(20, Kind::drop), "permitted");
 }
 
 TEST_F(ValidatorTest, RequiresAnAcknowledgementForADuplicateThatIsNotLogged) {
