@@ -158,7 +158,8 @@ def differs_from_model() -> Judge:
     def answers(text: str) -> dict[int, object]:
         return {answer["id"]: answer for answer in map(json.loads, text.splitlines()) if "id" in answer}
 
-    done = subprocess.run([sys.executable, ROOT / "spec/model/model.py", "--batch", "256"], input=questions, text=True,
+    # clingo slows down sharply on large batches of random scenarios.
+    done = subprocess.run([sys.executable, ROOT / "spec/model/model.py", "--batch", "16"], input=questions, text=True,
                           stdout=subprocess.PIPE, check=True)
     expected = answers(done.stdout)
 
