@@ -96,10 +96,14 @@ private:
         }
         bool const may_have_joined =
             !all([](Move const& one) { return one.effect != Effect::wait_with_side; });
-        if (!is_delay())
+        if (is_delay()) {
+            if (!may_have_joined) side.delayed_at = step_.at;
+        } else if (all([](Move const& one) { return one.copies->is_senders(); })) {
             side.delayed_at.reset();
-        else if (!may_have_joined)
-            side.delayed_at = step_.at;
+        } else {
+            // A copy in transit may have taken the step, and then the side is still delayed.
+            side.may_resume_silently = true;
+        }
         if (move_.effect == Effect::fail || move_.effect == Effect::hear_claim)
             side.may_resume_silently = true;
         if (move_.effect == Effect::depart) side.last_departure = step_.at;

@@ -710,6 +710,19 @@ TEST_F(ValidatorTest, DelaysANewMessageWithItsConversationAndMakesNoRequest) {
     EXPECT_THAT(suggestions(overtaking), ElementsAre("delay DELAY-1"));
 }
 
+TEST_F(ValidatorTest, LetsADelayContinueAfterAStepThatAnotherCopyMayHaveTaken) {
+    set_up({route_to("hub")}, {send(0, "m"), event(10, DatabaseMoved{{at_shop, "Shop"}, at_hub}),
+                               event(40, RouteCreated{{at_hub, "msdb"}, route("Local")}), send(70, "n")});
+    parts.instances[at_hub] = forwarder("hub", {}, {target(guid_2)});
+    parts.parameters.resend_after = {30};
+    // The copy in transit is delayed until 60, and the sender's until 90.
+    History const delivered = {step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::delay),
+                               step(30, "hub", "m", Kind::delay),
+                               step(60, "hub", "m", Kind::deliver, "Parts")};
+    EXPECT_EQ(verdict(joined({delivered, {step(70, "hub", "n", Kind::delay)}})), "permitted");
+    EXPECT_EQ(verdict(joined({delivered, {step(70, "hub", "n", Kind::deliver, "Parts")}})), "permitted");
+}
+
 TEST_F(ValidatorTest, DoesNotDelayACopyInTransitWithTheSendersConversation) {
     set_up({route_to("hub")}, {down(0, at_store), send(0, "m"),
                                event(5, RouteDropped{{at_shop, "Shop"}, "Out"}), send(10, "n"), end(30)});
