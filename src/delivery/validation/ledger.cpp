@@ -104,6 +104,12 @@ std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) cons
     return std::nullopt;
 }
 
+bool Ledger::may_start_new_sequence(MessageRecord const& message) const {
+    auto const key = predecessor(message);
+    auto const found = key ? messages.find(*key) : messages.end();
+    return found != messages.end() && found->second.sender != message.sender;
+}
+
 std::optional<UtcTime> Ledger::predecessor_delivered(MessageRecord const& message,
                                                      Incarnation database) const {
     auto const key = predecessor(message);

@@ -174,6 +174,8 @@ public:
     MessageRecord& add_message(MessageKey key, Incarnation sender, InstanceNumber at);
     /// The message that the same database sent before this one in the conversation.
     [[nodiscard]] std::optional<MessageKey> predecessor(MessageRecord const& message) const;
+    /// Whether the predecessor was sent before the sender got a new identifier.
+    [[nodiscard]] bool may_start_new_sequence(MessageRecord const& message) const;
     /// When the predecessor was delivered in the database: `never` if it was not, nothing if there is none.
     [[nodiscard]] std::optional<UtcTime> predecessor_delivered(MessageRecord const& message,
                                                                Incarnation database) const;

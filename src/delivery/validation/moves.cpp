@@ -243,7 +243,7 @@ private:
             if (!is_permitted) move.objection = {RuleOverTime::order_1, reason};
         };
         std::string_view const again = "the message has already been delivered in this database";
-        add_step(Kind::deliver, !is_delivered && !is_early,
+        add_step(Kind::deliver, !is_delivered && (!is_early || ledger_.may_start_new_sequence(message_)),
                  is_delivered ? again : "an earlier message has not been delivered in this database");
         add_step(Kind::duplicate, receipt != nullptr, "the message has not arrived in this database before");
         add_step(Kind::hold, !is_delivered && may_be_held,

@@ -886,6 +886,28 @@ TEST_F(ValidatorTest, HoldsAMessageWhosePredecessorCoincidedWithARestore) {
     EXPECT_EQ(verdict(joined({held, {delivery(4, "n")}})), "4 ORDER-1");
 }
 
+TEST_F(ValidatorTest, LetsARestoredTargetStartANewSequence) {
+    auto const reply = [](Seconds when, std::string name) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target});
+    };
+    std::vector events = {send(0, "m"),    down(5, at_shop), reply(10, "lost"),
+                          up(20, at_shop), send(30, "n"),    reply(40, "next")};
+    auto const arrives = [&](Kind second_message, Kind second_reply) {
+        return verdict(joined({direct(0),
+                               {step(10, "store", "lost", Kind::unreachable, "shop")},
+                               direct(30, "n", second_message),
+                               {step(40, "store", "next", Kind::send, "shop"),
+                                step(40, "shop", "next", second_reply, "Shop")}}));
+    };
+    set_up({route_to("store")}, events);
+    EXPECT_EQ(arrives(Kind::deliver, Kind::deliver), "6 ORDER-1");
+
+    events.insert(events.begin() + 3, restore(15));
+    set_up({route_to("store")}, events);
+    EXPECT_EQ(arrives(Kind::hold, Kind::deliver), "permitted");
+    EXPECT_EQ(arrives(Kind::hold, Kind::hold), "permitted");
+}
+
 TEST_F(ValidatorTest, BlamesThePinForAnArrivalThatIgnoresIt) {
     set_up({route_to("store")}, {send(0, "m"), restore(5), send(10, "n")});
     parts.parameters.acknowledgements = Acknowledgements::at_once;
