@@ -106,7 +106,8 @@ std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) cons
 
 bool Ledger::may_start_new_sequence(MessageRecord const& message) const {
     auto const key = predecessor(message);
-    auto const found = key ? messages.find(*key) : messages.end();
+    if (!key) return false;
+    auto const found = messages.find(*key);
     return found != messages.end() && found->second.sender != message.sender;
 }
 
