@@ -243,9 +243,10 @@ private:
 
     [[nodiscard]] std::string describe(Conversation const& conversation) const {
         auto const& message = conversation.message;
-        return fmt::format("This could divert or block messages for '{}' from {} on {}, which arrive now.",
-                           message.to_service_name.text(), message.origin_database.value_or("other servers"),
-                           before_.server(conversation.server).name);
+        return fmt::format(
+            "This could divert or block messages for '{}' from {} on {}, which may arrive now.",
+            message.to_service_name.text(), message.origin_database.value_or("other servers"),
+            before_.server(conversation.server).name);
     }
 
     Estate const& before_;
