@@ -11,6 +11,7 @@ namespace ssbroute::embedded {
 
 std::string edition_1();
 std::string edition_2();
+std::string edition_3();
 
 }  // namespace ssbroute::embedded
 
