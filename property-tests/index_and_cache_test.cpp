@@ -60,7 +60,9 @@ PROPERTY(TheRulesDecideTheSameOnTheWholeTableAsOnTheIndexedRoutes,
     auto const profile = any_profile(dice);
     auto const& table = first_table(scenario);
     auto const whole_table = all_routes(table);
-    interest.when(relevant_routes(table, scenario.message()).size() < table.size());
+    interest.when(
+        relevant_routes(table, scenario.message().to_service_name, scenario.message().to_broker_instance)
+            .size() < table.size());
 
     auto const run = [&](std::uint64_t seed, bool use_index) {
         SamplingArbiter arbiter(seed, profile);

@@ -11,10 +11,12 @@ namespace ssbroute::testing {
 namespace {
 
 // Half of the runs use random readings, and avoid the laws' exceptions for them.
-void expect_law(Interest& interest, conformance::Law const& law, From from = From::anywhere) {
+void expect_law(Interest& interest, conformance::Law const& law, From from = From::anywhere,
+                decltype(conformance::Law::provoke) provoke = nullptr) {
     auto parts = *scenario_parts({.from = from});
     SeededDice dice(*seeds());
     conformance::enlarge(dice, parts);
+    if (provoke != nullptr) provoke(dice, parts);
     Profile profile;
     if (dice.percent(50)) {
         profile = any_profile(dice);
@@ -33,6 +35,11 @@ PROPERTY(PairsOfRoutesDetermineTheOutcomes,
          "CHOOSE-4, CHOOSE-5, LOCATE-4",
          at_least(30)) {
     expect_law(interest, conformance::law_named("PAIR"));
+}
+
+PROPERTY(APickedIdentifierActsLikeASpecifiedOne, "MATCH-3, MATCH-1, LOOP-1, route-identifier", at_least(15)) {
+    expect_law(interest, conformance::law_named("CARRIED"), From::a_database,
+               conformance::provoke::identified_loops);
 }
 
 PROPERTY(ALoopedMessageIsRoutedAsIncoming, "LOOP-1, REPLY-1, SCOPE-2, ENABLED-3, FORWARD-2, CHOOSE-5",

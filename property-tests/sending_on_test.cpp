@@ -89,7 +89,8 @@ PROPERTY(OwnAddressesDoNotMatterToIncomingMessages, "LOOP-1, FORWARD-2", at_leas
     RC_ASSERT(spelled_answer(changed) == spelled_answer(parts));
 }
 
-PROPERTY(NothingIsSentToAnOwnAddress, "LOOP-1, SEND-1, transport-self-address", at_least(20)) {
+PROPERTY(NothingIsSentToAnOwnAddress, "LOOP-1, SEND-1, transport-self-address, mirrored-self-address",
+         at_least(20)) {
     auto parts = *scenario_parts({.from = From::a_database});
     SeededDice dice(*seeds());
     if (dice.percent(60)) let_routes_meet(dice, parts);
@@ -100,8 +101,9 @@ PROPERTY(NothingIsSentToAnOwnAddress, "LOOP-1, SEND-1, transport-self-address", 
         if (send == nullptr) continue;
         bool const own =
             std::find(parts.addresses.begin(), parts.addresses.end(), send->address) != parts.addresses.end();
-        // Only the address of a TRANSPORT route may be read so that it does not come back.
-        RC_ASSERT((!own || way.deviations.contains(Reading::transport_self_address)));
+        auto const exemption =
+            send->mirror_address ? Reading::mirrored_self_address : Reading::transport_self_address;
+        RC_ASSERT((!own || way.deviations.contains(exemption)));
     }
 }
 

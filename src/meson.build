@@ -24,6 +24,7 @@ library_sources = files(
     'model/utf_8.cpp',
     'model/utc_time.cpp',
     'routing/choosing_a_route.cpp',
+    'routing/enabled_databases.cpp',
     'routing/finding_matching_routes.cpp',
     'routing/locating_the_destination_service.cpp',
     'routing/route_definition.cpp',

@@ -87,6 +87,8 @@ export interface TraceStep {
     database?: string;
     address?: string;
     mirror_address?: string;
+    /** At LOOP-1, the broker identifier that the message takes from its route. */
+    identifier?: string;
     reason?: string;
 }
 

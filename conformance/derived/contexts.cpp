@@ -215,13 +215,23 @@ Dimension forwarding_for(bool (*condition)(Draft const&)) {
 
 // ---- Neutral changes
 
+// The identifier is the conversation's or, after LOOP-1, that of a route.
+bool may_identify_a_database(Draft const& draft) {
+    if (!draft.may_gain_identifier()) return generation::identified(draft.scenario) != nullptr;
+    return std::ranges::any_of(draft.candidates(), [&](Route const& route) {
+        return std::ranges::any_of(draft.scenario.databases, [&](DatabaseParts const& database) {
+            return database.service_broker_guid == route.broker_instance;
+        });
+    });
+}
+
 // REPLY-2: the sender matters only for an incoming message with the identifier of a database here.
 Transformation sent_by(SentBy sender) {
     std::string_view const side = sender == SentBy::target ? "target" : "initiator";
     return {fmt::format("from-{}", side), fmt::format("the {} sends the message", side), std::nullopt,
             [sender](Draft const& draft) {
                 bool const may_arrive = !draft.is_outgoing() || draft.may_loop();
-                bool const may_be_a_reply = may_arrive && generation::identified(draft.scenario) != nullptr;
+                bool const may_be_a_reply = may_arrive && may_identify_a_database(draft);
                 return draft.scenario.message.sent_by != sender &&
                        (!may_be_a_reply || draft.has(Rule::enabled_3));
             },
@@ -311,6 +321,28 @@ Transformation reversed() {
         }};
 }
 
+// ---- Loops
+
+// Whether REPLY-1 is the only rule that would notice if an incoming message got an identifier.
+bool matches_alike_with_an_identifier(Draft const& draft) {
+    return ends_before_match_6(draft) && !has_candidate_to(draft, RouteDestination::local) &&
+           std::ranges::none_of(draft.table(),
+                                [](Route const& route) { return route.broker_instance.has_value(); });
+}
+
+// REPLY-1 delivers a target's message if a database has the identifier that it took from its route. The
+// original outcomes then need route-identifier = not-carried.
+void carry_identifier(Draft& draft, BrokerIdentifier const& identifier) {
+    auto const& databases = draft.scenario.databases;
+    auto const found = std::ranges::find_if(
+        databases, [&](DatabaseParts const& one) { return generation::has_identifier(one, identifier); });
+    if (!is_incoming_reply(draft) || draft.has(Rule::enabled_3) || found == databases.end()) return;
+    for (auto& outcome : std::exchange(draft.permitted, {Deliver{found->name}}))
+        draft.contested.push_back({std::move(outcome), {}});
+    for (auto& one : draft.contested) one.readings.insert(Reading::route_identifier);
+    draft.rules = {Rule::reply_1, Rule::locate_1};
+}
+
 }  // namespace
 
 // FORWARD-1 drops whatever FORWARD-2 would forward.
@@ -363,9 +395,18 @@ std::vector<Dimension> const& neutral_dimensions() {
 Transformation sent_to_own_address(RouteKind const& kind) {
     return {fmt::format("loop-by-{}", kind.id),
             fmt::format("a {} route in another database sends the message to this instance", kind.id),
-            Rule::loop_1, [](Draft const& draft) { return !draft.is_outgoing(); },
+            Rule::loop_1,
+            [kind](Draft const& draft) {
+                bool const gains_identifier = kind.scope == RouteScope::identified && !draft.identifier();
+                return !draft.is_outgoing() && (!gains_identifier || matches_alike_with_an_identifier(draft));
+            },
             [kind](Draft& draft) {
                 auto route = decoy_route(draft, kind, "loop");
+                if (route.broker_instance && !draft.identifier())
+                    carry_identifier(draft, *route.broker_instance);
+                if (route.mirror_address)
+                    draft.contested.push_back({Send{route.address, route.mirror_address},
+                                               deviating_in(Reading::mirrored_self_address)});
                 auto& scenario = draft.scenario;
                 scenario.addresses.push_back(route.address);
                 draft.rules.insert({Rule::scope_1, draft.step_of(route).value(),

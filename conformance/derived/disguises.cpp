@@ -98,12 +98,14 @@ Transformation respelled_identifiers(Respelled side) {
         return {"respelled-message-id", "the conversation's identifier is in upper case and braces",
                 std::nullopt,
                 [](Draft const& draft) {
-                    return draft.has(Rule::match_1) || (draft.identifier() && draft.may_end_in<Deliver>());
+                    return draft.identifier() && (draft.has(Rule::match_1) || draft.may_end_in<Deliver>());
                 },
                 [](Draft& draft) { respell(draft.scenario.message.to_broker_instance); }};
     return {"respelled-instance-ids",
             "the identifiers of routes, or else of databases, are in upper case and braces", std::nullopt,
-            [](Draft const& draft) { return draft.has(Rule::match_1) || draft.has(Rule::locate_1); },
+            [](Draft const& draft) {
+                return (draft.identifier() && draft.has(Rule::match_1)) || draft.has(Rule::locate_1);
+            },
             [](Draft& draft) {
                 if (draft.has(Rule::match_1) || draft.has(Rule::match_3))
                     draft.change_routes([](Route& route) { respell(route.broker_instance); });

@@ -58,6 +58,12 @@ bool Draft::may_loop() const {
            });
 }
 
+bool Draft::may_gain_identifier() const {
+    return may_loop() && std::ranges::any_of(candidates(), [&](Route const& route) {
+               return step_of(route) == Rule::match_3;
+           });
+}
+
 bool Draft::is_live(Route const& route) const { return !route.lifetime || route.lifetime > scenario.now; }
 
 std::optional<Rule> Draft::step_of(Route const& route) const {

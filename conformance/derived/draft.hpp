@@ -51,6 +51,8 @@ struct Draft {
     [[nodiscard]] bool searches(generation::DatabaseParts const& database) const;
     /// Whether LOOP-1 could apply under some reading.
     [[nodiscard]] bool may_loop() const;
+    /// Whether LOOP-1 could give the message the identifier of a route.
+    [[nodiscard]] bool may_gain_identifier() const;
 
     [[nodiscard]] bool is_live(Route const& route) const;
     /// The MATCH step that would find the route if it were live and the step were reached.

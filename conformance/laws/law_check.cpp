@@ -140,7 +140,7 @@ std::vector<ReadingProbe> reading_probes() {
     });
     add(Reading::self_address, Deliver{"Parts"}, [&](ScenarioParts& parts, Route& route) {
         parts.addresses = {own};
-        route.broker_instance = identifier;
+        parts.database("Parts").service_broker_guid = route.broker_instance = identifier;
         route.mirror_address = own;
     });
     add(Reading::transport_self_address, Send{own}, [&](ScenarioParts& parts, Route& route) {
@@ -148,6 +148,15 @@ std::vector<ReadingProbe> reading_probes() {
         parts.message.to_service_name = ServiceName(own.text() + "/OrderParts");
         route.remote_service_name.reset();
         route.address = Address("TRANSPORT");
+    });
+    add(Reading::route_identifier, Deliver{"Parts"}, [&](ScenarioParts& parts, Route& route) {
+        parts.addresses = {route.address};
+        route.broker_instance = identifier;
+    });
+    add(Reading::mirrored_self_address, Send{own, remote}, [&](ScenarioParts& parts, Route& route) {
+        parts.addresses = {own};
+        route.broker_instance = identifier;
+        route.mirror_address = std::exchange(route.address, own);
     });
     return probes;
 }

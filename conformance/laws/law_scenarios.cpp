@@ -252,6 +252,20 @@ void lifetimes(Dice& dice, ScenarioParts& parts) {
     drawn::add_decoys(dice, parts, [&](Route& route) { route.lifetime = drawn::past(dice); });
 }
 
+void identified_loops(Dice& dice, ScenarioParts& parts) {
+    auto const& service = parts.message.to_service_name;
+    parts.message.to_broker_instance.reset();
+    if (!parts.is_outgoing()) parts.message.origin_database = parts.databases.front().name;
+    std::erase_if(parts.searched().routes,
+                  [&](Route const& route) { return route.remote_service_name == service; });
+    drawn::add_routes(dice, parts, 1 + dice.below(3), [&](Route& route) {
+        route.remote_service_name = service;
+        route.broker_instance = drawn::any_identifier(dice);
+        if (route.address.is_network() && dice.percent(60)) parts.addresses.push_back(route.address);
+    });
+    if (dice.percent(50)) parts.addresses.clear();
+}
+
 void loops(Dice& dice, ScenarioParts& parts) {
     if (dice.percent(40)) generation::point_to_itself(dice, parts);
 }

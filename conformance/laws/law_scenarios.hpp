@@ -23,6 +23,7 @@ void number_routes(std::vector<Route>& routes);
 /// Each function adds the feature that one law is about.
 namespace provoke {
 void lifetimes(generation::Dice& dice, generation::ScenarioParts& parts);
+void identified_loops(generation::Dice& dice, generation::ScenarioParts& parts);
 void loops(generation::Dice& dice, generation::ScenarioParts& parts);
 void disabled_brokers(generation::Dice& dice, generation::ScenarioParts& parts);
 void busy_msdb(generation::Dice& dice, generation::ScenarioParts& parts);

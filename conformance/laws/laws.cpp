@@ -38,6 +38,14 @@ Prediction same_as(ScenarioParts other, OriginalNames originals = {}) {
             }};
 }
 
+Prediction union_of(std::vector<ScenarioParts> scenarios) {
+    return {std::move(scenarios), [](std::vector<Outcomes> const& answers) {
+                Outcomes permitted;
+                for (auto const& answer : answers) permitted.insert(answer.begin(), answer.end());
+                return permitted;
+            }};
+}
+
 template <typename Test>
 bool has_route(ScenarioParts const& parts, Test const& test) {
     return std::any_of(parts.databases.begin(), parts.databases.end(), [&](DatabaseParts const& database) {
@@ -83,9 +91,13 @@ OriginalNames separate_sender(ScenarioParts& parts) {
 
 // ---- LIFETIME
 
+Expiry expiry_in(ScenarioParts const& parts, Profile const& profile) {
+    return {parts.now, parts.message.conversation_begun_at, answer_in<ExpiryInstant>(profile),
+            answer_in<ExpiredRouteExistingConversation>(profile)};
+}
+
 Prediction by_lifetimes(ScenarioParts const& parts, Profile const& profile) {
-    Expiry const expiry{parts.now, parts.message.conversation_begun_at, answer_in<ExpiryInstant>(profile),
-                        answer_in<ExpiredRouteExistingConversation>(profile)};
+    auto const expiry = expiry_in(parts, profile);
     auto timeless = parts;
     for (auto& database : timeless.databases)
         std::erase_if(database.routes, [&](Route const& route) { return expiry.removes(route); });
@@ -93,6 +105,32 @@ Prediction by_lifetimes(ScenarioParts const& parts, Profile const& profile) {
     timeless.now.reset();
     timeless.message.conversation_begun_at.reset();
     return same_as(std::move(timeless));
+}
+
+// ---- CARRIED
+
+// The identifiers among which MATCH-3 picks for an outgoing message. There are none if the message could loop
+// without its pick.
+std::set<BrokerIdentifier> carried_identifiers(ScenarioParts const& parts, Profile const& profile) {
+    if (!parts.is_outgoing() || parts.message.to_broker_instance) return {};
+    if (answer_in<RouteIdentifier>(profile) == RouteIdentifier::not_carried && !parts.addresses.empty())
+        return {};
+    auto const expiry = expiry_in(parts, profile);
+    std::set<BrokerIdentifier> identifiers;
+    for (auto const& route : parts.searched().routes) {
+        if (route.remote_service_name != parts.message.to_service_name || expiry.removes(route)) continue;
+        if (!route.broker_instance) return {};
+        identifiers.insert(*route.broker_instance);
+    }
+    return identifiers;
+}
+
+Prediction by_carried_identifiers(ScenarioParts const& parts, Profile const& profile) {
+    std::vector<ScenarioParts> scenarios;
+    for (auto const& identifier : carried_identifiers(parts, profile))
+        scenarios.emplace_back(parts).message.to_broker_instance = identifier;
+    if (scenarios.empty()) return same_as(parts);
+    return union_of(std::move(scenarios));
 }
 
 // ---- ARRIVAL
@@ -106,6 +144,7 @@ ScenarioParts with_one_table(ScenarioParts parts, std::optional<std::string> con
 }
 
 Prediction by_arrival(ScenarioParts const& parts, Profile const& profile) {
+    if (!carried_identifiers(parts, profile).empty()) return same_as(parts);
     auto arriving = with_one_table(parts, std::nullopt);
     if (!parts.is_outgoing()) return same_as(std::move(arriving));
     auto departing = with_one_table(parts, parts.message.origin_database);
@@ -113,9 +152,11 @@ Prediction by_arrival(ScenarioParts const& parts, Profile const& profile) {
     departing.message.sent_by = SentBy::initiator;
     auto const loops_back = [parts, profile](Outcome const& outcome) {
         auto const* send = std::get_if<Send>(&outcome);
+        if (send == nullptr) return false;
+        if (send->mirror_address && answer_in<MirroredSelfAddress>(profile) == MirroredSelfAddress::send)
+            return false;
         bool const counts_mirror = answer_in<SelfAddress>(profile) == SelfAddress::address_or_mirror;
-        return send != nullptr &&
-               (is_own(parts, send->address) || (counts_mirror && is_own(parts, send->mirror_address)));
+        return is_own(parts, send->address) || (counts_mirror && is_own(parts, send->mirror_address));
     };
     return {{std::move(departing), std::move(arriving)}, [loops_back](std::vector<Outcomes> const& answers) {
                 auto permitted = answers[0];
@@ -287,11 +328,7 @@ Prediction by_bystanders(ScenarioParts const& parts, Profile const& /*profile*/)
     }
     std::vector<ScenarioParts> scenarios(std::max<std::size_t>(bystanders.size(), 1), alone);
     for (std::size_t i = 0; i < bystanders.size(); ++i) scenarios[i].databases.push_back(bystanders[i]);
-    return {std::move(scenarios), [](std::vector<Outcomes> const& answers) {
-                Outcomes permitted;
-                for (auto const& answer : answers) permitted.insert(answer.begin(), answer.end());
-                return permitted;
-            }};
+    return union_of(std::move(scenarios));
 }
 
 // ---- ORDER
@@ -351,6 +388,9 @@ constexpr std::array database_lists = {ScenarioList::databases};
 constexpr std::array all = {
     Law{"LIFETIME", "an expired route is like no route, and a live route is like one without a lifetime",
         by_lifetimes, provoke::lifetimes, 1200},
+    Law{"CARRIED",
+        "an identifier that is picked for an outgoing message acts like one that its conversation specifies",
+        by_carried_identifiers, provoke::identified_loops},
     Law{"ARRIVAL",
         "each search uses one table, and a message sent to its own instance arrives as from outside",
         by_arrival, provoke::loops, 600, address_lists},

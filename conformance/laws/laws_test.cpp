@@ -117,6 +117,12 @@ Distortion overlooking(Test test) {
     };
 }
 
+TEST(Laws, CarriedCatchesAnIdentifierThatIsLostInTheLoop) {
+    Profile loses_it;
+    loses_it.prefer(Reading::route_identifier, static_cast<AnswerNumber>(RouteIdentifier::not_carried));
+    EXPECT_TRUE(check_law(law_named("CARRIED"), {}, router(loses_it)).value().counterexample);
+}
+
 TEST(Laws, ArrivalCatchesAnIgnoredSecondOwnAddress) {
     EXPECT_TRUE(breaks("ARRIVAL", [](ScenarioParts& parts) {
         if (parts.addresses.size() > 1) parts.addresses.pop_back();

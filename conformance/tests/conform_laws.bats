@@ -8,7 +8,7 @@ load conform
         --reading identifier-only-route=last-resort --reading only-route=taken --reading identified-database-without-service=deliver \
         --reading expiry-instant=live --reading self-address=address-or-mirror"
     [ "$status" -eq 0 ]
-    shows '^13 laws passed, 0 failed$'
+    shows '^14 laws passed, 0 failed$'
 }
 
 @test "each fault breaks its law, and the counterexample is small" {

@@ -45,6 +45,8 @@ reading(12, "self-address",                        "address",            "addres
 reading(13, "transport-self-address",              "outside",            "send").
 reading(14, "identified-database-without-service", "not-found",          "deliver").
 reading(15, "forwarding-inactive",                 "drop",               "delay").
+reading(16, "route-identifier",                    "carried",            "not-carried").
+reading(17, "mirrored-self-address",               "outside",            "send").
 
 answer(Q,(A;B)) :- reading(_,Q,A,B).
 
@@ -65,6 +67,9 @@ round(2) :- loops.
 outgoing(1) :- origin(_).
 incoming(1) :- not origin(_).
 incoming(2) :- round(2).
+
+% The message has the conversation's identifier in every round. LOOP-1 can give it that of a route.
+carries(N,I) :- round(N), gives(I).
 
 % Whether a route is LOCAL, TRANSPORT or has which network address; its mirror address. For the route `supposed` see MATCH-6.
 at(R,K) :- route(R,_,_,_,a(K,_),_).
@@ -115,7 +120,7 @@ msdb_enabled :- msdb(D), enabled(D).
 
 %%% REPLY MESSAGES FROM A TARGET SERVICE
 % REPLY-1: an incoming message from a target, whose identifier some database has, goes to the LOCATE rules without matching.
-reply(N) :- incoming(N), msdb_enabled, by_target, gives(I), identified(_,I).
+reply(N) :- incoming(N), msdb_enabled, by_target, carries(N,I), identified(_,I).
 
 %%% FINDING MATCHING ROUTES
 % The steps are tried in order, and the first that finds routes ends matching; its routes are the matched ones.
@@ -135,13 +140,13 @@ meets(N,"dynamic-routing-order") :- tried(N,3), not ends(N,3), dynamic(N).
 dynamic_last(N) :- says(N,"dynamic-routing-order","when-nothing-matches").
 
 % MATCH-1: if the conversation gives an identifier: the routes that equal it in service name and identifier.
-finds(N,1,R) :- table(N,R), route(R,_,S,I,_,_), target(S), gives(I).
+finds(N,1,R) :- table(N,R), route(R,_,S,I,_,_), target(S), carries(N,I).
 
 % MATCH-2: the routes with the conversation's service name and no identifier.
 finds(N,2,R) :- table(N,R), route(R,_,S,null,_,_), target(S).
 
 % MATCH-3: if the conversation gives no identifier: the routes with its service name and one identifier, picked among theirs.
-may_pick(N,3,I) :- tried(N,3), not gives(_), table(N,R), route(R,_,S,I,_,_), target(S), I != null.
+may_pick(N,3,I) :- tried(N,3), not carries(N,_), table(N,R), route(R,_,S,I,_,_), target(S), I != null.
 finds(N,3,R) :- pick(N,3,I), table(N,R), route(R,_,S,I,_,_), target(S).
 1 { pick(N,K,I) : may_pick(N,K,I) } 1 :- may_pick(N,K,_).
 
@@ -165,14 +170,14 @@ ends(N,4) :- says(N,"pending-route-request","delay").
 finds(N,5,R) :- table(N,R), route(R,_,null,null,_,_).
 
 % MATCH-5, identifier-only-route: also those with only the conversation's identifier, or, if it gives none, with a picked one.
-bare(N,I) :- tried(N,5), table(N,R), route(R,_,null,I,_,_), I != null, gives(I).
-bare(N,I) :- tried(N,5), table(N,R), route(R,_,null,I,_,_), I != null, not gives(_).
+bare(N,I) :- tried(N,5), table(N,R), route(R,_,null,I,_,_), I != null, carries(N,I).
+bare(N,I) :- tried(N,5), table(N,R), route(R,_,null,I,_,_), I != null, not carries(N,_).
 meets(N,"identifier-only-route") :- bare(N,I).
 may_pick(N,5,I) :- bare(N,I), says(N,"identifier-only-route","last-resort").
 finds(N,5,R) :- pick(N,5,I), table(N,R), route(R,_,null,I,_,_).
 
 % MATCH-6: if the conversation gives an identifier and some database has the service: a supposed LOCAL route.
-finds(N,6,supposed) :- round(N), gives(_), offers(_).
+finds(N,6,supposed) :- round(N), carries(N,_), offers(_).
 
 % MATCH-7: when no step has matched, the conversation is delayed; no-match-incoming: an incoming message may be dropped.
 outcome(delay) :- tried(N,7), outgoing(N).
@@ -253,13 +258,22 @@ outcome(delay) :- says(_,"forwarding-inactive","delay").
 outcome(forward,A,M) :- incoming(N), goes(N,A,M).
 
 % LOOP-1: if the address resolves to this instance, an outgoing message is routed again as an incoming one: round 2.
-% transport-self-address: for an address read from the name either holds. self-address: a mirror address may count too.
-returns(N) :- outgoing(N), goes(N,a(K,_),_), self(K).
-loops :- returns(N), not transports(N).
+% self-address: a mirror address may count too.
+own_address(N) :- outgoing(N), goes(N,a(K,_),_), self(K).
+meets(N,"self-address") :- outgoing(N), goes(N,_,a(K,_)), self(K), not own_address(N).
+returns(N) :- own_address(N).
+returns(N) :- says(N,"self-address","address-or-mirror").
+loops :- returns(N), not transports(N), goes(N,_,null).
+
+% LOOP-1, transport-self-address and mirrored-self-address: on a TRANSPORT route or a mirrored route, the message may be sent instead.
 meets(N,"transport-self-address") :- returns(N), transports(N).
-loops :- says(_,"transport-self-address","outside").
-meets(N,"self-address") :- outgoing(N), goes(N,_,a(K,_)), self(K), not returns(N).
-loops :- says(_,"self-address","address-or-mirror").
+meets(N,"mirrored-self-address") :- returns(N), goes(N,_,a(_,_)).
+loops :- says(_,("transport-self-address";"mirrored-self-address"),"outside").
+
+% LOOP-1, route-identifier: a message without an identifier may return with that of the chosen route.
+offered(I) :- loops, not gives(_), chosen(1,_,R), not at(R,local), route(R,_,_,I,_,_), I != null.
+meets(1,"route-identifier") :- offered(_).
+carries(2,I) :- offered(I), says(1,"route-identifier","carried").
 
 % LOOP-2: the forward count spans several decisions.
 
@@ -269,7 +283,7 @@ locating(N) :- chosen(N,_,R), at(R,local).
 locating(N) :- reply(N).
 
 % LOCATE-1: if conversation or chosen route gives an identifier, deliver to the database that has it, if this has the service.
-wanted(N,I) :- locating(N), gives(I).
+wanted(N,I) :- locating(N), carries(N,I).
 wanted(N,I) :- chosen(N,_,R), at(R,local), route(R,_,_,I,_,_), I != null.
 delivered(N,D) :- wanted(N,I), identified(D,I), offers(D).
 

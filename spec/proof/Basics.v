@@ -34,6 +34,12 @@ Proof. intro H. destruct a as [| x a], b as [| y b]; trivial; exfalso; eapply H;
 Lemma same_set_flat_map {A B} (f g : A -> list B) a b : a == b -> (forall x, f x == g x) -> flat_map f a == flat_map g b.
 Proof. intros H F o. rewrite !in_flat_map. split; intros (x & I%H & O%F); eauto. Qed.
 
+Lemma same_set_each {A B} (f g : A -> list B) l : (forall x, In x l -> f x == g x) -> flat_map f l == flat_map g l.
+Proof. intros F o. rewrite !in_flat_map. split; intros (x & I & O); exists x; split; trivial; now apply (F x I). Qed.
+
+Lemma flat_map_map {A B C} (f : A -> B) (g : B -> list C) l : flat_map g (map f l) = flat_map (fun x => g (f x)) l.
+Proof. induction l; simpl; congruence. Qed.
+
 Lemma flat_map_flat_map {A B C} (f : A -> list B) (g : B -> list C) l :
   flat_map g (flat_map f l) = flat_map (fun x => flat_map g (f x)) l.
 Proof. induction l; simpl; rewrite ?flat_map_app; congruence. Qed.

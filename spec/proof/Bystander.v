@@ -212,21 +212,21 @@ Section Bystander.
       + apply (search_concludes None) with (table := msdb_routes s); [easy | trivial | apply incl_appr, incl_refl].
   Qed.
 
-  Lemma outgoing_splits sender : origin_database s = Some sender -> splits (fun p => outgoing (with_databases s p) sender).
+  Lemma outgoing_splits sender :
+    own_addresses s = [] -> origin_database s = Some sender -> splits (fun p => outgoing (with_databases s p) sender).
   Proof.
-    intro Origin. assert (Sender : ignores_bystanders (is_sender (Some sender))).
+    intros Own Origin. assert (Sender : ignores_bystanders (is_sender (Some sender))).
     { intros d D. unfold is_involved. now rewrite Origin, D, orb_true_r. }
     apply splits_if; [| apply splits_constant |].
     - intros p P. apply (part_existsb _ p P). intros d [E _]%andb_prop. apply Sender. now rewrite Nat.eqb_sym in E.
     - apply (search_concludes (Some sender) (fun p => send (with_databases s p) (Some sender))) with (table := sender_routes s);
         [trivial | | apply incl_appl, incl_refl].
-      intro r. unfold send, to_next_hop. simpl. destruct (route_address r), (TRANSPORT_1 m); try apply splits_constant;
-        (apply splits_if; [easy | exact incoming_splits | apply splits_constant]).
+      intro r. unfold send, LOOP_1. simpl. rewrite Own. simpl. apply splits_constant.
   Qed.
 End Bystander.
 
 Theorem bystander : BYSTANDER permitted.
 Proof.
-  intros s o. rewrite in_flat_map. unfold permitted. simpl.
-  destruct (origin_database s) as [sender |] eqn:E; [exact (outgoing_splits s sender E o) | exact (incoming_splits s o)].
+  intros s Own o. rewrite in_flat_map. unfold permitted. simpl.
+  destruct (origin_database s) as [sender |] eqn:E; [exact (outgoing_splits s sender Own E o) | exact (incoming_splits s o)].
 Qed.

@@ -80,6 +80,16 @@ Definition without_lifetimes s :=
 
 Definition LIFETIME (f : implementation) := forall s, f s == f (without_lifetimes s).
 
+(** ** CARRIED *)
+
+(** The identifiers among which MATCH-3 picks for an outgoing message. *)
+Definition candidate_identifiers s :=
+  let matching step := filter (step (message_target s)) (EXPIRY_1 (now s) (sender_routes s)) in
+  if negb (is_null (origin_database s)) && is_empty (matching MATCH_2) then map broker_instance (matching MATCH_3) else [].
+
+Definition CARRIED (f : implementation) := forall s,
+  candidate_identifiers s <> [] -> f s == flat_map (fun id => f (with_identifier s id)) (candidate_identifiers s).
+
 (** ** ARRIVAL *)
 
 Definition after_departure (f : implementation) s o :=
@@ -89,6 +99,7 @@ Definition after_departure (f : implementation) s o :=
   end.
 
 Definition ARRIVAL (f : implementation) := forall s,
+  candidate_identifiers s = [] ->
   f s == if is_null (origin_database s) then f (as_incoming s) else flat_map (after_departure f s) (f (departure_only s)).
 
 (** ** PAIR *)
@@ -121,12 +132,12 @@ Definition reduced_instances s :=
   or_else (map (fun d => d :: involved) bystanders) [involved].
 
 Definition BYSTANDER (f : implementation) := forall s,
-  f s == flat_map (fun dbs => f (with_databases s dbs)) (reduced_instances s).
+  own_addresses s = [] -> f s == flat_map (fun dbs => f (with_databases s dbs)) (reduced_instances s).
 
 (** ** Lookups
 
-    LIFETIME and ARRIVAL leave scenarios with one table, no lifetimes and no own addresses. The theorem needs the
-    remaining laws only for these. An msdb that is not listed in [instance] is enabled and has no services. *)
+    LIFETIME, CARRIED and ARRIVAL leave scenarios with one table, no lifetimes and no own addresses. The theorem needs
+    the remaining laws only for these. An msdb that is not listed in [instance] is enabled and has no services. *)
 
 Inductive direction := Outgoing (sender : name) | Incoming (forwarding by_target : bool).
 
@@ -249,8 +260,8 @@ Definition ORDER (f : implementation) := forall (q : lookup) dbs table,
 (** * Two routes are enough *)
 
 Definition obeys_laws f :=
-  LIFETIME f /\ ARRIVAL f /\ DISABLED f /\ MSDB f /\ REPLY f /\ DYNAMIC f /\ PAIR f /\ UNRELATED f /\ TRANSPORT f /\
-  BYSTANDER f /\ ORDER f.
+  LIFETIME f /\ CARRIED f /\ ARRIVAL f /\ DISABLED f /\ MSDB f /\ REPLY f /\ DYNAMIC f /\ PAIR f /\ UNRELATED f /\
+  TRANSPORT f /\ BYSTANDER f /\ ORDER f.
 
 (** Each definition below describes the lookups that remain after one law has been applied. *)
 

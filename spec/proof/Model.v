@@ -203,7 +203,7 @@ Definition to_next_hop m sender (go : host -> option address -> list outcome) r 
   | _, None => [TRANSPORT_2 sender]
   end.
 
-Section Decision.
+Section Incoming.
   Variable s : scenario.
 
   Definition is_disabled n := existsb (fun d => (database_name d =? n) && negb (is_broker_enabled d)) (databases s).
@@ -230,20 +230,32 @@ Section Decision.
   Definition incoming :=
     if ENABLED_3 then [Drop]
     else flat_map (conclude None forward) (if is_reply_to_this_instance then REPLY_1 else REPLY_2).
+End Incoming.
 
-  (** ** Outgoing messages *)
+(** ** Outgoing messages *)
 
-  Definition ENABLED_2 sender := is_disabled sender.
+Definition with_identifier s id :=
+  let m := message_target s in
+  Scenario (now s) (Build_target (to_service_name m) id (address_in_name m)) (pending_route_requests s) (databases s)
+    (origin_database s) (sender_routes s) (msdb_routes s) (own_addresses s) (is_forwarding_enabled s) (is_sent_by_target s).
+
+Section Outgoing.
+  Variable s : scenario.
+
+  Definition ENABLED_2 sender := is_disabled s sender.
   Definition SCOPE_1 := sender_routes s.
 
   Definition LOOP_1 h := existsb (Nat.eqb h) (own_addresses s).
   Definition SEND_1 h mirror := [Send h mirror].
-  Definition send sender :=
-    to_next_hop (message_target s) sender (fun h mirror => if LOOP_1 h then incoming else SEND_1 h mirror).
+  Definition identifier_on_leaving r :=
+    match to_broker_instance (message_target s) with Some id => Some id | None => broker_instance r end.
+  Definition send sender r :=
+    to_next_hop (message_target s) sender
+      (fun h mirror => if LOOP_1 h then incoming (with_identifier s (identifier_on_leaving r)) else SEND_1 h mirror) r.
 
   Definition outgoing sender :=
     if ENABLED_2 sender then [Delay false]
-    else flat_map (conclude (Some sender) (send (Some sender))) (search_in (Some sender) SCOPE_1).
+    else flat_map (conclude (Some sender) (send (Some sender))) (search_in s (Some sender) SCOPE_1).
 
-  Definition permitted := match origin_database s with Some sender => outgoing sender | None => incoming end.
-End Decision.
+  Definition permitted := match origin_database s with Some sender => outgoing sender | None => incoming s end.
+End Outgoing.

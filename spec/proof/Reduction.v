@@ -1,5 +1,5 @@
 (** [two_routes_are_enough]. Each lemma applies one law, and assumes what the laws before it have established. *)
-From Routing Require Export Lookups.
+From Routing Require Export Lookups Loops.
 
 Section Reduction.
   Variables f g : implementation.
@@ -36,7 +36,8 @@ Section Reduction.
   Lemma by_bystanders q : is_small q -> has_nothing_unrelated q -> names_only_an_unused_address q -> f q == g q.
   Proof.
     use BYSTANDER. intros (Plain & Requests & Length) (Routes & Pending & Databases) Address.
-    intro o. rewrite (Lf q o), (Lg q o), !in_flat_map.
+    assert (Own : own_addresses q = []) by now destruct q as [? ? ? []].
+    intro o. rewrite (Lf q Own o), (Lg q Own o), !in_flat_map.
     enough (Agree : forall dbs, In dbs (reduced_instances q) -> f (with_databases q dbs) == g (with_databases q dbs)).
     { split; intros (dbs & D & O); exists dbs; split; trivial; now apply (Agree dbs). }
     intros dbs D. replace (with_databases q dbs) with (as_scenario (with_instance q dbs)) by now destruct q as [? ? ? []].
@@ -133,9 +134,9 @@ Section Reduction.
     - apply by_msdb. now intros d [_ E]%filter_In.
   Qed.
 
-  Lemma by_arrival s : f (without_lifetimes s) == g (without_lifetimes s).
+  Lemma by_arrival s : candidate_identifiers (without_lifetimes s) = [] -> f (without_lifetimes s) == g (without_lifetimes s).
   Proof.
-    use ARRIVAL. rewrite (Lf _), (Lg _).
+    use ARRIVAL. intro None. rewrite (Lf _ None), (Lg _ None). clear None.
     pose (lookup_in d table := Lookup (message_target s) (pending_route_requests s) (databases s) d (EXPIRY_1 (now s) table)).
     pose proof (by_disabled (lookup_in (Incoming (is_forwarding_enabled s) (is_sent_by_target s)) (msdb_routes s))) as Arriving.
     unfold departure_only. simpl. destruct (origin_database s) as [sender |]; [| exact Arriving].
@@ -143,8 +144,16 @@ Section Reduction.
     intros []; try easy. simpl. now destruct (LOOP_1 _ _).
   Qed.
 
+  Lemma by_carried s : f (without_lifetimes s) == g (without_lifetimes s).
+  Proof.
+    use CARRIED.
+    destruct (is_empty_spec (candidate_identifiers (without_lifetimes s))) as [| [? Picks%in_nonempty]]; [now apply by_arrival |].
+    rewrite (Lf _ Picks), (Lg _ Picks). apply same_set_each. intros ? [id ->]%candidate_is_not_null.
+    apply (by_arrival (with_identifier s (Some id))), (no_candidates_if_given _ id). reflexivity.
+  Qed.
+
   Lemma by_lifetimes s : f s == g s.
-  Proof. use LIFETIME. rewrite (Lf s), (Lg s). apply by_arrival. Qed.
+  Proof. use LIFETIME. rewrite (Lf s), (Lg s). apply by_carried. Qed.
 End Reduction.
 
 Theorem reduction : two_routes_are_enough.

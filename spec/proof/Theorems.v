@@ -10,13 +10,14 @@ Lemma same_live_routes s owner a b :
   EXPIRY_1 (now s) a == EXPIRY_1 (now s) b -> permitted (with_table s owner a) == permitted (with_table s owner b).
 Proof.
   intro Live.
-  assert (Search : forall sender, search_in s sender a == search_in s sender b).
-  { intro. exact (ranked_same_set _ (search_ranked _ _ _ _) _ _ Live). }
-  assert (Incoming : incoming (with_table s OfMsdb a) == incoming (with_table s OfMsdb b)).
-  { destruct s. apply same_set_if; [easy |]. apply same_set_flat_map; [| easy]. apply same_set_if; [easy | apply Search]. }
-  destruct s as [? m ? ? [sender |]], owner; [| | easy | exact Incoming]; (apply same_set_if; [easy |]).
-  - apply same_set_flat_map; [apply Search | easy].
+  assert (Search : forall x sender, now x = now s -> search_in x sender a == search_in x sender b).
+  { intros x sender Now. unfold search_in. rewrite Now. exact (ranked_same_set _ (search_ranked _ _ _ _) _ _ Live). }
+  assert (Incoming : forall x, now x = now s -> incoming (with_table x OfMsdb a) == incoming (with_table x OfMsdb b)).
+  { intros x Now%(Search x None). destruct x. apply same_set_if; [easy |]. apply same_set_flat_map; [| easy]. now apply same_set_if. }
+  pose (s' := s). destruct s as [? m ? ? [sender |]], owner; [| | easy | now apply Incoming]; (apply same_set_if; [easy |]).
+  - apply same_set_flat_map; [now apply (Search s') | easy].
   - apply same_set_flat_map; [easy |]. intros [| r | | |]; try easy. unfold conclude, send, to_next_hop. simpl.
+    specialize (Incoming (with_identifier s' (identifier_on_leaving s' r)) eq_refl).
     destruct (route_address r), (TRANSPORT_1 m); try easy; now apply same_set_if.
 Qed.
 
@@ -96,26 +97,17 @@ Proof.
   intros h mirror. destruct (LOOP_1 s h); [apply incoming_nonempty | easy].
 Qed.
 
-(** * Forwarding and arrival *)
+(** * Forwarding and order *)
 
 Theorem forwarding_off : nothing_is_forwarded_while_forwarding_is_off.
 Proof.
-  intros s h mirror Off. assert (Incoming : ~ In (Forward h mirror) (incoming s)).
-  { unfold incoming, forward. rewrite Off. destruct (ENABLED_3 s); [now intros [] |].
+  intros s h mirror Off. assert (Incoming : forall x, is_forwarding_enabled x = false -> ~ In (Forward h mirror) (incoming x)).
+  { unfold incoming, forward. intros x ->. destruct (ENABLED_3 x); [now intros [] |].
     intros (result & _ & O)%in_flat_map. now destruct result, O. }
-  unfold permitted, outgoing. destruct (origin_database s) as [sender |]; trivial.
+  unfold permitted, outgoing. destruct (origin_database s) as [sender |]; auto.
   destruct (ENABLED_2 s sender); [now intros [] |]. intros (result & _ & O)%in_flat_map. revert O.
   destruct result; try now intros []. unfold conclude, send. apply to_next_hop_cases; [now intros [] |].
-  intros next ?. destruct (LOOP_1 s next); [exact Incoming | now intros []].
-Qed.
-
-Theorem arrival : ARRIVAL permitted.
-Proof.
-  intro s. unfold permitted at 1 4, outgoing. simpl. destruct (origin_database s) as [sender |]; [simpl | easy].
-  change (ENABLED_2 (departure_only s)) with (ENABLED_2 s). destruct (ENABLED_2 s sender); [easy |].
-  rewrite flat_map_flat_map. apply same_set_flat_map; [easy |]. intros [| r | | |]; try easy.
-  unfold conclude, send, to_next_hop. simpl.
-  destruct (route_address r), (TRANSPORT_1 (message_target s)); simpl; now rewrite ?app_nil_r.
+  intros next ?. destruct (LOOP_1 s next); [now apply Incoming | now intros []].
 Qed.
 
 Theorem order : ORDER permitted.
@@ -128,7 +120,7 @@ Qed.
 Theorem model_obeys_laws : obeys_laws permitted.
 Proof.
   unfold obeys_laws.
-  auto 12 using lifetimes, arrival, disabled, user_databases, reply, dynamic, pair, unrelated, transport, bystander, order.
+  auto 13 using lifetimes, carried, arrival, disabled, user_databases, reply, dynamic, pair, unrelated, transport, bystander, order.
 Qed.
 
 Theorem all_laws_hold : all_laws.

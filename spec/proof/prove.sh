@@ -8,7 +8,7 @@ cd "$2"
 cp "$sources"/*.v "$sources/driver.ml" .
 ln -sf "$sources/adapter.py" .
 
-for module in Model Laws Basics Ranking Pair Bystander Simulation Lookups Reduction Extract; do
+for module in Model Laws Basics Ranking Pair Bystander Simulation Lookups Loops Reduction Extract; do
     coqc -Q . Routing "$module.v"
 done
 assumptions=$(coqc -Q . Routing Theorems.v)

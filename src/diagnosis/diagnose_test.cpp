@@ -138,6 +138,14 @@ TEST_F(Diagnose, ARoutesIdentifierSurvivesALoopToTheSameServer) {
     EXPECT_EQ(answered().path.at(0).database, "Live");
 }
 
+TEST_F(Diagnose, NamesTheReadingThatWouldSendAMessageToTheOtherPartner) {
+    auto const names_reading = testing::Contains(testing::HasSubstr("mirrored-self-address"));
+    sales.routes = {route_via("Stock", "shop").with(guid_2)};
+    EXPECT_THAT(answered().diagnostics.at(0).notes, testing::Not(names_reading));
+    sales.routes.front().mirror_address = Route(route_via("Stock", "depot")).address;
+    EXPECT_THAT(answered().diagnostics.at(0).notes, names_reading);
+}
+
 // No false all-clears.
 
 TEST_F(Diagnose, AForwarderAddsNoIdentifier) {

@@ -20,6 +20,7 @@ OrderedJson write_step(TraceStep const& step) {
     put(value, "database", step.database);
     put(value, "address", step.address);
     put(value, "mirror_address", step.mirror_address);
+    put(value, "identifier", step.identifier);
     put(value, "reason", step.reason);
     return value;
 }

@@ -15,6 +15,38 @@ Error fault_in_database(std::size_t number, std::string_view member, std::string
     return {"/databases/" + std::to_string(number) + "/" + std::string(member), std::move(message)};
 }
 
+// Databases by service name or identifier. Each list has the enabled databases first.
+class DatabaseIndex {
+public:
+    void add(std::string_view key, Database const& database) {
+        auto& [databases, enabled_count] = entries_[key];
+        bool const is_enabled = database.broker == Broker::enabled;
+        auto const place = is_enabled ? enabled_count : databases.size();
+        if (place > 0 && databases[place - 1] == &database) return;
+        databases.insert(databases.begin() + static_cast<std::ptrdiff_t>(place), &database);
+        if (is_enabled) ++enabled_count;
+    }
+
+    [[nodiscard]] std::span<Database const* const> all(std::string_view key) const {
+        auto const found = entries_.find(key);
+        if (found == entries_.end()) return {};
+        return found->second.databases;
+    }
+
+    [[nodiscard]] std::span<Database const* const> enabled(std::string_view key) const {
+        auto const found = entries_.find(key);
+        if (found == entries_.end()) return {};
+        return {found->second.databases.data(), found->second.enabled_count};
+    }
+
+private:
+    struct Entry {
+        std::vector<Database const*> databases;
+        std::size_t enabled_count = 0;
+    };
+    std::unordered_map<std::string_view, Entry> entries_;
+};
+
 }  // namespace
 
 struct Instance::Index {
@@ -23,8 +55,8 @@ struct Instance::Index {
     InstanceParts parts;
     Database const* msdb = nullptr;
     std::unordered_map<std::string_view, Database const*> by_name;
-    std::unordered_map<std::string_view, Database const*> by_identifier;
-    std::unordered_map<std::string_view, std::vector<Database const*>> by_service;
+    DatabaseIndex by_identifier;
+    DatabaseIndex by_service;
     std::set<Address> addresses;
     std::unordered_set<std::string_view> pending;
 };
@@ -37,19 +69,15 @@ Expected<Instance> Instance::create(InstanceParts parts) {
         if (!index->by_name.emplace(database.name, &database).second)
             return tl::unexpected(
                 fault_in_database(i, "name", "duplicate database name '" + database.name + "'"));
-        if (database.broker == Broker::disabled) continue;
-
         if (auto const& guid = database.service_broker_guid) {
-            auto const [found, is_new] = index->by_identifier.emplace(guid->canonical(), &database);
-            if (!is_new)
-                return tl::unexpected(fault_in_database(
-                    i, "service_broker_guid",
-                    "database '" + found->second->name + "' has the same identifier and an enabled broker"));
+            index->by_identifier.add(guid->canonical(), database);
+            if (auto const holders = index->by_identifier.enabled(guid->canonical()); holders.size() > 1)
+                return tl::unexpected(
+                    fault_in_database(i, "service_broker_guid",
+                                      "database '" + holders.front()->name +
+                                          "' has the same identifier and an enabled broker"));
         }
-        for (auto const& service : database.services) {
-            auto& having_it = index->by_service[service.text()];
-            if (having_it.empty() || having_it.back() != &database) having_it.push_back(&database);
-        }
+        for (auto const& service : database.services) index->by_service.add(service.text(), database);
     }
     auto const msdb = index->by_name.find(msdb_name);
     if (msdb == index->by_name.end())
@@ -77,15 +105,21 @@ Database const* Instance::database(std::string_view name) const {
     return found == index_->by_name.end() ? nullptr : found->second;
 }
 
+std::span<Database const* const> Instance::databases_listing(ServiceName const& name) const {
+    return index_->by_service.all(name.text());
+}
+
+std::span<Database const* const> Instance::databases_listing(BrokerIdentifier const& identifier) const {
+    return index_->by_identifier.all(identifier.canonical());
+}
+
 Database const* Instance::database_with_identifier(BrokerIdentifier const& identifier) const {
-    auto const found = index_->by_identifier.find(identifier.canonical());
-    return found == index_->by_identifier.end() ? nullptr : found->second;
+    auto const found = index_->by_identifier.enabled(identifier.canonical());
+    return found.empty() ? nullptr : found.front();
 }
 
 std::span<Database const* const> Instance::databases_with_service(ServiceName const& name) const {
-    auto const found = index_->by_service.find(name.text());
-    if (found == index_->by_service.end()) return {};
-    return found->second;
+    return index_->by_service.enabled(name.text());
 }
 
 bool Instance::has_service(Database const& database, ServiceName const& name) const {

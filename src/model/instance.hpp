@@ -47,10 +47,6 @@ struct InstanceParts {
 };
 
 /// An instance that a decision can be asked of. Immutable; copies share what they hold.
-///
-/// ENABLED-1. For routing, a database whose broker is disabled has no services and no identifier.
-///
-/// `databases_with_service`, `database_with_identifier` and `has_service` do not see it.
 class Instance {
 public:
     /// An Error at `/databases` if there is no msdb, at `/databases/N/name` if database N has the name
@@ -66,6 +62,11 @@ public:
     [[nodiscard]] Database const& msdb() const;
     /// The database of this name, whatever its broker; nullptr if there is none.
     [[nodiscard]] Database const* database(std::string_view name) const;
+    /// The databases whose catalog lists this service or identifier: the enabled ones, then the disabled
+    /// ones.
+    [[nodiscard]] std::span<Database const* const> databases_listing(ServiceName const& name) const;
+    [[nodiscard]] std::span<Database const* const> databases_listing(
+        BrokerIdentifier const& identifier) const;
     /// The enabled database that has this identifier; nullptr if there is none.
     [[nodiscard]] Database const* database_with_identifier(BrokerIdentifier const& identifier) const;
     /// The enabled databases that have a service of this name, in the order of `databases`.

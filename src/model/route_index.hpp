@@ -2,10 +2,10 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 #include <span>
 #include <vector>
 
-#include "model/message.hpp"
 #include "model/routing_table.hpp"
 
 namespace ssbroute {
@@ -15,7 +15,8 @@ namespace ssbroute {
 /// (`irrelevant_routes_change_nothing`).
 ///
 /// The routes for one service name keep the table's order, on which traces and seeded samples depend.
-std::vector<Route> relevant_routes(RoutingTable const& table, Message const& message);
+std::vector<Route> relevant_routes(RoutingTable const& table, ServiceName const& service,
+                                   std::optional<BrokerIdentifier> const& identifier);
 
 /// The routes whose lifetime satisfies `has_passed`, earliest first. If `has_passed` accepts a time, it must
 /// accept every earlier one.

@@ -34,6 +34,7 @@ public:
     void operator()(NextHop const& found) const {
         step_.address = found.address.text();
         if (found.mirror_address != nullptr) step_.mirror_address = found.mirror_address->text();
+        if (found.identifier != nullptr) step_.identifier = found.identifier->text();
     }
     void operator()(DatabaseFound const& found) const { step_.database = found.database.name; }
     void operator()(ServiceLacking const& found) const {

@@ -33,6 +33,8 @@ struct TraceStep {
     std::optional<std::string> mirror_address = std::nullopt;
     /// Why the step was not tried, or what it found.
     std::optional<std::string> reason = std::nullopt;
+    /// At LOOP-1, the identifier that the message takes from its route.
+    std::optional<std::string> identifier = std::nullopt;
 };
 
 /// Writes down every step of a decision.

@@ -19,6 +19,7 @@ Names as_names(std::vector<std::string> const& names) { return {names.begin(), n
 // What was done with one table: the steps from the one that names it to the next such, or the end.
 struct Round {
     Database const* table = nullptr;
+    std::optional<BrokerIdentifier> identifier;  // the message's, in this round
     Names expired;
     Names matching;
     TraceStep const* end_of_matching = nullptr;  // the MATCH step that was passed
@@ -30,10 +31,13 @@ bool is_match(Rule rule) { return rule >= Rule::match_1 && rule <= Rule::match_7
 
 std::vector<Round> rounds_of(Scenario const& scenario, std::vector<TraceStep> const& trace) {
     std::vector<Round> rounds;
+    auto identifier = scenario.message().to_broker_instance;
     for (auto const& step : trace) {
+        if (step.identifier) identifier.emplace(*step.identifier);
         if (step.table) {
             rounds.emplace_back();
             rounds.back().table = scenario.instance().database(*step.table);
+            rounds.back().identifier = identifier;
         }
         if (rounds.empty()) continue;
         auto& round = rounds.back();
@@ -134,7 +138,7 @@ private:
 
     [[nodiscard]] WhyNot not_matching(Route const& route) const {
         auto const& message = scenario_.message();
-        auto const& given = message.to_broker_instance;
+        auto const& given = round_.identifier;
         Rule const ended = round_.end_of_matching->rule;
 
         if (!route.remote_service_name) {
@@ -157,7 +161,7 @@ private:
 
     [[nodiscard]] WhyNot another_identifier(Route const& route, Rule step) const {
         auto const& own = route.broker_instance->text();
-        if (auto const& given = scenario_.message().to_broker_instance)
+        if (auto const& given = round_.identifier)
             return because(route, step,
                            fmt::format("this route is for the identifier {}, the message is for {}", own,
                                        given->text()));

@@ -463,6 +463,19 @@ TEST(WhyNot, AfterALoopBothTablesAreToldTheSendingDatabasesFirst) {
                             "names are case-sensitive"));
 }
 
+TEST(WhyNot, AfterALoopComparesRoutesWithTheCarriedIdentifier) {
+    auto const scenario =
+        outgoing("A", "Svc")
+            .own_address("TCP://here:1")
+            .in({
+                database("msdb").routing_by({route("M").to("Svc").with(guid_2)}),
+                database("A").routing_by({route("R").to("Svc").with(guid_1).at("TCP://here:1")}),
+            });
+    EXPECT_THAT(why(scenario, "delay"),
+                ElementsAre(std::string("msdb.M MATCH-1: this route is for the identifier ") + guid_2 +
+                            ", the message is for " + guid_1));
+}
+
 TEST(WhyNot, AfterALoopOfMsdbItsTableIsToldTwice) {
     auto const scenario = outgoing("msdb", "Svc")
                               .own_address("TCP://here:1")

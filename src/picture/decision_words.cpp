@@ -63,9 +63,9 @@ std::string in_words(TraceStep const& step) {
     if (step.chosen && step.chosen->empty()) return "the implicit LOCAL route";
     if (step.chosen && step.routes->size() == 1) return *step.chosen;
     if (step.chosen) return fmt::format("{}, among {}", *step.chosen, listed(*step.routes));
-    if (step.address && step.mirror_address)
-        return fmt::format("{} or {}", *step.address, *step.mirror_address);
-    if (step.address) return *step.address;
+    if (step.address)
+        return *step.address + (step.mirror_address ? " or " + *step.mirror_address : "") +
+               (step.identifier ? ", with the route's identifier " + *step.identifier : "");
     if (step.reason) return *step.reason;
     if (step.database) return "database " + *step.database;
     if (step.routes && !step.routes->empty()) return listed(*step.routes);

@@ -7,6 +7,8 @@
 #include <tuple>
 #include <vector>
 
+#include "routing/enabled_databases.hpp"
+
 namespace ssbroute::routing {
 namespace {
 
@@ -67,7 +69,7 @@ Route const* choose_1(Decision const& decision, Routes routes) {
 // CHOOSE-2. If the instance has the target service, a route with the address LOCAL is chosen.
 Route const* choose_2(Decision const& decision, Routes routes) {
     auto const local = decision.filter(routes, [](Route const& route) { return route.address.is_local(); });
-    if (!local.empty() && decision.instance().databases_with_service(decision.service()).empty()) {
+    if (!local.empty() && databases_with_service(decision).empty()) {
         decision.observer.handed_on({Rule::choose_2, Reason{"no database of the instance has the service"}});
         return nullptr;
     }

@@ -20,6 +20,7 @@ namespace ssbroute::routing {
 
 /// A plain list of routes.
 using Routes = std::span<Route const>;
+using Databases = std::span<Database const* const>;
 using Groups = std::span<std::vector<Route> const>;
 
 /// One run of the routing process. The lists that it returns are valid until the run ends.
@@ -30,6 +31,7 @@ public:
           arbiter(cache),
           observer(observed_by),
           cache_(cache),
+          identifier_(&of.message().to_broker_instance),
           is_outgoing_(of.origin() != nullptr) {}
 
     Scenario const& scenario;
@@ -42,15 +44,14 @@ public:
     [[nodiscard]] Message const& message() const { return scenario.message(); }
     /// The conversation's service name.
     [[nodiscard]] ServiceName const& service() const { return message().to_service_name; }
-    /// The broker identifier that the conversation specifies, if any.
-    [[nodiscard]] std::optional<BrokerIdentifier> const& identifier() const {
-        return message().to_broker_instance;
-    }
+    /// The broker identifier that the conversation specifies, if any. After LOOP-1, it can be a route's.
+    [[nodiscard]] std::optional<BrokerIdentifier> const& identifier() const { return *identifier_; }
     /// Whether a database of this instance sent the message. Otherwise, the message is incoming.
     [[nodiscard]] bool is_outgoing() const { return is_outgoing_; }
-    /// The same decision, with the message treated as incoming (LOOP-1).
-    [[nodiscard]] Decision as_incoming() const {
+    /// The same decision, for an incoming message with this identifier (LOOP-1). Refers to its argument.
+    [[nodiscard]] Decision as_incoming(std::optional<BrokerIdentifier> const& carried) const {
         Decision incoming = *this;
+        incoming.identifier_ = &carried;
         incoming.is_outgoing_ = false;
         return incoming;
     }
@@ -61,12 +62,12 @@ public:
         return cache_.list(make);
     }
 
-    /// The routes that satisfy `condition`.
-    template <typename Condition>
-    [[nodiscard]] Routes filter(Routes routes, Condition condition) const {
-        return list([&] {
-            std::vector<Route> kept;
-            std::copy_if(routes.begin(), routes.end(), std::back_inserter(kept), condition);
+    /// The routes or databases that satisfy `condition`.
+    template <typename Item, typename Condition>
+    [[nodiscard]] std::span<Item const> filter(std::span<Item const> items, Condition condition) const {
+        return cache_.list([&] {
+            std::vector<Item> kept;
+            std::copy_if(items.begin(), items.end(), std::back_inserter(kept), condition);
             return kept;
         });
     }
@@ -103,6 +104,7 @@ public:
 
 private:
     ListCache& cache_;
+    std::optional<BrokerIdentifier> const* identifier_;
     bool is_outgoing_;
 };
 

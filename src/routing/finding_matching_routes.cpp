@@ -5,6 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "routing/enabled_databases.hpp"
+
 namespace ssbroute::routing {
 namespace {
 
@@ -117,7 +119,7 @@ Routes match_5(Decision const& decision, Routes routes) {
 // message is routed as if the table had a LOCAL route for that service.
 Routes match_6(Decision const& decision) {
     if (!decision.identifier()) return skip(decision, {Rule::match_6, no_identifier});
-    if (decision.instance().databases_with_service(decision.service()).empty())
+    if (databases_with_service(decision).empty())
         return skip(decision, {Rule::match_6, Reason{"no database of the instance has the service"}});
     auto const implicit = decision.list([&] {
         return std::vector{Route{.remote_service_name = decision.service(), .address = Address("LOCAL")}};

@@ -1,4 +1,4 @@
-// Reuses lists of routes between runs of one scenario. It contains no rule, and reviewers can skip it.
+// Reuses lists between runs of one scenario. It contains no rule, and reviewers can skip it.
 #pragma once
 
 #include <cstddef>
@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "model/instance.hpp"
 #include "model/route.hpp"
 #include "routing/arbiter.hpp"
 
@@ -19,7 +20,8 @@ namespace ssbroute::routing {
 /// in the order in which they occur, and returns the previous run's lists until a reply differs.
 class ListCache final : public Arbiter {
 public:
-    using Log = std::vector<std::variant<std::size_t, std::vector<Route>, std::vector<std::vector<Route>>>>;
+    using Log = std::vector<std::variant<std::size_t, std::vector<Route>, std::vector<std::vector<Route>>,
+                                         std::vector<Database const*>>>;
 
     /// `previous` must come from a run of the same scenario.
     explicit ListCache(Arbiter& arbiter, Log previous = {}) : arbiter_(arbiter), log_(std::move(previous)) {}

@@ -2,6 +2,8 @@
 // LOCATE-4 comes from item 3 of "Routing process description".
 #include "routing/locating_the_destination_service.hpp"
 
+#include "routing/enabled_databases.hpp"
+
 namespace ssbroute::routing {
 namespace {
 
@@ -10,15 +12,15 @@ namespace {
 //
 // If not, LOCATE-4 follows: LOCATE-2 and LOCATE-3 are for the case without identifier only.
 Database const* locate_1(Decision const& decision, BrokerIdentifier const& identifier) {
-    auto const* identified = decision.instance().database_with_identifier(identifier);
+    auto const* identified = database_with_identifier(decision, identifier);
     if (identified == nullptr) {
         decision.observer.handed_on(
             {Rule::locate_1, Reason{"no database of the instance has the identifier"}});
         return nullptr;
     }
-    bool const deliver = decision.instance().has_service(*identified, decision.service()) ||
-                         decision.arbiter.answer<IdentifiedDatabaseWithoutService>() ==
-                             IdentifiedDatabaseWithoutService::deliver;
+    bool const deliver =
+        has_service(decision, *identified) || decision.arbiter.answer<IdentifiedDatabaseWithoutService>() ==
+                                                  IdentifiedDatabaseWithoutService::deliver;
     if (!deliver) {
         decision.observer.handed_on({Rule::locate_1, ServiceLacking{*identified}});
         return nullptr;
@@ -35,7 +37,7 @@ Database const* locate_2(Decision const& decision) {
         return nullptr;
     }
     Database const& origin = *decision.scenario.origin();
-    if (!decision.instance().has_service(origin, decision.service())) {
+    if (!has_service(decision, origin)) {
         decision.observer.handed_on({Rule::locate_2, Reason{"the sending database lacks the service"}});
         return nullptr;
     }
@@ -46,7 +48,7 @@ Database const* locate_2(Decision const& decision) {
 // LOCATE-3. If no identifier is specified and LOCATE-2 does not find the service, the message is delivered to
 // any database that has it. The search order is unspecified and can differ between conversations.
 Database const* locate_3(Decision const& decision) {
-    auto const having_it = decision.instance().databases_with_service(decision.service());
+    auto const having_it = databases_with_service(decision);
     if (having_it.empty()) {
         decision.observer.handed_on({Rule::locate_3, Reason{"no database of the instance has the service"}});
         return nullptr;

@@ -42,6 +42,8 @@ struct RouteChosen {
 struct NextHop {
     Address const& address;
     Address const* mirror_address = nullptr;
+    /// At LOOP-1, the identifier that the message takes from its route.
+    BrokerIdentifier const* identifier = nullptr;
 };
 /// This database is the destination, or has the identifier that was asked for.
 struct DatabaseFound {

@@ -27,6 +27,8 @@ enum class Reading : std::uint8_t {
     transport_self_address,
     identified_database_without_service,
     forwarding_inactive,
+    route_identifier,
+    mirrored_self_address,
 };
 
 // One enumeration a reading; the first enumerator is the preferred answer.
@@ -45,6 +47,8 @@ enum class SelfAddress : std::uint8_t { address, address_or_mirror };
 enum class TransportSelfAddress : std::uint8_t { outside, send };
 enum class IdentifiedDatabaseWithoutService : std::uint8_t { not_found, deliver };
 enum class ForwardingInactive : std::uint8_t { drop, delay };
+enum class RouteIdentifier : std::uint8_t { carried, not_carried };
+enum class MirroredSelfAddress : std::uint8_t { outside, send };
 
 /// An answer as its place in the list of a reading's answers; 0 is the documents' preferred one.
 using AnswerNumber = std::uint8_t;
@@ -98,6 +102,8 @@ inline constexpr std::array readings = {
                  "identified-database-without-service",
                  {"not-found", "deliver"}},
     ReadingEntry{Reading::forwarding_inactive, "forwarding-inactive", {"drop", "delay"}},
+    ReadingEntry{Reading::route_identifier, "route-identifier", {"carried", "not-carried"}},
+    ReadingEntry{Reading::mirrored_self_address, "mirrored-self-address", {"outside", "send"}},
 };
 
 constexpr ReadingEntry const& entry(Reading reading) { return readings[static_cast<std::size_t>(reading)]; }
@@ -149,5 +155,9 @@ inline constexpr Reading reading_of<IdentifiedDatabaseWithoutService> =
     Reading::identified_database_without_service;
 template <>
 inline constexpr Reading reading_of<ForwardingInactive> = Reading::forwarding_inactive;
+template <>
+inline constexpr Reading reading_of<RouteIdentifier> = Reading::route_identifier;
+template <>
+inline constexpr Reading reading_of<MirroredSelfAddress> = Reading::mirrored_self_address;
 
 }  // namespace ssbroute

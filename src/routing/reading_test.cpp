@@ -31,6 +31,8 @@ constexpr std::array table = {
     Row{"transport-self-address", "outside", "send"},
     Row{"identified-database-without-service", "not-found", "deliver"},
     Row{"forwarding-inactive", "drop", "delay"},
+    Row{"route-identifier", "carried", "not-carried"},
+    Row{"mirrored-self-address", "outside", "send"},
 };
 
 TEST(Reading, TheReadingsAreThoseOfTheSpecificationInItsOrder) {
@@ -108,6 +110,10 @@ TEST(Reading, TheEnumeratorsOfEachReadingAreItsAnswers) {
     EXPECT_TRUE(is(Identified::deliver, "identified-database-without-service", "deliver"));
     EXPECT_TRUE(is(ForwardingInactive::drop, "forwarding-inactive", "drop"));
     EXPECT_TRUE(is(ForwardingInactive::delay, "forwarding-inactive", "delay"));
+    EXPECT_TRUE(is(RouteIdentifier::carried, "route-identifier", "carried"));
+    EXPECT_TRUE(is(RouteIdentifier::not_carried, "route-identifier", "not-carried"));
+    EXPECT_TRUE(is(MirroredSelfAddress::outside, "mirrored-self-address", "outside"));
+    EXPECT_TRUE(is(MirroredSelfAddress::send, "mirrored-self-address", "send"));
 }
 
 }  // namespace

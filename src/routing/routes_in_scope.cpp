@@ -68,7 +68,8 @@ Routes live_routes(Decision const& decision, RoutingTable const& table) {
     auto const expiry = ask_expiry_readings(decision, table);
     if (auto const expired = expired_routes(table, expiry); !expired.empty())
         decision.observer.passed({Rule::expiry_1, RoutesExpired{expired}});
-    auto const routes = decision.list([&] { return relevant_routes(table, decision.message()); });
+    auto const routes =
+        decision.list([&] { return relevant_routes(table, decision.service(), decision.identifier()); });
     return expiry_1(decision, expiry, routes);
 }
 

@@ -1,9 +1,9 @@
 // Implements "Routing process description" and "Reply messages from a target service" of Microsoft's page
-// "Service Broker Routing". The REPLY rules restate a paragraph of that page. The ENABLED rules are our
-// inference from other pages.
+// "Service Broker Routing". The REPLY rules restate a paragraph of that page. The ENABLED rules come
+// from other pages.
 //
 // Read this file first, and then routes_in_scope.cpp, finding_matching_routes.cpp, choosing_a_route.cpp,
-// sending_on.cpp and locating_the_destination_service.cpp.
+// sending_on.cpp, locating_the_destination_service.cpp and enabled_databases.cpp.
 #include "routing/routing_process.hpp"
 
 #include <optional>
@@ -12,6 +12,7 @@
 
 #include "routing/choosing_a_route.hpp"
 #include "routing/decision.hpp"
+#include "routing/enabled_databases.hpp"
 #include "routing/finding_matching_routes.hpp"
 #include "routing/locating_the_destination_service.hpp"
 #include "routing/routes_in_scope.hpp"
@@ -62,7 +63,7 @@ std::optional<Outcome> enabled_3(Decision const& decision) {
 std::optional<Outcome> reply_1(Decision const& decision) {
     bool const is_reply = !decision.is_outgoing() && decision.message().sent_by == SentBy::target;
     if (!is_reply || !decision.identifier()) return std::nullopt;
-    auto const* identified = decision.instance().database_with_identifier(*decision.identifier());
+    auto const* identified = database_with_identifier(decision, *decision.identifier());
     if (identified == nullptr) return std::nullopt;
     decision.observer.passed({Rule::reply_1, DatabaseFound{*identified}});
 

@@ -62,28 +62,44 @@ Outcome forward_2(Decision const& decision, Hop hop) {
     return Forward{std::move(hop.address), std::move(hop.mirror_address)};
 }
 
-// Part of LOOP-1. Whether the address resolves to this instance. Readings decide for TRANSPORT routes and
-// mirror addresses.
-bool comes_back(Decision const& decision, Route const& chosen, Hop const& hop) {
-    Instance const& instance = decision.instance();
-    if (instance.is_own_address(hop.address)) {
-        if (!chosen.address.is_transport()) return true;
-        return decision.arbiter.answer<TransportSelfAddress>() == TransportSelfAddress::outside;
-    }
-    if (!hop.mirror_address || !instance.is_own_address(*hop.mirror_address)) return false;
+// Part of LOOP-1. The reading self-address decides whether a mirror address counts.
+bool resolves_to_this_instance(Decision const& decision, Hop const& hop) {
+    if (decision.instance().is_own_address(hop.address)) return true;
+    if (!hop.mirror_address || !decision.instance().is_own_address(*hop.mirror_address)) return false;
     return decision.arbiter.answer<SelfAddress>() == SelfAddress::address_or_mirror;
 }
 
+// Part of LOOP-1. The readings transport-self-address and mirrored-self-address can exempt a route.
+bool is_exempt(Decision const& decision, Route const& chosen) {
+    if (chosen.address.is_transport())
+        return decision.arbiter.answer<TransportSelfAddress>() == TransportSelfAddress::send;
+    return chosen.mirror_address &&
+           decision.arbiter.answer<MirroredSelfAddress>() == MirroredSelfAddress::send;
+}
+
 // LOOP-1. If an outgoing message would be sent to an address that resolves to this instance, it is routed
-// again from the start as an incoming message.
-//
-// From then on it is incoming in every rule.
-Outcome loop_1(Decision const& decision, Hop const& hop) {
-    decision.observer.passed({Rule::loop_1, hop.seen()});
-    return route(decision.as_incoming());
+// again from the start as an incoming message, with the identifier that it would have left with.
+std::optional<Outcome> loop_1(Decision const& decision, Route const& chosen, Hop const& hop) {
+    if (!resolves_to_this_instance(decision, hop) || is_exempt(decision, chosen)) return std::nullopt;
+    auto const carried =
+        identifier_on_leaving(decision.identifier(), chosen.broker_instance, decision.arbiter);
+    auto next = hop.seen();
+    if (carried != decision.identifier()) next.identifier = &*carried;
+    decision.observer.passed({Rule::loop_1, next});
+    return route(decision.as_incoming(carried));
 }
 
 }  // namespace
+
+// Part of SEND-1. Under the reading route-identifier = carried, a message without an identifier leaves with
+// that of the chosen route.
+std::optional<BrokerIdentifier> identifier_on_leaving(std::optional<BrokerIdentifier> const& of_message,
+                                                      std::optional<BrokerIdentifier> const& of_route,
+                                                      Arbiter& arbiter) {
+    if (!of_message && of_route && arbiter.answer<RouteIdentifier>() == RouteIdentifier::carried)
+        return of_route;
+    return of_message;
+}
 
 Outcome send_on(Decision const& decision, Route const& chosen) {
     bool const forwards = decision.instance().message_forwarding() == MessageForwarding::enabled;
@@ -94,7 +110,7 @@ Outcome send_on(Decision const& decision, Route const& chosen) {
     if (!hop) return transport_2(decision);
 
     if (!decision.is_outgoing()) return forward_2(decision, std::move(*hop));
-    if (comes_back(decision, chosen, *hop)) return loop_1(decision, *hop);
+    if (auto const outcome = loop_1(decision, chosen, *hop)) return *outcome;
     return send_1(decision, std::move(*hop));
 }
 

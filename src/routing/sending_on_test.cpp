@@ -228,7 +228,7 @@ TEST(Loop1, WithoutAMatchTheReadingOfIncomingMessagesIsAsked) {
     EXPECT_THAT(decided.asked, ElementsAre("no-match-incoming"));
 }
 
-TEST(Loop1, PicksAreFreeAgain) {
+TEST(Loop1, ACarriedIdentifierIsNotPickedAgain) {
     std::vector<Route> const routes = {route("R").to("Svc").with(guid_1).at(here),
                                        route("Q").to("Svc").with(guid_2).at("TCP://m:1")};
     auto const decided = decide(outgoing("A", "Svc")
@@ -238,7 +238,8 @@ TEST(Loop1, PicksAreFreeAgain) {
                                         database("A").routing_by(routes),
                                         database("msdb").routing_by(routes),
                                     }));
-    EXPECT_THAT(decided.asked, ElementsAre("MATCH-3 of 2", "MATCH-3 of 2"));
+    EXPECT_THAT(decided.asked, ElementsAre("MATCH-3 of 2", "route-identifier"));
+    EXPECT_THAT(decided.steps, Contains("MATCH-1 R"));
 }
 
 TEST(Loop1, AnAddressThatIsNotValidMayBeTheInstancesOwn) {

@@ -17,7 +17,6 @@ from network import SECOND, Database, Instance, Instant, Json, Network, Route, r
 # spec/readings.md, "Readings over time", with the preferred answer first.
 READINGS = {
     "delayed-conversation": ("waits", "matched-at-once"),
-    "route-identifier": ("carried", "not-carried"),
     "picked-identifier": ("anew", "kept"),
     "second-acknowledgement": ("refused", "ignored"),
     "waiting-for-a-request": ("time-out", "request-end"),
@@ -122,11 +121,9 @@ class MirrorState:
 
 
 class Decision(router.Decision):
-    """A decision within a history, where the sender's route can give the message its identifier."""
+    """A decision within a history, which also shows the identifier that was picked and the one that is carried."""
 
     chosen: Route
-    takes_senders_route = False  # route-identifier
-    takes_forwarders_route = False  # forwarder-identifier
     picked: str | None = None  # by MATCH-3, in the sending database
 
     def follow(self) -> Json:
@@ -134,15 +131,11 @@ class Decision(router.Decision):
             self.picked = self.chosen.broker_instance
         return super().follow()
 
-    def route_again(self) -> Json:
-        """The identifier survives LOOP-1."""
-        self.message.to_broker_instance = self.carried_identifier()
-        return super().route_again()
-
     def carried_identifier(self) -> str | None:
         """The identifier with which the copy leaves on the chosen route."""
-        takes_route = self.takes_forwarders_route if self.incoming else self.takes_senders_route
-        if self.message.to_broker_instance is None and takes_route:
+        if not self.incoming:
+            return self.identifier_on_leaving()
+        if self.message.to_broker_instance is None and self.way.profile["forwarder-identifier"] == "added":
             return self.chosen.broker_instance
         return self.message.to_broker_instance
 
@@ -352,11 +345,9 @@ class Broker:
                                   to_service_name=copy.service, to_broker_instance=copy.identifier,
                                   conversation_begun_at=router_time(copy.conversation.begun_at))
         scenario = SimpleNamespace(now=router_time(self.now), instance=copy.instance.as_input(), message=message)
-        decision = Decision(scenario, router.Way(self.pick, self.profile))
-        if copy.part == "message":
-            decision.takes_senders_route = self.profile["route-identifier"] == "carried"
-            decision.takes_forwarders_route = self.profile["forwarder-identifier"] == "added"
-        return decision
+        # An acknowledgement or error never takes the identifier of a route.
+        exempt = {} if copy.part == "message" else {"route-identifier": "not-carried", "forwarder-identifier": "not-added"}
+        return Decision(scenario, router.Way(self.pick, self.profile | exempt))
 
     def transmit(self, copy: Copy, outcome: Json, decision: Decision) -> bool:
         """Passes the copy to the next instance. Returns False if the attempt failed."""

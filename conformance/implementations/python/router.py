@@ -40,6 +40,8 @@ READINGS = {
     "transport-self-address": ("outside", "send"),
     "identified-database-without-service": ("not-found", "deliver"),
     "forwarding-inactive": ("drop", "delay"),
+    "route-identifier": ("carried", "not-carried"),
+    "mirrored-self-address": ("outside", "send"),
 }
 PREFERRED = {reading: answers[0] for reading, answers in READINGS.items()}
 
@@ -540,6 +542,12 @@ class Decision:
     def send_1(self, address, mirror_address):
         return send_or_forward("send", address, mirror_address)
 
+    def identifier_on_leaving(self) -> str | None:
+        can_take = self.message.to_broker_instance is None and self.chosen.broker_instance is not None
+        if can_take and self.way.ask("route-identifier") == "carried":
+            return self.chosen.broker_instance
+        return self.message.to_broker_instance
+
     # FORWARD-1
     def forward_1(self):
         return drop() if self.way.ask("forwarding-inactive") == "drop" else delay()
@@ -555,16 +563,17 @@ class Decision:
     def loop_1(self, address):
         if self.is_transport(self.chosen):
             return self.resolves_here(address) and self.way.ask("transport-self-address") == "outside"
-        if self.resolves_here(address):
-            return True
         mirror_address = self.chosen.mirror_address
-        return (mirror_address is not None and self.resolves_here(mirror_address)
-                and self.way.ask("self-address") == "address-or-mirror")
+        if mirror_address is None:
+            return self.resolves_here(address)
+        is_here = self.resolves_here(address) or (self.resolves_here(mirror_address) and self.way.ask("self-address") == "address-or-mirror")
+        return is_here and self.way.ask("mirrored-self-address") == "outside"
 
     def resolves_here(self, address):
         return any(self.same_address(address, own) for own in self.instance.addresses)
 
     def route_again(self):
+        self.message = SimpleNamespace(**vars(self.message) | {"to_broker_instance": self.identifier_on_leaving()})
         self.incoming, self.matched, self.chosen = True, [], None
         return self.decide()
 

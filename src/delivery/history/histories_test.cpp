@@ -96,8 +96,8 @@ TEST(HistoriesTest, ComeInTheOrderOfTheirChoices) {
 // Of so many messages each way would be one of 2^26 otherwise.
 TEST(HistoriesTest, WaysThatNothingTellsApartAreOne) {
     ProfileOverTime profile;
-    profile.prefer(ReadingOverTime::route_identifier,
-                   static_cast<AnswerNumber>(RouteIdentifier::not_carried));
+    profile.decision.prefer(Reading::route_identifier,
+                            static_cast<AnswerNumber>(RouteIdentifier::not_carried));
     auto const found = explore(two_identifiers_of_one_address(26), profile);
     EXPECT_EQ(found.end, Histories::End::complete);
     EXPECT_THAT(found.histories, SizeIs(1));
@@ -106,8 +106,8 @@ TEST(HistoriesTest, WaysThatNothingTellsApartAreOne) {
 TEST(HistoriesTest, WaysThatOnlyTheirFutureTellsApartAreTwo) {
     // Nothing is seen of what was kept until the next message carries it.
     auto profile = keeping_what_was_picked();
-    profile.prefer(ReadingOverTime::route_identifier,
-                   static_cast<AnswerNumber>(RouteIdentifier::not_carried));
+    profile.decision.prefer(Reading::route_identifier,
+                            static_cast<AnswerNumber>(RouteIdentifier::not_carried));
     auto const one_message = explore(two_identifiers_of_one_address(1), profile);
     EXPECT_EQ(one_message.end, Histories::End::complete);
     EXPECT_THAT(one_message.histories, SizeIs(1));

@@ -16,7 +16,6 @@ namespace ssbroute::delivery {
 /// The readings over time in the order of spec/readings.md.
 enum class ReadingOverTime : std::uint8_t {
     delayed_conversation,
-    route_identifier,
     picked_identifier,
     second_acknowledgement,
     waiting_for_a_request,
@@ -30,7 +29,6 @@ enum class ReadingOverTime : std::uint8_t {
 
 // One enumeration a reading; the first enumerator is the preferred answer.
 enum class DelayedConversation : std::uint8_t { waits, matched_at_once };
-enum class RouteIdentifier : std::uint8_t { carried, not_carried };
 enum class PickedIdentifier : std::uint8_t { anew, kept };
 enum class SecondAcknowledgement : std::uint8_t { refused, ignored };
 enum class WaitingForARequest : std::uint8_t { time_out, request_end };
@@ -46,7 +44,6 @@ using ReadingOverTimeEntry = BasicReadingEntry<ReadingOverTime>;
 inline constexpr std::array readings_over_time = {
     ReadingOverTimeEntry{
         ReadingOverTime::delayed_conversation, "delayed-conversation", {"waits", "matched-at-once"}},
-    ReadingOverTimeEntry{ReadingOverTime::route_identifier, "route-identifier", {"carried", "not-carried"}},
     ReadingOverTimeEntry{ReadingOverTime::picked_identifier, "picked-identifier", {"anew", "kept"}},
     ReadingOverTimeEntry{
         ReadingOverTime::second_acknowledgement, "second-acknowledgement", {"refused", "ignored"}},
@@ -82,8 +79,6 @@ namespace ssbroute {
 template <>
 inline constexpr auto reading_of<delivery::DelayedConversation> =
     delivery::ReadingOverTime::delayed_conversation;
-template <>
-inline constexpr auto reading_of<delivery::RouteIdentifier> = delivery::ReadingOverTime::route_identifier;
 template <>
 inline constexpr auto reading_of<delivery::PickedIdentifier> = delivery::ReadingOverTime::picked_identifier;
 template <>

@@ -16,8 +16,8 @@ TEST(ReadingOverTimeTest, ByDefaultNoAnswerIsAnother) { EXPECT_THAT(other_answer
 TEST(ReadingOverTimeTest, OtherAnswersAreNamedThoseOfADecisionFirst) {
     ProfileOverTime profile;
     profile.prefer(ReadingOverTime::both_claim, static_cast<AnswerNumber>(BothClaim::neither));
-    profile.prefer(ReadingOverTime::route_identifier,
-                   static_cast<AnswerNumber>(RouteIdentifier::not_carried));
+    profile.decision.prefer(Reading::route_identifier,
+                            static_cast<AnswerNumber>(RouteIdentifier::not_carried));
     profile.decision.prefer(Reading::self_address, 1);
     EXPECT_THAT(other_answers(profile),
                 ElementsAre(Pair("self-address", "address-or-mirror"),

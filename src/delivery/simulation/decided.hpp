@@ -35,7 +35,7 @@ struct RoutedCopy {
     Decided decided;
 };
 
-/// Runs the routing process, and applies the readings route-identifier and forwarder-identifier.
+/// Runs the routing process, and records the identifier with which the copy leaves.
 /// `is_message` is false for an acknowledgement or error, which never takes the identifier of a route.
 RoutedCopy route_copy(Scenario const& scenario, bool is_message, ProfileOverTime const& profile,
                       Arbiter& arbiter, Observer& observer);

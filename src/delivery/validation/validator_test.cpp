@@ -360,7 +360,7 @@ TEST_F(ValidatorTest, DoesNotExcuseAMissingRequestWithALaterOne) {
 }
 
 TEST_F(ValidatorTest, KeepsAPickThatIsDelayedAtTheSendersOwnAddress) {
-    profile.prefer(ReadingOverTime::route_identifier, 1);
+    profile.decision.prefer(Reading::route_identifier, 1);
     profile.prefer(ReadingOverTime::picked_identifier, 1);
     set_up({}, {send(0, "m"), end(100)});
     auto const own = route("Own").to("OrderParts").with(guid_2).at(address_of("shop"));

@@ -153,6 +153,12 @@ void mention_loop(TripHop const& at, TableLookup const& looped, Diagnostic& caus
         cause.notes.push_back(fmt::format(
             "Route {} in {} leads to {}, which is this server's own address, so the routes of msdb apply.",
             route.name, looped.table, route.address.text()));
+    auto const is_here = [&](Site const& site) { return site.server == at.hop.server; };
+    if (route.mirror_address && !any_of(at.destinations().sites, is_here))
+        cause.notes.push_back(
+            fmt::format("The documentation conflicts here. Under the reading mirrored-self-address=send, the "
+                        "message goes to {} if that partner is the principal.",
+                        route.mirror_address->text()));
     // Unrelated problems can lie behind one catch-all route.
     if (is_blamed || route.remote_service_name)
         cause.possible_faults.push_back(

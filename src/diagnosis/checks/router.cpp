@@ -97,7 +97,7 @@ Routing Router::route(ServiceName const& service, std::optional<BrokerIdentifier
     // steps do not run, so there is no need to scan the catch-all routes each time.
     auto const named = routes_.named(service.text());
     auto const own = route_among(identifier ? named.with_identifier(*identifier).all() : named.all());
-    return own.matched_by <= Rule::match_3 ? own : route_among(relevant_routes(routes_, scenario->message()));
+    return own.matched_by <= Rule::match_3 ? own : route_among(relevant_routes(routes_, service, identifier));
 }
 
 Routing Router::route_with_foreign_identifier(ServiceName const& service) const {

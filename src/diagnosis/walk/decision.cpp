@@ -1,6 +1,5 @@
 #include "diagnosis/walk/decision.hpp"
 
-#include <map>
 #include <set>
 #include <utility>
 
@@ -11,7 +10,8 @@ namespace {
 
 class DecisionRecorder final : public Observer {
 public:
-    explicit DecisionRecorder(Message const& message) : message_(message) {}
+    explicit DecisionRecorder(Message const& message)
+        : start_{.identifier = message.to_broker_instance}, decision_(start_) {}
 
     void passed(Step const& step) override {
         auto& lookup = decision_.lookup;
@@ -22,12 +22,15 @@ public:
         if (chosen != nullptr && !(chosen->route.name.empty() && chosen->route.address.is_local()))
             lookup.route = chosen->route;
         if (step.rule >= Rule::match_4 && step.rule <= Rule::match_7) lookup.is_unnamed = true;
-        if (step.rule == Rule::loop_1) decision_.looped = std::exchange(lookup, {});
+        if (step.rule != Rule::loop_1) return;
+        auto const* taken = std::get<NextHop>(step.finding).identifier;
+        if (taken != nullptr) decision_.identifier = *taken;
+        decision_ = {.identifier = decision_.identifier, .looped = std::move(lookup)};
     }
 
     void handed_on(Step const& step) override {
         bool const has_reason = std::holds_alternative<ssbroute::Reason>(step.finding);
-        auto const& given = message_.to_broker_instance;
+        auto const& given = decision_.identifier;
         if ((step.rule == Rule::choose_2 && has_reason) || (step.rule == Rule::match_6 && given) ||
             step.rule == Rule::locate_1 || step.rule == Rule::locate_3)
             decision_.misses_service = true;
@@ -38,32 +41,19 @@ public:
 
     Decision finish(Outcome const& outcome) {
         decision_.outcome = outcome;
-        decision_.identifier = message_.to_broker_instance;
-        return std::exchange(decision_, {});
+        return std::exchange(decision_, start_);
     }
 
 private:
-    Message const& message_;
+    Decision start_;
     Decision decision_;
 };
 
-// Whether the sender's route has led back to its own server and gives the message an identifier.
-bool gains_identifier(Decision const& decision) {
-    return !decision.identifier && decision.looped && decision.looped->route &&
-           decision.looped->route->broker_instance;
-}
-
-Expected<std::vector<Decision>> decisions_after_loop(Scenario const& scenario, TableLookup const& looped,
-                                                     Limits const& limits) {
-    auto message = scenario.message();
-    message.origin_database.reset();
-    message.to_broker_instance = looped.route->broker_instance;
-    auto const incoming = Scenario::create(scenario.instance(), std::move(message), scenario.now());
-    if (!incoming) return tl::unexpected(incoming.error());
-    auto decisions = permitted_decisions(*incoming, limits);
-    if (decisions)
-        for (auto& one : *decisions) one.looped = looped;
-    return decisions;
+// Decisions with equal keys continue alike.
+std::string key_of(Decision const& decision) {
+    auto const& route = decision.lookup.route;
+    return canonical(decision.outcome) + '\0' + (route ? route->name : "") + '\0' +
+           (decision.identifier ? decision.identifier->canonical() : "");
 }
 
 }  // namespace
@@ -73,22 +63,12 @@ Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Li
     DecisionRecorder recorder(scenario.message());
     std::vector<Decision> decisions;
     std::set<std::string> seen;
-    std::map<std::string, TableLookup> identified_loops;  // by route
     auto const explored =
         explore_within(limits, process, {}, OtherReadings::left_out, recorder, [&](WayTaken const& way) {
             auto decision = recorder.finish(way.outcome);
-            auto const& route = decision.lookup.route;
-            if (gains_identifier(decision))
-                identified_loops.emplace(decision.looped->route->name, *decision.looped);
-            else if (seen.insert(canonical(way.outcome) + '\0' + (route ? route->name : "")).second)
-                decisions.push_back(std::move(decision));
+            if (seen.insert(key_of(decision)).second) decisions.push_back(std::move(decision));
         });
     if (!explored) return tl::unexpected(explored.error());
-    for (auto const& [route, looped] : identified_loops) {
-        auto const more = decisions_after_loop(scenario, looped, limits);
-        if (!more) return tl::unexpected(more.error());
-        decisions.insert(decisions.end(), more->begin(), more->end());
-    }
     return decisions;
 }
 

@@ -33,9 +33,14 @@ struct Decision {
     bool misses_service = false;
     /// The identifier for which LOCATE-1 found no database.
     std::optional<BrokerIdentifier> unlocated = {};
+
+    /// SEND-1 gives a message without an identifier that of its route. A forwarder adds none.
+    [[nodiscard]] std::optional<BrokerIdentifier> const& identifier_on_leaving() const {
+        return !identifier && last_rule == Rule::send_1 ? lookup.route->broker_instance : identifier;
+    }
 };
 
-/// Every permitted outcome, once for each route that leads to it. A route's identifier survives LOOP-1.
+/// Every permitted outcome, once for each route and identifier that lead to it.
 /// Fails if there are too many.
 Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Limits const& limits);
 

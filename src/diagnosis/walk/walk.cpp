@@ -63,7 +63,7 @@ public:
             auto const next = hop.link->to->server;
             if (on_path_.contains(next))
                 hop.ending = Ending::loop;
-            else if (!visited_.contains({next, identifier_after(hop)}))
+            else if (!visited_.contains({next, hop.decision.identifier_on_leaving()}))
                 enter(next, index);
         }
     }
@@ -75,19 +75,11 @@ private:
         std::size_t end;
     };
 
-    // A message without an identifier gets that of the sender's route. A forwarder adds none.
-    [[nodiscard]] std::optional<BrokerIdentifier> identifier_after(Hop const& hop) const {
-        auto const& decision = hop.decision;
-        bool const is_forwarded = walk_.is_incoming(hop) || decision.looped;
-        return decision.identifier || is_forwarded ? decision.identifier
-                                                   : decision.lookup.route->broker_instance;
-    }
-
     void enter(ServerId server, std::optional<std::size_t> previous) {
         auto message = walk_.message;
         if (previous) {
             message.origin_database.reset();
-            message.to_broker_instance = identifier_after(walk_.hops[*previous]);
+            message.to_broker_instance = walk_.hops[*previous].decision.identifier_on_leaving();
         }
         if (!message.origin_database) {
             visited_.emplace(server, message.to_broker_instance);
