@@ -37,6 +37,12 @@ std::string_view sender_id(std::optional<SentBy> sent_by) {
     return *sent_by == SentBy::target ? "target" : "initiator";
 }
 
+OrderedJson write_identifiers(std::set<BrokerIdentifier> const& identifiers) {
+    auto texts = OrderedJson::array();
+    for (auto const& one : identifiers) texts.push_back(one.text());
+    return texts;
+}
+
 OrderedJson write_difference(diagnosis::Difference const& one, diagnosis::EstateComparison const& result) {
     Profile const profile;
     OrderedJson value = {{"message", formats::write_message(one.witness)},
@@ -49,6 +55,10 @@ OrderedJson write_difference(diagnosis::Difference const& one, diagnosis::Estate
         identifier && one.identifier == StandsFor::itself)
         if (auto const& owner = diagnosis::values_of(result.stand_ins, *identifier); !owner.empty())
             value["identifier_of"] = owner;
+    for (auto const& change : one.identifier_changes)
+        value["identifier_changes"].push_back({{"outcome", formats::write_outcome(change.outcome)},
+                                               {"first", write_identifiers(change.first)},
+                                               {"second", write_identifiers(change.second)}});
     return value;
 }
 

@@ -29,6 +29,7 @@ diagnosis_library = static_library(
         'diff/changes.cpp',
         'diff/comparison.cpp',
         'diff/estate_comparison.cpp',
+        'diff/identifier_changes.cpp',
         'diff/server_changes.cpp',
         'diff/stand_ins.cpp',
         'estate/copies.cpp',

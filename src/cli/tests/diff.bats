@@ -35,6 +35,18 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
     [ "$output" = "no differences" ]
 }
 
+@test "a changed identifier behind an unchanged address is shown" {
+    local guid=11111111-1111-1111-1111-111111111111
+    before_and_after
+    sed "s/, ADDRESS/, BROKER_INSTANCE = '$guid'&/" after.sql >identified.sql
+    diff_of after.sql identified.sql
+    [[ $output == "from Sales to OrderParts, with no identifier
+    - send to TCP://host2.example:4022 with no identifier
+    + send to TCP://host2.example:4022 with identifier $guid"* ]]
+    diff_of --json after.sql identified.sql
+    [ "$(json 'd["instances"][0]["differences"][0]["identifier_changes"][0]["second"][0]')" = "$guid" ]
+}
+
 @test "what is answered differently is told, with both answers" {
     before_and_after
     diff_of before.sql after.sql

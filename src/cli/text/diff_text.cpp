@@ -15,6 +15,7 @@
 namespace ssbroute::cli {
 namespace {
 
+using diagnosis::ComparedSide;
 using diagnosis::Difference;
 using diagnosis::StandsFor;
 using StandIns = std::map<BrokerIdentifier, std::string>;
@@ -70,12 +71,30 @@ std::string subject(DifferenceGroup const& group, StandIns const& stand_ins) {
     return text;
 }
 
-std::string answer_text(Answer const& answer, std::string_view sign, Style style) {
+// The identifiers with which the message leaves, if they are what changed about this outcome.
+std::string carried_in_words(Difference const& difference, ComparedSide side, Outcome const& outcome,
+                             StandIns const& stand_ins) {
+    for (auto const& change : difference.identifier_changes) {
+        if (!same(change.outcome, outcome)) continue;
+        std::vector<std::string> parts;
+        for (auto const& one : side == ComparedSide::first ? change.first : change.second)
+            parts.push_back(identifier_in_words(one, stand_ins));
+        return parts.empty() ? " with no identifier" : fmt::format(" {}", fmt::join(parts, " or "));
+    }
+    return "";
+}
+
+std::string answer_text(Difference const& difference, ComparedSide side, StandIns const& stand_ins) {
+    bool const is_first = side == ComparedSide::first;
+    auto const& answer = is_first ? difference.first : difference.second;
     std::string text;
     auto const add = [&](std::string const& words) {
-        text += styled(visible(fmt::format("    {} {}", sign, words)), style) + "\n";
+        text += styled(visible(fmt::format("    {} {}", is_first ? '-' : '+', words)),
+                       is_first ? Style::bad : Style::good) +
+                "\n";
     };
-    for (auto const& outcome : answer.permitted) add(in_words(outcome));
+    for (auto const& outcome : answer.permitted)
+        add(in_words(outcome) + carried_in_words(difference, side, outcome, stand_ins));
     for (auto const& one : answer.contested) add(contested_text(in_words(one.outcome), one.readings));
     return text;
 }
@@ -103,7 +122,8 @@ std::string text_of(std::vector<Difference> const& differences, StandIns const& 
         group.clear();
     };
     for (auto const& one : differences) {
-        auto next = answer_text(one.first, "-", Style::bad) + answer_text(one.second, "+", Style::good);
+        auto next = answer_text(one, ComparedSide::first, stand_ins) +
+                    answer_text(one, ComparedSide::second, stand_ins);
         if (!group.empty() && !(same_sender_and_service(*group.front(), one) && next == answers)) flush();
         answers = std::move(next);
         group.push_back(&one);
@@ -147,7 +167,7 @@ std::string diff_text(diagnosis::EstateComparison const& result, std::string con
     text += not_compared;
     if (!result.assumptions.empty()) text += "This result depends on incomplete input:\n";
     for (auto const& one : result.assumptions) {
-        auto const& file = one.side == diagnosis::ComparedSide::first ? first : second;
+        auto const& file = one.side == ComparedSide::first ? first : second;
         text += visible(fmt::format("    {}: {}", file, one.assumption.sentence)) + "\n";
     }
     return text;

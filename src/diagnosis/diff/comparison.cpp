@@ -234,12 +234,16 @@ private:
                                   .sent_by = side,
                                   .to_service_name = name.name,
                                   .to_broker_instance = identifier.identifier};
+            // Both have the sending database, and there is a time.
+            auto const first = *Scenario::create(*instances_[0], message, now_);
+            auto const second = *Scenario::create(*instances_[1], message, now_);
             return Difference{message,
                               name.stands_for,
                               identifier.stands_for,
                               side,
-                              ask(*instances_[0], message),
-                              ask(*instances_[1], message)};
+                              ask(first),
+                              ask(second),
+                              carried_identifier_changes(first, second)};
         };
         Differences found;
         found.push_back(sent_by(SentBy::initiator));
@@ -248,14 +252,15 @@ private:
                 found.push_back(std::move(reply));
         if (found.size() == 1) found.front().sent_by.reset();
         std::erase_if(found, [&](Difference const& one) {
-            return same_answer(one.first, one.second, options_.compared);
+            return same_answer(one.first, one.second, options_.compared) && one.identifier_changes.empty();
         });
         return found;
     }
 
-    // REPLY-1 is the only rule that asks which side sent a message.
+    // REPLY-1 is the only rule that asks which side sent a message. It needs an identifier, which LOOP-1 can
+    // supply.
     [[nodiscard]] bool side_matters(Message const& message) const {
-        if (!message.to_broker_instance) return false;
+        if (!message.to_broker_instance) return message.origin_database && !own_addresses_.empty();
         bool const may_be_incoming = !message.origin_database || !own_addresses_.empty();
         return may_be_incoming &&
                std::any_of(instances_.begin(), instances_.end(), [&](Instance const* instance) {
@@ -263,9 +268,8 @@ private:
                });
     }
 
-    [[nodiscard]] Answer ask(Instance const& instance, Message const& message) const {
-        // Both have the sending database, and there is a time.
-        RoutingProcess process(*Scenario::create(instance, message, now_));
+    [[nodiscard]] Answer ask(Scenario const& scenario) const {
+        RoutingProcess process(scenario);
         return answer(
             process, {},
             options_.compared == Compared::permitted ? OtherReadings::left_out : OtherReadings::explored);
@@ -273,7 +277,8 @@ private:
 
     [[nodiscard]] bool is_same_change(Difference const& a, Difference const& b) const {
         return same_answer(a.first, b.first, options_.compared) &&
-               same_answer(a.second, b.second, options_.compared);
+               same_answer(a.second, b.second, options_.compared) &&
+               a.identifier_changes == b.identifier_changes;
     }
 
     std::array<Instance const*, 2> instances_;

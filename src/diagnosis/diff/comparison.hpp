@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "diagnosis/diff/identifier_changes.hpp"
 #include "diagnosis/progress.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
@@ -53,6 +54,7 @@ struct Difference {
     std::optional<SentBy> sent_by;
     Answer first;
     Answer second;
+    std::vector<CarriedIdentifierChange> identifier_changes = {};
 };
 
 struct Comparison {

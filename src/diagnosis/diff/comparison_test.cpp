@@ -70,6 +70,18 @@ TEST(Comparison, AConfigurationIsTheSameAsItself) {
     EXPECT_TRUE(compared(one, one, Compared::permitted_and_contested).is_same());
 }
 
+TEST(Comparison, ReportsAChangedIdentifierBehindAnUnchangedAddress) {
+    auto const to = [](char const* identifier) {
+        return with(
+            {route("Gateway").at("TCP://a:1"), route("R").to("Svc").with(identifier).at("TCP://a:1")});
+    };
+    auto const found = compared(to(guid_1), to(guid_2));
+    ASSERT_THAT(lines(found), ElementsAre("Sales to Svc: send TCP://a:1 -> send TCP://a:1"));
+    diagnosis::CarriedIdentifierChange const expected{
+        Send{Address("TCP://a:1")}, {BrokerIdentifier(guid_1)}, {BrokerIdentifier(guid_2)}};
+    EXPECT_THAT(found.differences.front().identifier_changes, ElementsAre(expected));
+}
+
 // Neither names of routes nor the spelling of addresses and GUIDs plays a part in routing.
 TEST(Comparison, WhatRoutingDoesNotLookAtIsNoDifference) {
     EXPECT_TRUE(compared(with({route("R").to("Svc").with(guid_1).at("TCP://a:1"),
@@ -294,7 +306,7 @@ TEST(Comparison, TellsOfEveryMessageThatIsAnsweredDifferently) {
         for (auto const& one : comparison.differences) {
             EXPECT_EQ(asked(first, one.witness), answer_text(one.first));
             EXPECT_EQ(asked(second, one.witness), answer_text(one.second));
-            EXPECT_NE(answer_text(one.first), answer_text(one.second));
+            EXPECT_TRUE(answer_text(one.first) != answer_text(one.second) || !one.identifier_changes.empty());
             // What stands for all others stands for these.
             auto other = one.witness;
             if (one.service == StandsFor::any_other) other.to_service_name = ServiceName("NobodyHasIt");
