@@ -106,6 +106,11 @@ void use_service_name(Draft& draft, Turn const& turn) {
     }
 }
 
+void use_remote_service_name(Draft& draft, Turn const& turn) {
+    use_service_name(draft, turn);
+    for (auto& database : draft.scenario.databases) database.services.clear();
+}
+
 void use_false_address(Draft& draft, Turn const& turn) {
     generation::rename_service(draft.scenario, draft.service(), ServiceName(turn.value()));
 }
@@ -319,6 +324,10 @@ ValueProbes catalog_probes() {
                   {"service", "the service is {value}, not {lookalikes}", use_service_name, Rule::name_1},
                   {&at.outgoing_delivery, &at.hop_instead_of_local, &at.named_hop, &at.remote_identified_hop,
                    &at.no_match, &at.reply, &at.request_while_others_pending, &at.hop_while_pending}),
+        probe_for(long_service_names(),
+                  {"service-remote", "the service is {value}, not {lookalikes}", use_remote_service_name,
+                   Rule::name_1},
+                  {&at.named_hop, &at.remote_identified_hop, &at.request_while_others_pending}),
         joined_key_probe({&at.catch_all_hop, &at.delivery_to_any}),
         probe_for(similar_guids(), identifier,
                   {&at.remote_identified_hop, &at.remote_catch_all_hop, &at.unknown_identifier,

@@ -22,6 +22,7 @@
 #include "conformance/derived/request_json.hpp"
 #include "conformance/derived/value_probes.hpp"
 #include "conformance/fingerprint.hpp"
+#include "generation/conventions.hpp"
 #include "json/scenario_json.hpp"
 #include "model/hashing.hpp"
 
@@ -231,12 +232,16 @@ std::vector<Probe> make_probes() {
         {placed(rival_databases), in_each_context(to_beat)},
         {{harmless_own_addresses()}, in_each_direction({deciding_route})},
     };
+    for (auto const side : {Respelled::message, Respelled::instance})
+        probes.push_back(
+            with_fallback(without_braces(respelled_identifiers(side)), in_each_direction(winner)));
     // Code for routes with a lifetime, and for a message that has looped, must apply the other rules too.
     for (auto const& decoys :
          {similar_routes, routes_with_other_identifiers, later_routes, outranked_routes, routes_out_of_scope})
         probes.push_back({{with_lifetimes(decoys(Placement::first), WhichRoutes::added)},
                           in_each_direction({match_step, has_service})});
-    for (auto const& respelled : {respelled_identifiers(Respelled::message), respelled_addresses()})
+    for (auto const& respelled : {respelled_identifiers(Respelled::message), respelled_addresses(),
+                                  without_braces(respelled_identifiers(Respelled::message))})
         probes.push_back({{with_lifetimes(respelled, WhichRoutes::all)},
                           in_each_direction({outcome_types}),
                           1,
@@ -277,6 +282,31 @@ std::vector<Group> groups_of(Features const& features, Probe const& probe) {
         groups.push_back(group);
     }
     return groups;
+}
+
+// The best host of each group. If that host is optional, the best required one is added as a stand-in.
+std::vector<Host> hosts_for(Probe const& probe, std::span<Host const> hosts,
+                            std::span<Features const> features) {
+    // Stand-ins are newer than their golden cases, and an edition is read from the id.
+    static Transformation const stand_in{"stand-in", "it stands in for an optional case", {}, {}, {}};
+    std::vector<Host> chosen;
+    std::set<Group> covered;
+    std::set<Group> required;
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+        auto const groups = groups_of(features[i], probe);
+        if (std::ranges::all_of(groups, [&](Group const& group) { return required.contains(group); }))
+            continue;
+        if (!probe.variants.empty() && !probe.variants.front().applies(hosts[i].draft)) continue;
+        auto const covered_before = covered.size();
+        covered.insert(groups.begin(), groups.end());
+        bool const is_required = generation::convention_of(hosts[i].draft.scenario).empty();
+        if (is_required) required.insert(groups.begin(), groups.end());
+        if (covered.size() > covered_before)
+            chosen.push_back(hosts[i]);
+        else if (is_required)
+            chosen.emplace_back(hosts[i]).history.push_back(&stand_in);
+    }
+    return chosen;
 }
 
 // ---- Cases
@@ -396,18 +426,10 @@ std::vector<formats::GoldenCase> derive_cases(std::span<formats::GoldenCase cons
 
     std::vector<GoldenCase> cases;
     std::set<std::string> ids;
-    for (auto const& probe : probes()) {
-        std::set<Group> covered;
-        for (std::size_t i = 0; i < hosts.size(); ++i) {
-            auto const groups = groups_of(features[i], probe);
-            if (std::ranges::all_of(groups, [&](Group const& group) { return covered.contains(group); }))
-                continue;
-            if (!probe.variants.empty() && !probe.variants.front().applies(hosts[i].draft)) continue;
-            covered.insert(groups.begin(), groups.end());
-            for (auto& result : probed(hosts[i], probe))
+    for (auto const& probe : probes())
+        for (auto const& host : hosts_for(probe, hosts, features))
+            for (auto& result : probed(host, probe))
                 if (ids.insert(result.id()).second) cases.push_back(case_of(std::move(result)));
-        }
-    }
     std::map<Site const*, std::vector<Host const*>> hosts_by_site;
     for (auto const& probe : value_probes())
         for (auto const* site : probe.sites) {

@@ -111,8 +111,7 @@ TEST(Sequences, ChangeOneMemberAndWithItTheOutcome) {
         if (!continues_sequence(cases[i].id)) continue;
         auto const& [before, after] = std::tie(cases[i - 1], cases[i]);
         ASSERT_EQ(before.id.substr(0, before.id.rfind('.')), after.id.substr(0, after.id.rfind('.')));
-        for (auto const& outcome : before.permitted)
-            EXPECT_EQ(std::ranges::count(after.permitted, outcome), 0) << after.id;
+        EXPECT_NE(before.permitted, after.permitted) << after.id;
         // A move is a removal and an addition.
         EXPECT_LE(formats::Json::diff(before.scenario_json, after.scenario_json).size(),
                   topic_of(after.id).ends_with("-moved") ? 2U : 1U)

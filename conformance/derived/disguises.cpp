@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/derived/near_misses.hpp"
+#include "generation/substitution.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::conformance::derivation {
@@ -112,6 +113,20 @@ Transformation respelled_identifiers(Respelled side) {
                 else
                     for (auto& database : draft.scenario.databases) respell(database.service_broker_guid);
             }};
+}
+
+Transformation without_braces(Transformation transformation) {
+    transformation.id += "-without-braces";
+    transformation.description =
+        transformation.description.substr(0, transformation.description.rfind(" and braces"));
+    transformation.apply = [apply = std::move(transformation.apply)](Draft& draft) {
+        apply(draft);
+        generation::for_each_identifier(draft.scenario, [](BrokerIdentifier& one) {
+            if (one.is_guid() && one.text().starts_with('{'))
+                one = BrokerIdentifier(one.text().substr(1, 36));
+        });
+    };
+    return transformation;
 }
 
 // Addresses are equal regardless of case.

@@ -18,6 +18,8 @@ Transformation with_lifetimes(Transformation transformation, WhichRoutes which);
 enum class Respelled : std::uint8_t { message, instance };
 /// Spells identifiers in upper case and braces, on one side of each comparison.
 Transformation respelled_identifiers(Respelled side);
+/// Applies the transformation, then removes the braces, which would make the case optional.
+Transformation without_braces(Transformation transformation);
 /// Spells `LOCAL`, `TRANSPORT` and the instance's own addresses in another case.
 Transformation respelled_addresses();
 /// Makes service names long and not ASCII, and adds routes whose names differ only at the end.

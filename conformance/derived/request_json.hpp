@@ -2,7 +2,7 @@
 #pragma once
 
 #include "generation/scenario_parts.hpp"
-#include "json/json_text.hpp"
+#include "json/golden_json.hpp"
 
 namespace ssbroute::conformance {
 
@@ -11,5 +11,8 @@ void spell_times(formats::OrderedJson& scenario, generation::ScenarioParts const
 
 /// The JSON of a valid scenario, with its own spelling of times.
 formats::OrderedJson request_json(generation::ScenarioParts const& parts);
+
+/// The convention that makes a case optional, given how its request spells times. Empty if it is required.
+std::string_view convention_of(formats::GoldenCase const& golden);
 
 }  // namespace ssbroute::conformance

@@ -1,11 +1,12 @@
 // Sequences of three requests, which catch a cache or an index that outlives a change.
 //
-// The first and the last request have the outcome of the golden case. The second differs from them in one
-// member, which changes the outcome.
+// The first and the last request are equal. The second differs in one member, which changes the outcome.
+#include <fmt/format.h>
 #include <iterator>
 #include <utility>
 
 #include "conformance/derived/contexts.hpp"
+#include "conformance/derived/disguises.hpp"
 #include "conformance/derived/near_misses.hpp"
 #include "conformance/derived/value_probes.hpp"
 #include "generation/padding.hpp"
@@ -18,7 +19,7 @@ using Edit = std::function<void(Draft&)>;
 
 void unchanged(Draft& /*draft*/) {}
 
-// `prepare` keeps the outcome, and `change` is applied after it.
+// `prepare` makes the first request, and `change` is applied after it.
 ValueProbe sequence(Site const& site, std::string const& topic, std::string const& what, Edit const& prepare,
                     Edit const& change) {
     ValueProbe probe{{&site}, {}, Contexts::all};
@@ -62,22 +63,23 @@ ValueProbe detour_sequence(Site const& site, std::string const& topic, std::stri
     });
 }
 
-ValueProbes time_sequences() {
-    auto const at_time = [](std::string const& time) { return UtcTime::parse("2026-06-" + time + "Z"); };
+// The detour expires at the second of four ascending fractions of a second, and `now` is the third.
+ValueProbes time_sequences(std::string const& suffix, std::array<int, 4> const& milliseconds) {
+    auto const at = [=](std::size_t step, int day = 15) {
+        return UtcTime::parse(fmt::format("2026-06-{}T12:30:30.{}Z", day, milliseconds.at(step)));
+    };
     auto const expire = [=](Draft& draft) {
-        draft.scenario.now = at_time("15T12:30:30.503");
-        add_detour(draft).lifetime = at_time("15T12:30:30.502");
+        draft.scenario.now = at(2);
+        add_detour(draft).lifetime = at(1);
         draft.rules.insert(Rule::expiry_1);
     };
     auto const with = [&](std::string const& topic, std::string const& what, Edit const& activate) {
-        return detour_sequence(sites().catch_all_hop, topic, what, expire, activate);
+        return detour_sequence(sites().catch_all_hop, topic + suffix, what, expire, activate);
     };
     return {
-        with("now-milliseconds", "the milliseconds of now",
-             [=](Draft& d) { d.scenario.now = at_time("15T12:30:30.501"); }),
-        with("now-date", "the date of now", [=](Draft& d) { d.scenario.now = at_time("14T12:30:30.503"); }),
-        with("lifetime", "a route's lifetime",
-             [=](Draft& d) { detour_of(d).lifetime = at_time("15T12:30:30.504"); }),
+        with("now-milliseconds", "the milliseconds of now", [=](Draft& d) { d.scenario.now = at(0); }),
+        with("now-date", "the date of now", [=](Draft& d) { d.scenario.now = at(2, 14); }),
+        with("lifetime", "a route's lifetime", [=](Draft& d) { detour_of(d).lifetime = at(3); }),
         with("no-lifetime", "whether a route has a lifetime",
              [](Draft& d) { detour_of(d).lifetime.reset(); }),
     };
@@ -86,6 +88,9 @@ ValueProbes time_sequences() {
 ValueProbes matching_sequences() {
     auto const& at = sites();
     auto const misname = [](Draft& d) { add_detour(d).remote_service_name = with_other_ending(d.service()); };
+    auto const miscase = [](Draft& d) {
+        add_detour(d).remote_service_name = ServiceName(with_other_case(d.service().text()));
+    };
     auto const name_target = [](Draft& d) { detour_of(d).remote_service_name = d.service(); };
     auto const address_detour = [](Draft& d) {
         d.scenario.message.to_service_name = detour_of(d).remote_service_name.value();
@@ -114,12 +119,10 @@ ValueProbes matching_sequences() {
         detour_sequence(at.remote_catch_all_hop, "route-identifier", "a route's identifier", misidentify,
                         [](Draft& d) { detour_of(d).broker_instance = d.identifier(); }),
         detour_sequence(at.catch_all_hop, "target", "the target service", misname, address_detour),
-        detour_sequence(
-            at.catch_all_hop, "target-case", "the case of the target service's name",
-            [](Draft& d) {
-                add_detour(d).remote_service_name = ServiceName(with_other_case(d.service().text()));
-            },
-            address_detour),
+        detour_sequence(at.catch_all_hop, "target-case", "the case of the target service's name", miscase,
+                        address_detour),
+        detour_sequence(at.catch_all_hop, "route-service-case", "the case of a route's service name", miscase,
+                        name_target),
         detour_sequence(
             at.remote_catch_all_hop, "identifier", "the conversation's identifier", misidentify,
             [](Draft& d) { d.scenario.message.to_broker_instance = detour_of(d).broker_instance; }),
@@ -226,6 +229,87 @@ ValueProbes hop_sequences() {
     };
 }
 
+// Mirrored routes for another service and another identifier have the address of the chosen route.
+ValueProbe shared_address_sequence(Site const& site, Placement placement) {
+    auto const twin = [](Draft const& draft) {
+        auto route = decoy_route(draft, route_kind("mirrored"), "same-address");
+        route.address = draft.table().front().address;
+        route.remote_service_name = with_other_ending(draft.service());
+        return route;
+    };
+    return sequence(
+        site, fmt::format("shared-address-{}", id(placement)),
+        "the target service, whose routes share an address",
+        [=](Draft& d) {
+            auto other = twin(d);
+            other.remote_service_name = d.service();
+            other.broker_instance = near_misses(other.broker_instance.value()).front().value;
+            other.mirror_address = Address("TCP://sql02:4022");
+            add_routes(d.scenario.searched(), {twin(d), other}, placement);
+        },
+        [=](Draft& d) {
+            d.permitted = {d.hop_to(twin(d))};
+            d.scenario.message.to_service_name = with_other_ending(d.service());
+            d.replace(Rule::match_2, d.identifier() ? Rule::match_1 : Rule::match_3);
+            d.replace(Rule::choose_3, Rule::choose_1);
+        });
+}
+
+// ---- A rival route that wins for a minute
+
+// `add_rival` adds the route with the given lifetime, and sets the outcome. `prepare` keeps the outcome.
+ValueProbe expiry_sequence(Site const& site, std::string const& topic, Edit const& prepare,
+                           std::function<void(Draft&, UtcTime)> const& add_rival) {
+    auto const before = [=](Draft& draft) {
+        prepare(draft);
+        add_rival(draft, draft.fix_now().after_seconds(60));
+    };
+    auto probe = sequence(site, topic, "now, which passes a lifetime", before, unchanged);
+    probe.transformations[1].apply = [=](Draft& draft) {
+        auto earlier = draft;
+        before(earlier);
+        prepare(draft);
+        draft.scenario = earlier.scenario;
+        draft.scenario.now = earlier.fix_now().after_seconds(120);
+        draft.rules.insert(Rule::expiry_1);
+    };
+    return probe;
+}
+
+// The route of the golden case expires much later. The rival beats it, or ties with it at CHOOSE-3.
+ValueProbe earlier_lifetime_sequence(Site const& site, RouteKind const& kind, Placement placement) {
+    return expiry_sequence(site, fmt::format("earlier-lifetime-{}", id(placement)),
+                           future_lifetimes(Expires::late).apply, [=](Draft& d, UtcTime lifetime) {
+                               auto rival = decoy_route(d, kind, "expiring");
+                               rival.lifetime = lifetime;
+                               if (!d.has(Rule::match_2)) d.permitted.clear();
+                               d.permitted.push_back(d.hop_to(rival));
+                               d.replace(Rule::match_5, Rule::match_2);
+                               if (rival.mirror_address) d.replace(Rule::choose_3, Rule::choose_1);
+                               add_routes(d.scenario.searched(), {rival}, placement);
+                           });
+}
+
+ValueProbes rival_sequences() {
+    auto const& at = sites();
+    ValueProbes probes = {expiry_sequence(
+        at.incoming_hop, "lifetime-after-loop", sent_to_own_address(route_kind("named-network")).apply,
+        [](Draft& d, UtcTime lifetime) {
+            auto& rival = d.scenario.database("msdb").routes.emplace_back(detour_route(d));
+            rival.lifetime = lifetime;
+            d.permitted = {Forward{rival.address}};
+            d.rules.erase(Rule::match_5);
+        })};
+    for (auto const placement : {Placement::first, Placement::last})
+        probes.insert(probes.end(),
+                      {earlier_lifetime_sequence(at.catch_all_hop, route_kind("named-network"), placement),
+                       earlier_lifetime_sequence(at.named_hop, route_kind("named-network"), placement),
+                       earlier_lifetime_sequence(at.remote_identified_hop, route_kind("mirrored"), placement),
+                       shared_address_sequence(at.named_hop, placement),
+                       shared_address_sequence(at.remote_identified_hop, placement)});
+    return probes;
+}
+
 // ---- The destination
 
 DatabaseParts& spare_of(Draft& draft) { return draft.scenario.database("Spare"); }
@@ -292,8 +376,11 @@ ValueProbes destination_sequences() {
 
 ValueProbes sequence_probes() {
     ValueProbes probes;
-    for (auto const make : {time_sequences, matching_sequences, hop_sequences, destination_sequences})
-        std::ranges::move(make(), std::back_inserter(probes));
+    // datetime cannot hold the first times, so their cases are optional.
+    for (auto const& part :
+         {time_sequences("", {501, 502, 503, 504}), time_sequences("-datetime", {510, 520, 530, 540}),
+          matching_sequences(), hop_sequences(), rival_sequences(), destination_sequences()})
+        std::ranges::copy(part, std::back_inserter(probes));
     return probes;
 }
 

@@ -80,6 +80,7 @@ ValueProbe with_decoys(LongList const& list, std::vector<Transformation> const& 
                       if (change.applies(draft)) change.apply(draft);
                   padding.apply(draft.scenario);
               });
+    probe.transformations.push_back(without_braces(probe.transformations.front()));
     return probe;
 }
 

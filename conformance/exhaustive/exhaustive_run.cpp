@@ -10,6 +10,7 @@
 
 #include "conformance/runner/asking.hpp"
 #include "conformance/verdicts/generated_case.hpp"
+#include "generation/conventions.hpp"
 #include "json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
@@ -33,15 +34,20 @@ public:
     }
 
     void put(std::size_t index, OrFault<Response> const& answer, double /*seconds*/) {
-        auto assessment = assess(scenario(index), options_.declared, answer);
+        auto const parts = scope_.scenario(numbers_[index]);
+        auto assessment = assess(parts.built(), options_.declared, answer);
+        bool const is_excused = !options_.requires_optional && !generation::convention_of(parts).empty();
+        auto& verdict = assessment.judgement.verdict;
+        if (is_excused && is_failure(verdict)) verdict = Verdict::differs;
         std::lock_guard const lock(mutex_);
-        auto const earlier = std::exchange(verdicts_[index], assessment.judgement.verdict);
+        if (!is_excused && verdict == Verdict::unsupported) has_unsupported_required_case_ = true;
+        auto const earlier = std::exchange(verdicts_[index], verdict);
         if (!earlier) ++done_;
-        if (assessment.evidence) {
+        if (assessment.evidence && !is_excused) {
             auto& first = evidence_.try_emplace(std::move(*assessment.evidence), index).first->second;
             first = std::min(first, index);
         }
-        if (!is_failure(assessment.judgement.verdict)) return;
+        if (!is_failure(verdict)) return;
         if (!earlier || !is_failure(*earlier)) ++failures_;
         keep_example(index, std::move(assessment.judgement), answer ? "" : answer.error().error_tail);
     }
@@ -55,6 +61,7 @@ public:
     ExhaustiveResult result() {
         ExhaustiveResult totals;
         totals.progress = progress();
+        totals.has_unsupported_required_case = has_unsupported_required_case_;
         for (auto const verdict : verdicts_)
             if (verdict) ++totals.by_verdict[static_cast<std::size_t>(*verdict)];
         for (auto const& [index, example] : examples_) totals.examples.push_back(example);
@@ -91,6 +98,7 @@ private:
     std::size_t next_ = 0;
     std::size_t done_ = 0;
     std::size_t failures_ = 0;
+    bool has_unsupported_required_case_ = false;
 };
 
 }  // namespace

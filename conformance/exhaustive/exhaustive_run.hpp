@@ -16,6 +16,7 @@ struct ExhaustiveResult {
     Identity implementation;
     Progress progress = {};
     VerdictCounts by_verdict = {};
+    bool has_unsupported_required_case = false;
     /// The first few failures, in the order of the scope.
     std::vector<CaseReport> examples;
     ReadingProfile profile;

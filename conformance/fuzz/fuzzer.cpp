@@ -46,9 +46,11 @@ public:
         ++drawn_;
         return number;
     }
-    [[nodiscard]] std::string question(Number number) const { return Case::draw(seed_of(number)).question(); }
+    [[nodiscard]] std::string question(Number number) const {
+        return Case::draw(seed_of(number), options_.with_optional).question();
+    }
     void put(Number number, OrFault<Response> const& answer, double /*seconds*/) {
-        auto drawn = Case::draw(seed_of(number));
+        auto drawn = Case::draw(seed_of(number), options_.with_optional);
         result_.asked = std::max(result_.asked, number + 1);
         auto [judgement, evidence] = drawn.assess(options_.declared, answer);
         if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;

@@ -23,6 +23,8 @@ struct FuzzOptions {
     /// Crashes are looked for: none is one too many.
     Implementation::Limits limits{.faults_at_first = std::numeric_limits<std::size_t>::max()};
     PartialProfile declared;
+    /// Whether to draw optional scenarios too.
+    bool with_optional = false;
     std::size_t cases = 10'000;
     /// The first case is that of the seed itself; the others have seeds drawn from it. Each is repeated with
     /// its own seed and one case.

@@ -6,6 +6,7 @@
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/verdicts/timeline_verdict.hpp"
+#include "generation/conventions.hpp"
 #include "generation/drawing.hpp"
 #include "generation/simpler.hpp"
 #include "generation/substitution.hpp"
@@ -24,13 +25,18 @@ OrderedJson found_case(Judgement const& judgement) {
 
 }  // namespace
 
-FuzzedScenario FuzzedScenario::draw(std::uint64_t seed) {
+FuzzedScenario FuzzedScenario::draw(std::uint64_t seed, bool with_optional) {
     using enum generation::ScenarioList;
     constexpr std::array lists = {routes, routes, databases, services, pending_requests, own_addresses};
     generation::SeededDice dice(seed);
-    FuzzedScenario fuzzed{seed, generation::draw_scenario(dice)};
-    if (dice.percent(70)) generation::use_real_values(dice, fuzzed.unpadded);
-    if (dice.percent(5)) fuzzed.padding = generation::draw_padding(dice, lists.at(dice.below(lists.size())));
+    FuzzedScenario fuzzed{seed, {}, {}, with_optional};
+    do {
+        fuzzed.unpadded = generation::draw_scenario(dice);
+        if (dice.percent(70)) generation::use_real_values(dice, fuzzed.unpadded);
+        if (!with_optional) avoid_conventions(fuzzed.unpadded);
+        fuzzed.padding = dice.percent(5) ? generation::draw_padding(dice, lists.at(dice.below(lists.size())))
+                                         : generation::Padding();
+    } while (!with_optional && !convention_of(fuzzed.parts()).empty());
     return fuzzed;
 }
 
@@ -51,7 +57,10 @@ std::vector<FuzzedScenario> FuzzedScenario::simpler() const {
     for (auto const side : {&generation::Padding::before, &generation::Padding::after})
         for (auto removed = padding.*side; removed > 0; removed /= 2)
             all.emplace_back(*this).padding.*side -= removed;
-    for (auto& one : generation::simpler(unpadded)) all.push_back({seed, std::move(one), padding});
+    bool const is_optional = !convention_of(unpadded).empty();
+    for (auto& one : generation::simpler(unpadded))
+        if (is_optional || convention_of(one).empty())
+            all.push_back({seed, std::move(one), padding, with_optional});
     return all;
 }
 
@@ -76,12 +85,13 @@ OrderedJson FuzzedScenario::group(Judgement const& judgement) const {
     auto flat = formats::write_flat(generated_case(parts().built()));
     for (auto const* name : {"rules", "permitted", "contested"}) one[name] = flat[name];
     return {{"group", fmt::format("found/{}", seed)},
-            {"source", fmt::format("ssbroute fuzz --seed {} --cases 1", seed)},
+            {"source",
+             fmt::format("ssbroute fuzz {}--seed {} --cases 1", with_optional ? "--optional " : "", seed)},
             {"instance", scenario["instance"]},
             {"cases", OrderedJson::array({std::move(one)})}};
 }
 
-FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed) {
+FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, bool /*with_optional*/) {
     generation::SeededDice dice(seed);
     return {seed, generation::draw_timeline(dice)};
 }

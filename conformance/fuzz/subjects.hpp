@@ -18,11 +18,13 @@ struct FuzzedScenario {
     generation::ScenarioParts unpadded;
     /// Kept apart, so that it shrinks by bisection.
     generation::Padding padding = {};
+    bool with_optional = false;
 
-    static FuzzedScenario draw(std::uint64_t seed);
+    static FuzzedScenario draw(std::uint64_t seed, bool with_optional);
     [[nodiscard]] generation::ScenarioParts parts() const;
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
+    /// A required scenario stays required.
     [[nodiscard]] std::vector<FuzzedScenario> simpler() const;
     /// The rules that distinguish this failure from others with the same verdict.
     [[nodiscard]] std::vector<std::string_view> rules(Judgement const& judgement) const;
@@ -36,7 +38,7 @@ struct FuzzedTimeline {
     std::uint64_t seed;
     delivery::Timeline timeline;
 
-    static FuzzedTimeline draw(std::uint64_t seed);
+    static FuzzedTimeline draw(std::uint64_t seed, bool with_optional);
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
     [[nodiscard]] std::vector<FuzzedTimeline> simpler() const;

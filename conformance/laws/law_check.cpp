@@ -1,5 +1,6 @@
 #include "conformance/laws/law_check.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <numeric>
 #include <string>
@@ -9,6 +10,7 @@
 #include "conformance/delta_debugging.hpp"
 #include "conformance/derived/request_json.hpp"
 #include "conformance/laws/law_scenarios.hpp"
+#include "generation/conventions.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -17,17 +19,23 @@ std::string question_of(generation::ScenarioParts const& parts) {
     return formats::to_line(request_json(parts));
 }
 
+bool is_optional_scenario(generation::ScenarioParts const& parts) { return !convention_of(parts).empty(); }
+
 class LawTester {
 public:
-    LawTester(Law const& law, Profile const& profile, AskIfSupported const& ask)
-        : law_(law), profile_(profile), ask_(ask) {}
+    LawTester(Law const& law, Profile const& profile, AskIfSupported const& ask, bool with_optional)
+        : law_(law), profile_(profile), ask_(ask), with_optional_(with_optional) {}
 
     // Adds the result to `tally`, unless the law says nothing about the scenario.
     Expected<void> test(generation::ScenarioParts parts, LawResult& tally) const {
+        if (!with_optional_) avoid_conventions(parts);
         avoid_exceptions(parts, profile_);
         auto prediction = law_.predict(parts, profile_);
         if (prediction.scenarios.size() == 1 &&
             question_of(prediction.scenarios.front()) == question_of(parts))
+            return {};
+        if (!with_optional_ &&
+            (is_optional_scenario(parts) || std::ranges::any_of(prediction.scenarios, is_optional_scenario)))
             return {};
         bool is_unsupported = false;
         auto const ask = [&](generation::ScenarioParts const& scenario) -> Expected<Outcomes> {
@@ -71,6 +79,7 @@ private:
     Law law_;
     Profile profile_;
     std::reference_wrapper<AskIfSupported const> ask_;
+    bool with_optional_;
 };
 
 // The database Parts has the target service, and the searched table has one route.
@@ -185,9 +194,10 @@ Expected<std::vector<Control>> failed_controls(AskIfSupported const& ask) {
     return failed;
 }
 
-Expected<Profile> probe_readings(AskIfSupported const& ask) {
+Expected<Profile> probe_readings(AskIfSupported const& ask, bool with_optional) {
     Profile profile;
     for (auto const& probe : reading_probes()) {
+        if (!with_optional && is_optional_scenario(probe.scenario)) continue;
         auto const outcomes = ask(probe.scenario);
         if (!outcomes) return tl::unexpected(outcomes.error());
         if (*outcomes && (*outcomes)->contains(probe.outcome)) profile.prefer(probe.reading, 1);
@@ -195,8 +205,9 @@ Expected<Profile> probe_readings(AskIfSupported const& ask) {
     return profile;
 }
 
-Expected<LawResult> check_law(Law const& law, Profile const& profile, AskIfSupported const& ask) {
-    LawTester const tester(law, profile, ask);
+Expected<LawResult> check_law(Law const& law, Profile const& profile, AskIfSupported const& ask,
+                              bool with_optional) {
+    LawTester const tester(law, profile, ask, with_optional);
     LawResult result{law};
     // Each law gets its own scenarios.
     generation::SeededDice dice(std::accumulate(law.name.begin(), law.name.end(), std::uint64_t{0}));

@@ -27,7 +27,7 @@ struct Control {
 Expected<std::vector<Control>> failed_controls(AskIfSupported const& ask);
 
 /// Finds the implementation's answers to the readings that the laws depend on.
-Expected<Profile> probe_readings(AskIfSupported const& ask);
+Expected<Profile> probe_readings(AskIfSupported const& ask, bool with_optional = true);
 
 struct Counterexample {
     generation::ScenarioParts scenario;
@@ -46,7 +46,8 @@ struct LawResult {
     std::optional<Counterexample> counterexample = std::nullopt;
 };
 
-/// The scenarios are the same in every run.
-Expected<LawResult> check_law(Law const& law, Profile const& profile, AskIfSupported const& ask);
+/// The scenarios are the same in every run. Optional ones are sent only if `with_optional` is set.
+Expected<LawResult> check_law(Law const& law, Profile const& profile, AskIfSupported const& ask,
+                              bool with_optional = true);
 
 }  // namespace ssbroute::conformance

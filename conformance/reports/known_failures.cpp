@@ -107,6 +107,8 @@ std::string fault_of(KnownFailure const& failure, CaseIds const& existing, Cases
     auto const found = cases.find(failure.cases);
     if (found == cases.end() || found->second->verdict == failure.verdict) return "";
     auto const& one = *found->second;
+    // A run with --optional needs the line.
+    if (one.verdict == Verdict::differs && is_failure(failure.verdict)) return "";
     // The answers that overrule this one may be in the rest of the suite.
     if (report.is_partial && failure.verdict == Verdict::violates && one.verdict == Verdict::contested)
         return "";
@@ -201,7 +203,7 @@ void apply(KnownFailures const& known, CaseIds const& existing, EditionOf const&
     };
     CasesById described;
     for (auto const& one : report.cases)
-        if (!is_new(one)) described.emplace(one.id, &one);
+        if (!is_new(one) && is_required(report, one)) described.emplace(one.id, &one);
     for (auto const& failure : known.failures) {
         if (auto const fault = fault_of(failure, existing, described, report); !fault.empty())
             report.ratchet.push_back(fmt::format("{}:{}: {}", known.file, failure.line, fault));

@@ -47,8 +47,8 @@ Expected<KnownFailures> read_known_failures(std::string const& path);
 
 /// Marks the report's known failures, and adds to it each line of the file that is to change: a listed case
 /// that now conforms, fails differently or does not exist, and a failure that is not listed. A list with an
-/// `unsupported` line holds for all unsupported cases. Of listed cases that exist but were not run, nothing
-/// is said.
+/// `unsupported` line holds for all unsupported cases. Of listed cases that exist but were not run or are
+/// not required, nothing is said.
 ///
 /// A line for a golden case also covers the cases derived from it that have the same verdict. A case of a
 /// later edition than the list may be unsupported without being listed.

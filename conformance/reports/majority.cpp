@@ -73,8 +73,12 @@ void overrule(CaseReport& one, Answers profile, Answers declared) {
 
 void overrule_minority(Report& report, std::function<bool(CaseReport const&)> const& is_known) {
     Votes votes;
-    for (auto const& one : report.cases)
-        for (auto const& evidence : one.evidence) votes[evidence] += is_known(one) ? 1 : report.cases.size();
+    std::size_t all = 0;
+    for (auto const& one : report.cases) all += one.evidence.size();
+    for (auto const& one : report.cases) {
+        auto const weight = one.convention.empty() ? all * all : all;
+        for (auto const& evidence : one.evidence) votes[evidence] += is_known(one) ? 1 : weight;
+    }
     std::vector<EvidenceOfCase> distinct;
     for (auto const& [evidence, weight] : votes) distinct.push_back({"", evidence});
     if (is_consistent(distinct)) return;

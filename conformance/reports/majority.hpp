@@ -11,7 +11,8 @@ namespace ssbroute::conformance {
 /// become violations, and their answers no longer count as evidence. Ties go to the preferred answers, and
 /// declared readings are never overruled.
 ///
-/// Known failures only break ties. Otherwise they could form the majority of a shard.
+/// Optional cases only break ties among required ones. Known failures count least, because they could
+/// otherwise form the majority of a shard.
 void overrule_minority(Report& report, std::function<bool(CaseReport const&)> const& is_known);
 
 }  // namespace ssbroute::conformance

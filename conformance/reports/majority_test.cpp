@@ -10,13 +10,15 @@ constexpr Answers second_reading = bit(Reading::no_match_incoming);
 constexpr Answers both_readings = first_reading | second_reading;
 
 // The positions of the cases that are overruled. Each case has one piece of evidence.
-std::vector<std::size_t> overruled(std::vector<Evidence> const& evidence, PartialProfile declared = {}) {
+std::vector<std::size_t> overruled(std::vector<Evidence> const& evidence, PartialProfile declared = {},
+                                   std::size_t optional_cases = 0) {
     Report report;
     report.declared = declared;
     for (auto const& one : evidence) {
         auto& added = report.cases.emplace_back();
         added.verdict = Verdict::contested;
         added.evidence = {one};
+        if (report.cases.size() <= optional_cases) added.convention = "invalid-route";
     }
     overrule_minority(report, [](CaseReport const&) { return false; });
     std::vector<std::size_t> positions;
@@ -48,6 +50,12 @@ TEST(Majority, GivesATieToThePreferredAnswer) {
 TEST(Majority, AdoptsReadingsThatOnlyWorkTogether) {
     auto const together = needs(both_readings, both_readings);
     EXPECT_THAT(overruled({needs(first_reading, 0), together, together}), testing::ElementsAre(0));
+}
+
+TEST(Majority, OptionalCasesCannotOverruleARequiredCase) {
+    auto const preferred = needs(first_reading, 0);
+    EXPECT_THAT(overruled({preferred, preferred, needs(first_reading, first_reading)}, {}, 2),
+                testing::ElementsAre(0, 1));
 }
 
 TEST(Majority, CannotOverruleADeclaredReading) {

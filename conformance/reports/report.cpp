@@ -57,6 +57,7 @@ std::string difference(Report const& a, Report const& b) {
         return "the implementation";
     if (a.implementation.level != b.implementation.level) return "the level";
     if (a.shard.of != b.shard.of) return "the number of shards";
+    if (a.requires_optional != b.requires_optional) return "--optional";
     if (a.repeat != b.repeat) return "the number of repetitions";
     if (!(a.declared == b.declared)) return "the declared profile";
     if (a.selection.has_value() != b.selection.has_value()) return "the case selection";
@@ -152,9 +153,22 @@ Summary summarize(Report const& report) {
     return summary;
 }
 
+bool is_required(Report const& report, CaseReport const& one) {
+    return one.convention.empty() || report.requires_optional;
+}
+
+void excuse_optional_failures(Report& report) {
+    for (auto& one : report.cases) {
+        if (!is_failure(one.verdict) || is_required(report, one) || !one.was_asked) continue;
+        one.verdict = Verdict::differs;
+        one.explanation += fmt::format("; the case is optional ({})", one.convention);
+    }
+}
+
 bool fails(Report const& report, CaseReport const& one) {
     bool const is_wrong =
-        is_failure(one.verdict) || (report.is_strict && one.verdict == Verdict::unsupported);
+        is_failure(one.verdict) ||
+        (report.is_strict && one.verdict == Verdict::unsupported && is_required(report, one));
     return is_wrong && one.known == Known::no;
 }
 
@@ -248,6 +262,7 @@ Expected<Report> merge(std::vector<Report> shards) {
             return tl::unexpected(Error{"", fmt::format("duplicate case {}", result.cases[i].id)});
     result.shard = {};
     overrule_minority(result, [](CaseReport const& one) { return one.known == Known::yes; });
+    excuse_optional_failures(result);
     return result;
 }
 

@@ -65,6 +65,8 @@ struct CaseReport {
     bool was_asked = true;
     /// The id of the rule that a history breaks.
     std::string_view violated_rule = {};
+    /// The convention that makes the case optional. Empty if it is required.
+    std::string convention = {};
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -112,6 +114,7 @@ struct Report {
     std::optional<Selection> selection;
     /// An unsupported case fails the run, unless it is known.
     bool is_strict = false;
+    bool requires_optional = false;
     PartialProfile declared;
     std::vector<Check> checks;
     std::vector<CaseReport> cases;
@@ -213,6 +216,12 @@ struct Summary {
 };
 
 Summary summarize(Report const& report);
+
+/// Whether the case can fail the run.
+bool is_required(Report const& report, CaseReport const& one);
+
+/// Gives the verdict `differs` to the failing cases that are not required.
+void excuse_optional_failures(Report& report);
 
 /// Whether the case fails the run.
 bool fails(Report const& report, CaseReport const& one);

@@ -24,8 +24,9 @@ namespace {
 std::string heading(Report const& report, Summary const& summary) {
     auto result = badge("bad", "failed");
     if (passes(report, summary))
-        result = summary.count(Verdict::unsupported) == report.cases.size() ? badge("open", "nothing tested")
-                                                                            : badge("good", "passed");
+        result = summary.count(Verdict::unsupported) + summary.count(Verdict::differs) == report.cases.size()
+                     ? badge("open", "nothing tested")
+                     : badge("good", "passed");
     auto const level = report.suite == Suite::timelines
                            ? fmt::format("<p>Level: {}</p>\n", level_in_words(report.implementation.level))
                            : "";

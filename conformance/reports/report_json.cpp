@@ -46,6 +46,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
                          {"title", one.title},         {"source", one.source},
                          {"verdict", id(one.verdict)}, {"explanation", printable(one.explanation)}};
     if (one.known == Known::yes) value["known"] = true;
+    if (!one.convention.empty()) value["optional"] = one.convention;
     if (!one.was_asked) value["asked"] = false;
     if (!one.error_tail.empty()) value["standard_error"] = printable(one.error_tail);
     if (!one.violated_rule.empty()) value["violated_rule"] = one.violated_rule;
@@ -107,6 +108,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
         value["selection"] = {{"filter", report.selection->filters}, {"corpus", report.selection->corpus}};
     if (report.suite == Suite::timelines) value["level"] = level_id(report.implementation.level);
     if (report.is_strict) value["strict"] = true;
+    if (report.requires_optional) value["requires_optional"] = true;
     for (std::size_t i = 0; i < verdicts.size(); ++i)
         value["summary"][std::string(verdicts[i])] = summary.by_verdict[i];
     value["likely_causes"] = OrderedJson::array();
@@ -231,7 +233,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
     auto const question = question_member(suite);
     ObjectReader reader(value, {"position", "id", "title", "source", "verdict", "explanation", "known",
                                 "standard_error", "rules", question, "permitted", "contested", "answers",
-                                "evidence", "seconds", "asked", "violated_rule"});
+                                "evidence", "seconds", "asked", "violated_rule", "optional"});
     CaseReport one{reader.made("position", reader.require("position"), read_count).value_or(0),
                    reader.required_text("id"),
                    reader.required_text("title"),
@@ -248,6 +250,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.flag("known", false) ? Known::yes : Known::no,
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
+    one.convention = reader.text("optional").value_or("");
     one.violated_rule = reader.made("violated_rule", reader.find("violated_rule"), read_rule).value_or("");
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return one;
@@ -284,12 +287,13 @@ std::string json_report(Report const& report, Summary const& summary) {
 }
 
 Expected<Report> read_report(Json const& value) {
-    ObjectReader reader(value,
-                        {"ssbroute_report", "about",    "passed",           "implementation", "suite_version",
-                         "platform",        "command",  "reproduce",        "repeat",         "shard",
-                         "ending",          "selected", "selection",        "strict",         "summary",
-                         "likely_causes",   "rules",    "declared",         "profile",        "checks",
-                         "known_failures",  "cases",    "timeline_profile", "level",          "warnings"});
+    ObjectReader reader(
+        value, {"ssbroute_report",  "about",    "passed",           "implementation", "suite_version",
+                "platform",         "command",  "reproduce",        "repeat",         "shard",
+                "ending",           "selected", "selection",        "strict",         "summary",
+                "likely_causes",    "rules",    "declared",         "profile",        "checks",
+                "known_failures",   "cases",    "timeline_profile", "level",          "warnings",
+                "requires_optional"});
     reader.made("ssbroute_report", reader.require("ssbroute_report"), read_report_version);
     Report report;
     report.suite = reader.made("about", reader.require("about"), read_suite).value_or(Suite::decisions);
@@ -307,6 +311,7 @@ Expected<Report> read_report(Json const& value) {
         reader.made("ending", reader.require("ending"), read_ending).value_or(Ending::interrupted);
     report.selected = reader.made("selected", reader.require("selected"), read_count).value_or(0);
     report.selection = reader.made("selection", reader.find("selection"), read_selection);
+    report.requires_optional = reader.flag("requires_optional", false);
     report.is_strict = reader.flag("strict", false);
     report.declared =
         reader.made("declared", reader.require("declared"), read_readings).value_or(PartialProfile{});

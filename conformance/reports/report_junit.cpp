@@ -42,7 +42,8 @@ void add(pugi::xml_node suite, Report const& run, CaseReport const& report) {
     auto const type = std::string(id(report.verdict));
     if (fails(run, report))
         add_failure(one, element_of(report.verdict), type, report.explanation);
-    else if (report.known == Known::yes || report.verdict == Verdict::unsupported)
+    else if (report.known == Known::yes || report.verdict == Verdict::unsupported ||
+             report.verdict == Verdict::differs)
         set(one.append_child("skipped"), "message",
             (report.known == Known::yes ? "known: " : "") + type + ": " + report.explanation);
     else if (report.verdict != Verdict::conforms)

@@ -6,9 +6,9 @@ namespace ssbroute::conformance {
 namespace {
 
 Expected<ErrorCase> read_error_case(formats::Json const& value) {
-    formats::ObjectReader reader(value, {"id", "title", "scenario", "control"});
+    formats::ObjectReader reader(value, {"id", "title", "scenario", "control", "optional"});
     ErrorCase one{reader.required_text("id"), reader.required_text("title"), reader.required_text("scenario"),
-                  reader.flag("control", false)};
+                  reader.flag("control", false), reader.text("optional").value_or("")};
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return one;
 }

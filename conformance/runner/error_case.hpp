@@ -17,6 +17,8 @@ struct ErrorCase {
     std::string scenario;
     /// A valid input. It catches an implementation that rejects too much.
     bool is_control = false;
+    /// The convention that makes the case optional, if any.
+    std::string convention = {};
 };
 
 /// Reads `{"cases": [{"id": "errors/no-msdb", "title": ..., "scenario": "{...}"}, ...]}`.

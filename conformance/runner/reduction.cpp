@@ -25,7 +25,7 @@ using JsonPointer = OrderedJson::json_pointer;
 // A server rejects a route that has an identifier but no service name, or a mirror but no identifier.
 bool is_required_by_route(OrderedJson const& route, std::string const& name) {
     auto const has = [&](char const* other) { return route.contains(other) && !route[other].is_null(); };
-    return (name == "remote_service_name" && has("broker_instance")) ||
+    return (name == "remote_service_name" && (has("broker_instance") || has("mirror_address"))) ||
            (name == "broker_instance" && has("mirror_address"));
 }
 

@@ -88,6 +88,7 @@ private:
     }
     [[nodiscard]] bool counts(Number number, Judgement const& judgement) const {
         return is_failure(judgement.verdict) &&
+               (options_.requires_optional || asked(number).convention().empty()) &&
                !is_listed_as_known(options_, cases_[number / options_.repeat].id);
     }
 
@@ -132,6 +133,7 @@ std::optional<CaseReport> report_of(SelectedCase const& selected,
     if (worst == nullptr) return std::nullopt;
 
     auto report = selected.suite_case->report();
+    report.convention = selected.suite_case->convention();
     report.position = selected.position;
     report.verdict = worst->judgement.verdict;
     report.explanation = worst->judgement.explanation;
@@ -159,6 +161,7 @@ void settle(Report& report, std::span<SelectedCase const> cases, RunOptions cons
         while (selected->position != one.position) ++selected;
         if (is_failure(one.verdict)) selected->suite_case->explain_failure(one);
     }
+    excuse_optional_failures(report);
 }
 
 Report empty_report(std::span<SelectedCase const> cases, RunOptions const& options) {
@@ -169,6 +172,7 @@ Report empty_report(std::span<SelectedCase const> cases, RunOptions const& optio
     report.command = options.command;
     report.repeat = options.repeat;
     report.declared = options.declared;
+    report.requires_optional = options.requires_optional;
     report.selected = cases.size();
     return report;
 }

@@ -28,6 +28,7 @@ struct RunOptions {
     /// The run ends after so many failures, of cases that are not among `known`.
     std::optional<std::size_t> most_failures;
     std::set<std::string, std::less<>> known;
+    bool requires_optional = false;
 };
 
 /// The places of the ids that match one of the globs (any, if there are none), of these every N-th for a

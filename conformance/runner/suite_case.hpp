@@ -6,12 +6,14 @@
 #include <string>
 #include <utility>
 
+#include "conformance/derived/request_json.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/reports/report.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/verdicts/evidence.hpp"
 #include "conformance/verdicts/verdict.hpp"
+#include "generation/conventions.hpp"
 #include "json/golden_json.hpp"
 #include "json/golden_timeline_json.hpp"
 
@@ -28,6 +30,8 @@ public:
     [[nodiscard]] virtual std::optional<Evidence> evidence(Response const& /*response*/) const {
         return std::nullopt;
     }
+    /// The convention that makes the case optional. Empty if it is required.
+    [[nodiscard]] virtual std::string_view convention() const { return {}; }
     /// What a report says of the case before any answer.
     [[nodiscard]] virtual CaseReport report() const = 0;
     /// Adds the details that only a failure needs.
@@ -48,6 +52,7 @@ public:
     DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Traces traces);
 
     [[nodiscard]] std::string question() const override { return question_; }
+    [[nodiscard]] std::string_view convention() const override { return convention_of(golden_); }
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
@@ -73,6 +78,9 @@ public:
     TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared);
 
     [[nodiscard]] std::string question() const override;
+    [[nodiscard]] std::string_view convention() const override {
+        return generation::convention_of(golden_.timeline);
+    }
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
@@ -89,6 +97,7 @@ public:
     explicit RefusalCase(ErrorCase const& input) : input_(input) {}
 
     [[nodiscard]] std::string question() const override { return input_.scenario; }
+    [[nodiscard]] std::string_view convention() const override { return input_.convention; }
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] CaseReport report() const override;

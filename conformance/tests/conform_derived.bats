@@ -6,7 +6,7 @@ load conform
 ids() { python3 -c 'import json, sys; print(*(json.loads(line)["id"] for line in sys.stdin), sep="\n")'; }
 
 @test "the Python router conforms to every derived case" {
-    run -0 conform --strict --filter 'derived/*' --impl "$router --answer permitted"
+    run -0 conform --strict --optional --filter 'derived/*' --impl "$router --answer permitted"
     shows ': ([0-9]{5}) cases, \1 conforms$'
 }
 
@@ -15,7 +15,7 @@ ids() { python3 -c 'import json, sys; print(*(json.loads(line)["id"] for line in
     readings=$(python3 -c 'import json, sys
 for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"].items():
     print("--reading", name + "=" + reading["enum"][1], end=" ")' <"$root/spec/schema/profile.schema.json")
-    run -0 conform --strict --impl "'$SSBROUTE' serve --sample 1 $readings"
+    run -0 conform --strict --optional --impl "'$SSBROUTE' serve --sample 1 $readings"
     shows '^passed$'
     shows_not '^contested derived/'
 }

@@ -4,7 +4,7 @@
 load conform
 
 @test "the sample implementation obeys the laws, whichever readings it follows" {
-    run conform --timeout 60 --laws --impl "$router --answer permitted --reading identical-routes=one-representative \
+    run conform --timeout 60 --laws --optional --impl "$router --answer permitted --reading identical-routes=one-representative \
         --reading identifier-only-route=last-resort --reading only-route=taken --reading identified-database-without-service=deliver \
         --reading expiry-instant=live --reading self-address=address-or-mirror"
     [ "$status" -eq 0 ]

@@ -21,6 +21,8 @@ enum class Verdict : std::uint8_t {
     conforms,
     /// Permitted only under another reading.
     contested,
+    /// An optional case failed, in a run that does not require it.
+    differs,
     /// The implementation said that it does not cover this.
     unsupported,
     /// A whole set was told, and outcomes are missing in it.
@@ -34,8 +36,9 @@ enum class Verdict : std::uint8_t {
     garbage,
 };
 
-inline constexpr std::array<std::string_view, 9> verdicts = {
-    "conforms", "contested", "unsupported", "incomplete", "violates", "error", "crash", "timeout", "garbage"};
+inline constexpr std::array<std::string_view, 10> verdicts = {
+    "conforms", "contested", "differs", "unsupported", "incomplete",
+    "violates", "error",     "crash",   "timeout",     "garbage"};
 
 constexpr std::string_view id(Verdict verdict) { return verdicts[static_cast<std::size_t>(verdict)]; }
 std::optional<Verdict> verdict_with_id(std::string_view wanted);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs decisions or invalid scenarios against an adapter: harness.py FILE.jsonl COMMAND [ARGUMENT...]"""
+"""Runs decisions or invalid scenarios against an adapter: harness.py [--optional] FILE.jsonl COMMAND [ARGUMENT...]"""
 import collections
 import json
 import re
@@ -47,7 +47,7 @@ def ask(adapter: "subprocess.Popen[str]", request: str) -> Json:
         sys.exit(f"the adapter did not reply with a JSON object: {line!r}\nrequest: {request[:200]}")
 
 
-def main(path: str, *command: str) -> int:
+def main(path: str, *command: str, requires_optional: bool) -> int:
     with open(path, encoding="utf-8") as lines:
         cases = [json.loads(line) for line in lines]
     if any("timeline" in case for case in cases):
@@ -60,6 +60,8 @@ def main(path: str, *command: str) -> int:
             scenario = case["scenario"] if isinstance(case["scenario"], str) else json.dumps(case["scenario"], ensure_ascii=False)
             reply = ask(adapter, f'{{"id": {number}, "scenario": {scenario}}}')
             result = verdict(case, reply) if reply.get("id") in (number, None) else "fails"
+            if result == "fails" and case.get("optional") and not requires_optional:
+                result = "differs"
             counts[result] += 1
             if result == "fails":
                 expected = case.get("permitted", "an outcome" if case.get("control") else "an error")
@@ -69,4 +71,6 @@ def main(path: str, *command: str) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]) if len(sys.argv) > 2 else __doc__)
+    has_flag = sys.argv[1:2] == ["--optional"]
+    arguments = sys.argv[2:] if has_flag else sys.argv[1:]
+    sys.exit(main(*arguments, requires_optional=has_flag) if len(arguments) > 1 else __doc__)

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/derived/derived_cases.hpp"
+#include "conformance/derived/request_json.hpp"
 #include "test_support/corpus.hpp"
 
 int main(int argc, char** argv) {
@@ -24,6 +25,7 @@ int main(int argc, char** argv) {
         return 2;
     }
     if (with_derived) std::ranges::move(conformance::derive_cases(*cases), std::back_inserter(*cases));
+    std::erase_if(*cases, [](auto const& one) { return !conformance::convention_of(one).empty(); });
     bool const passed = arguments[1] == "contexts" ? mutation::report_rule_contexts(*cases)
                                                    : mutation::report_conditional_faults(*cases, listing);
     return passed ? 0 : 1;

@@ -25,7 +25,7 @@ ocamlopt model.mli model.ml driver.ml -o driver
 preferred=$(sed -nE '/^## /q; s/^\| \[([a-z-]+)\][^|]*\| `([a-z-]+)`.*/"\1": "\2"/p' "$sources/../readings.md" | paste -sd,)
 echo "{\"readings\": {${preferred:?no readings found in readings.md}}}" >preferred.json
 
-conform() { "$program" conform --strict --profile preferred.json --impl './adapter.py ./driver' "$@"; }
+conform() { "$program" conform --strict --optional --profile preferred.json --impl './adapter.py ./driver' "$@"; }
 conform --derived
 readonly every=20
 conform --exhaustive --every "$every" --jobs "$(nproc)"

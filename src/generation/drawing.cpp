@@ -76,7 +76,7 @@ std::string draw_target(Dice& dice) {
                                     {8, "TCP://a:4022/Svc"},
                                     {4, "tcp://A:4022"},
                                     {9, "TCP://own:4022/Svc"},
-                                    {2, "TCP://[::1]:4022/Svc"},
+                                    {2, "TCP://[2001:db8::1]:4022/Svc"},
                                     {2, "TCP://a:4022Svc"},
                                     {2, "TCP://a:70000/Svc"},
                                     {1, "TCP://a:0/Svc"},
@@ -283,7 +283,7 @@ Address draw_network_address(Dice& dice) {
                                                {24, "TCP://own:4022"},
                                                {6, "TCP://a:4023"},
                                                {4, "TCP://a.b:4022"},
-                                               {4, "TCP://[::1]:4022"}});
+                                               {4, "TCP://[2001:db8::1]:4022"}});
     return respelled(dice, Address(text));
 }
 

@@ -2,6 +2,7 @@
 generation_library = static_library(
     'ssbroute-generation',
     files(
+        'conventions.cpp',
         'drawing.cpp',
         'networks.cpp',
         'padding.cpp',

@@ -69,6 +69,13 @@ ValueCatalog const& similar_network_addresses() {
         {"other-scheme",
          at_hosts({"sql01", "sql02"}),
          {"HTTP://sql01:4022", "UDP://sql02:4022", "TCP://sql01:4022x"}},
+        {"loopback-instances", {"TCP://localhost:4023", "TCP://127.0.0.1:4024", "TCP://[::1]:4025"}},
+        {"ipv6-full", at_hosts({"[2001:db8:1:2:3:4:5:6]", "[2001:db8:1:2:3:4:5:7]"})},
+        {"separators", at_hosts({"sql_eu", "sql-eu", "sql.eu"}), at_hosts({"sqleu"})},
+        {"scheme-letters", at_hosts({"TCP01", "PCT01"}), at_hosts({"tcp"})},
+        {"domains", at_hosts({"sql01.corp.example", "sql01.test.example"}), at_hosts({"corp.example"})},
+        {"leading-digits", at_hosts({"4022-sql.example", "4022sql"})},
+        {"port-well-known", at_ports({80, 443, 1433, 4022})},
     };
     return catalog;
 }
@@ -89,6 +96,7 @@ ValueCatalog const& address_spellings() {
         {"path-with-query", {"TCP://sql01:4022/Invoice?v=2#eu", "TCP://sql01:4022/sales@sql02"}},
         {"path-with-text", {"TCP://sql01:4022/Sales EU 100%", "TCP://sql01:4022/订单"}},
         {"path-with-keyword", {"TCP://sql01:4022/LOCAL", "TCP://sql01:4022/TRANSPORT"}},
+        {"ipv6-slash", {"TCP://[2001:db8::1]:4022/", "TCP://[2001:db8::1]:4022"}},
     };
     return catalog;
 }

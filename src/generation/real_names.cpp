@@ -184,6 +184,15 @@ ValueCatalog const& similar_service_names() {
     return catalog;
 }
 
+ValueCatalog const& long_service_names() {
+    static auto const catalog = [] {
+        auto all = names_of_extreme_length();
+        std::erase_if(all, [](CatalogEntry const& entry) { return !entry.id.starts_with("length-256"); });
+        return all;
+    }();
+    return catalog;
+}
+
 ValueCatalog const& similar_object_names() {
     static ValueCatalog const catalog = {
         {"system", {"master", "tempdb", "model", "distribution"}},
@@ -204,6 +213,10 @@ ValueCatalog const& similar_object_names() {
         {"keyword", {"LOCAL", "TRANSPORT"}},
         {"length-128", {repeated("Ledger__", 15) + "Tenant_1", repeated("Ledger__", 15) + "Tenant_2"}},
         {"hash-31", {"LedgerAa", "LedgerBB"}},
+        {"msdb-in-name", {"msdb_old", "old_msdb"}, {"[msdb]"}},
+        {"inner-space", {"Ledger EU", "Ledger US"}, {"Ledger", "LedgerEU"}},
+        {"non-ascii", {"Bücher", "Заказы"}},
+        {"null-word", {"null", "undefined"}, {"None"}},
     };
     return catalog;
 }

@@ -90,6 +90,8 @@ ValueCatalog spelled_times() {
           "2026-06-15T12:30:30.3001Z"}},
         {"fraction-rounds-up", {"2026-12-31T23:59:59.9999999Z", "2027-01-01T00:00:00Z"}},
         {"fraction-trailing-zeros", {"2026-06-15T12:30:30.100000000000Z", "2026-06-15T12:30:30.2Z"}},
+        {"fraction-lengths-datetime",
+         {"2026-06-15T12:30:30.097Z", "2026-06-15T12:30:30.25Z", "2026-06-15T12:30:30.3Z"}},
     };
     for (std::size_t digits = 1; digits <= 9; ++digits) {
         auto const start = "2026-06-15T12:30:30." + std::string(digits - 1, '1');

@@ -1,7 +1,8 @@
 // A catalog of values that servers hold and that parsers, databases and libraries get wrong.
 //
 // The derived cases, the laws and the fuzzer all draw from it. The ids and values of an entry are part of
-// released cases, so add a new entry instead of changing one.
+// released cases, so add a new entry instead of changing one. A value that needs a convention
+// (conventions.hpp) makes the cases of its entry optional, so keep such values in entries of their own.
 #pragma once
 
 #include <string>
@@ -21,6 +22,8 @@ using ValueCatalog = std::vector<CatalogEntry>;
 // In these catalogs, the values and decoys of an entry all differ, but a careless comparison confuses them.
 
 ValueCatalog const& similar_service_names();
+/// Too long for a local service, but not for a route.
+ValueCatalog const& long_service_names();
 /// Names of databases and routes.
 ValueCatalog const& similar_object_names();
 ValueCatalog const& similar_guids();

@@ -31,7 +31,8 @@ Error in_case_line(Source const& source, std::size_t number, Error const& error)
 
 // A line is a group of one case.
 Expected<GoldenTimeline> read_flat_timeline(Json const& value) {
-    ObjectReader reader(value, {"id", "title", "source", "timeline", "rules", "permitted", "otherwise"});
+    ObjectReader reader(value,
+                        {"id", "title", "source", "timeline", "rules", "permitted", "otherwise", "optional"});
     auto id = reader.required_text("id");
     Json one = {{"id", id}, {"title", reader.text("title").value_or("")}, {"rules", Json::array()}};
     for (auto const* name : {"rules", "permitted", "otherwise"})

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that the derived cases catch each bug of value_deviations.py: test_value_deviations.py PROGRAM"""
+"""Tests that the required cases catch each bug of value_deviations.py: test_value_deviations.py PROGRAM"""
 
 import json
 import subprocess
@@ -15,7 +15,7 @@ class ValueCases(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         printed = subprocess.run([PROGRAM, "cases", "--filter", "derived/*.*"], stdout=subprocess.PIPE, check=True).stdout
-        cls.cases = [json.loads(line) for line in printed.splitlines()]
+        cls.cases = [case for case in map(json.loads, printed.splitlines()) if "optional" not in case]
 
     def fails(self, decision, pick, topic):
         """Whether a single answer to a case of the topic is wrong under every reading."""

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """The Python router with bugs that only real values, long lists or consecutive requests reveal.
 
-It takes the options of router.py. Each bug names the topic of the derived cases that must catch it.
+It takes the options of router.py. Each bug names the topic of the required cases that must catch it.
 """
 
 import copy
+import functools
 import json
 import re
 import struct
@@ -12,7 +13,7 @@ import unicodedata
 import urllib.parse
 import uuid
 import zlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 import router
@@ -62,7 +63,7 @@ name_key("without-bom", "byte-order-mark", "A byte order mark is removed.", lamb
 name_key("unquoted", "bracketed", "Brackets around a name are removed.", lambda name: name.strip("[]"))
 name_key("url-decoded", "url-encoded-space", "Percent-encoding is decoded.", urllib.parse.unquote)
 name_key("without-fragment", "url-fragment", "A fragment is ignored.", lambda name: name.partition("#")[0])
-name_key("of-255-characters", "length-256", "Names are cut to 255 characters.", lambda name: name[:255])
+name_key("of-255-characters", "remote-length-256", "Names are cut to 255 characters.", lambda name: name[:255])
 name_key("of-256-bytes", "length-128-chinese", "Names are cut to 256 bytes.", lambda name: name.encode()[:256])
 name_key("as-numbers", "number", "Names of digits are read as numbers.", lambda name: int(name) if name.isdecimal() else name)
 name_key("by-hash-code", "hash-31", "Names are compared by Java's hash code.", hash_31)
@@ -98,8 +99,6 @@ def forget_nil_guid(document: Json) -> None:
 identifier_key("without-version", "group-3", "The version digit is ignored.", lambda guid: guid.hex[:12] + guid.hex[13:])
 identifier_key("folded", "swapped-halves", "GUIDs are folded to 64 bits.", lambda guid: guid.int >> 64 ^ guid.int % 2 ** 64)
 identifier_key("in-either-byte-order", "byte-order", "Both byte orders match.", lambda guid: min(guid.bytes, guid.bytes_le))
-bug("guids-without-hyphens", "identifier-text-no-hyphens", "MATCH-1", "Hyphens in a GUID are optional.",
-    identifier_key=lambda self, rule, text: rule(text)[1].replace("-", ""))
 bug("guids-of-version-4", "identifier-spelling", "MATCH-1", "Only a version 4 GUID is recognized.",
     identifier_key=lambda self, rule, text: rule(text) if text.strip("{}")[14:15] == "4" else text)
 misread("nil-guid-is-null", "identifier-all-zeros", "MATCH-1", "The all-zero GUID means no identifier.", forget_nil_guid)
@@ -115,13 +114,12 @@ def address_key(name: str, topic: str, what: str, key: Callable[[str, int], obje
 
 
 address_key("by-first-label", "domain", "Only the first label of a host is compared.", lambda host, port: (host.split(".")[0], port))
-address_key("by-loopback", "loopback", "localhost is 127.0.0.1.", lambda host, port: (host.replace("localhost", "127.0.0.1"), port))
-address_key("without-last-dot", "trailing-dot", "A trailing dot is removed.", lambda host, port: (host.rstrip("."), port))
 address_key("joined", "port-joined", "Host and port are concatenated.", lambda host, port: f"{host}{port}")
 address_key("with-15-bit-ports", "port-sign-bit", "A port loses its highest bit.", lambda host, port: (host, port % 2 ** 15))
-address_key("in-unicode-lower-case", "international", "Hosts are folded beyond ASCII.", lambda host, port: (host.lower(), port))
-bug("port-after-last-colon", "address-own-spelling", "LOOP-1", "The port is read after the last colon of the address.",
-    resolves_here=lambda self, rule, address: rule(address) and not re.search(r"[0-9]/.*:", address))
+bug("port-after-last-colon", "address-spelling", "TRANSPORT-1", "The port is read after the last colon of the service name.",
+    transport_1=lambda self, rule: None if re.search(r"[0-9]/.*:", self.message.to_service_name) else rule())
+bug("localhost-is-local", "address-loopback", "CHOOSE-2", "The host localhost is taken for LOCAL.",
+    is_local=lambda self, rule, route: rule(route) or "//localhost:" in route.address)
 bug("local-suffix", "address-local-in-host", "CHOOSE-2", "A host in the domain .local is taken for LOCAL.",
     is_local=lambda self, rule, route: rule(route) or ".local:" in route.address)
 bug("no-ipv4-in-name", "address-ipv4", "TRANSPORT-1", "A host in a service name must start with a letter.",
@@ -151,7 +149,6 @@ def unix(seconds: int) -> int:
 
 time_key("in-32-bits", "int32-seconds", "Unix time has 32 bits.", lambda seconds, fraction: ((unix(seconds) + 2 ** 31) % 2 ** 32, fraction))
 time_key("unsigned", "year-1970", "Unix time has no sign.", lambda seconds, fraction: (unix(seconds) % 2 ** 64, fraction))
-time_key("as-doubles", "fraction-8-digits", "Times are doubles.", lambda seconds, fraction: unix(seconds) + float(f"0.{fraction}"))
 time_key("as-floats", "noon", "Times are floats.", lambda seconds, fraction: struct.unpack("f", struct.pack("f", unix(seconds))))
 time_key("with-integer-fractions", "fraction-lengths", "A fraction is read as an integer.",
          lambda seconds, fraction: (seconds, int(fraction or 0)))
@@ -162,13 +159,6 @@ time_text("in-one-century", "year-2100", "The century is ignored.", "^[0-9]{2}",
 
 
 # ---- Names of databases and routes, and the form of the JSON
-
-def keep_last_route_of_each(key: Callable[[Json], object]) -> Callable[[Json], None]:
-    def distort(document: Json) -> None:
-        for database in document["instance"]["databases"]:
-            database["routes"] = list({key(route): route for route in database.get("routes") or []}.values())
-    return distort
-
 
 def assume_default_route(document: Json) -> None:
     for route in routes_of(document):
@@ -183,10 +173,8 @@ def disable_on_null(document: Json) -> None:
 
 bug("system-databases-skipped", "database-system", "LOCATE-3", "tempdb is not searched for services.",
     services=lambda self, rule, database: () if database.name == "tempdb" else rule(database))
-bug("msdb-by-prefix", "database-like-msdb", "SCOPE-2", "The last database whose name starts with msdb is taken for it.",
+bug("msdb-by-prefix", "database-msdb-in-name", "SCOPE-2", "The last database whose name starts with msdb is taken for it.",
     scope_2=lambda self, rule: [one for one in self.instance.databases if one.name.startswith("msdb")][-1].routes)
-misread("routes-by-folded-name", "route-case", "SCOPE-1", "Routes are indexed by name, ignoring case.",
-        keep_last_route_of_each(lambda route: route["name"].lower()))
 misread("default-route-never-expires", "route-altered-default", "EXPIRY-1", "AutoCreatedLocal never expires.", assume_default_route)
 misread("null-is-false", "json-nulls", "ENABLED-1", "A null is_broker_enabled means false.", disable_on_null)
 
@@ -232,24 +220,43 @@ def without(member: str, value: Any) -> Any:
     return [without(member, inner) for inner in value] if isinstance(value, list) else value
 
 
-def stale_cache(member: str) -> None:
+def stale_cache(name: str, topic: str, key_of: Callable[[Json], object]) -> None:
     previous: dict[str, Any] = {}
 
     def read(original: Callable[[Json], Any], document: Json) -> Any:
-        key = json.dumps(without(member, document))
+        key = json.dumps(key_of(document))
         if key not in previous:
             previous.clear()
             previous[key] = original(document)
         return previous[key]
-    bug(f"cache-ignores-{member.replace('_', '-')}", "sequence-", "SCOPE-3",
-        f"The previous request is reused if only {member} differs.", read=read)
+    bug(f"cache-ignores-{name.replace('_', '-')}", f"sequence-{topic}", "SCOPE-3", f"The cache of requests ignores {name}.", read=read)
 
 
+def until(choose: Callable[..., str], document: Json, routes: Iterable[Json]) -> object:
+    """A cache key that changes with the time only at one of the lifetimes."""
+    return without("now", document), (document.get("now") or "") < choose(filter(None, (one.get("lifetime") for one in routes)), default="")
+
+
+def first_table(document: Json) -> list[Json]:
+    name = document["message"].get("origin_database") or "msdb"
+    return next(one for one in document["instance"]["databases"] if one["name"] == name).get("routes") or []
+
+
+def inherit_mirrors(document: Json) -> None:
+    mirrors = {route["address"]: route["mirror_address"] for route in routes_of(document) if route.get("mirror_address")}
+    for route in routes_of(document):
+        route.setdefault("mirror_address", mirrors.get(route["address"]))
+
+
+misread("mirror-by-address", "sequence-shared-address", "CHOOSE-1", "Mirrors are indexed by the route's address.", inherit_mirrors)
+stale_cache("case", "route-service-case", lambda document: json.dumps(document).lower())
+stale_cache("earlier-lifetimes", "earlier-lifetime", lambda document: until(max, document, routes_of(document)))
+stale_cache("lifetimes-after-loop", "lifetime-after-loop", lambda document: until(min, document, first_table(document)))
 for ignored in ("now", "is_message_forwarding_enabled", "addresses", "pending_route_requests", "databases",
                 "name", "service_broker_guid", "is_broker_enabled", "services", "routes",
                 "remote_service_name", "broker_instance", "lifetime", "address", "mirror_address",
                 "origin_database", "sent_by", "to_service_name", "to_broker_instance"):
-    stale_cache(ignored)
+    stale_cache(ignored, "", functools.partial(without, ignored))
 
 if __name__ == "__main__":
     router.main()

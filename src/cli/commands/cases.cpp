@@ -5,6 +5,7 @@
 #include "cli/corpus.hpp"
 #include "cli/text/output.hpp"
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/derived/request_json.hpp"
 #include "conformance/runner/runner.hpp"
 #include "conformance/sql_server/suite_script.hpp"
 #include "json/corpus.hpp"
@@ -25,17 +26,24 @@ Expected<std::vector<Case>> matching_cases(Expected<std::vector<Case>> corpus,
     return corpus;
 }
 
-formats::OrderedJson flat_case(formats::GoldenCase const& golden) { return formats::write_flat(golden); }
+formats::OrderedJson with_convention(std::string_view convention, formats::OrderedJson flat) {
+    if (!convention.empty()) flat["optional"] = convention;
+    return flat;
+}
+
+formats::OrderedJson flat_case(formats::GoldenCase const& golden) {
+    return with_convention(conformance::convention_of(golden), formats::write_flat(golden));
+}
 
 formats::OrderedJson flat_case(formats::GoldenTimeline const& golden) {
     auto const report = conformance::TimelineCase(golden, {}).report();
-    return {{"id", report.id},
-            {"title", report.title},
-            {"source", report.source},
-            {"timeline", report.question},
-            {"rules", report.rules},
-            {"permitted", report.permitted},
-            {"otherwise", report.contested}};
+    return with_convention(generation::convention_of(golden.timeline), {{"id", report.id},
+                                                                        {"title", report.title},
+                                                                        {"source", report.source},
+                                                                        {"timeline", report.question},
+                                                                        {"rules", report.rules},
+                                                                        {"permitted", report.permitted},
+                                                                        {"otherwise", report.contested}});
 }
 
 template <typename Case>

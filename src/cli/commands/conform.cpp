@@ -156,6 +156,8 @@ Conform::Conform(CLI::App& program)
         ->type_name("FILE")
         ->excludes(known);
     command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
+    command_->add_flag("--optional", optional_,
+                       "Also require the cases that depend on ssbroute's conventions");
     command_
         ->add_option("--profile", profile_,
                      "Require the readings (answers to open questions) in this JSON file")
@@ -174,7 +176,7 @@ ExitStatus Conform::run() const {
     if (exhaustive_) return run_exhaustive();
     if (laws_) {
         auto const options = this->options();
-        return options ? check_laws(implementations_, options->limits, strict_, stop_on_interrupt())
+        return options ? check_laws(implementations_, *options, strict_, stop_on_interrupt())
                        : complain(options.error());
     }
     if (errors_) {
@@ -200,9 +202,11 @@ ExitStatus Conform::run() const {
 std::optional<Error> Conform::contradiction() const {
     for (auto const* option : command_->parse_order()) {
         auto const name = option->get_name();
-        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout" && name != "--strict")
-            return Error{name,
-                         "cannot be used with --laws, which accepts only --impl, --timeout and --strict"};
+        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout" && name != "--strict" &&
+            name != "--optional")
+            return Error{
+                name,
+                "cannot be used with --laws, which accepts only --impl, --timeout, --strict and --optional"};
     }
     for (auto const* name :
          {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
@@ -364,6 +368,7 @@ Expected<conformance::RunOptions> Conform::options() const {
     options.suite = suite();
     options.limits.timeout = std::chrono::milliseconds(static_cast<std::int64_t>(timeout_ * 1000));
     options.jobs = jobs_;
+    options.requires_optional = optional_;
     options.repeat = repeat_;
     if (most_failures_ > 0) options.most_failures = most_failures_;
     if (profile_.empty()) return options;
@@ -378,6 +383,7 @@ std::string Conform::reproduce(std::string const& implementation) const {
         "ssbroute conform{}{} {}", timelines_ ? " --timelines" : "", errors_ ? " --errors" : "",
         results_.empty() ? "--impl " + shell_word(implementation) : "--results " + shell_word(results_));
     for (auto const& path : paths_) text += " --cases " + shell_word(path);
+    if (optional_) text += " --optional";
     if (derived_) text += *derived_ ? " --derived" : " --no-derived";
     if (!profile_.empty()) text += " --profile " + shell_word(profile_);
     return text;

@@ -58,6 +58,7 @@ private:
     std::string known_;
     std::string known_to_update_;
     bool strict_ = false;
+    bool optional_ = false;
     std::string profile_;
     std::string results_;
     ReportOptions reports_;

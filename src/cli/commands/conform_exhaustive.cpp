@@ -32,7 +32,8 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool
     auto const& progress = result.progress;
     auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
     bool const passed = progress.done == progress.all && progress.failures == 0 &&
-                        result.profile.is_consistent() && (!is_strict || unsupported == 0);
+                        result.profile.is_consistent() &&
+                        (!is_strict || !result.has_unsupported_required_case);
     Output output;
     for (auto const& example : result.examples) {
         output.line(fmt::format("{}    {}", case_text(example), formats::to_line(example.question)));

@@ -35,13 +35,13 @@ void print_counterexample(conformance::Law const& law, conformance::Counterexamp
 
 // The run fails if no law could be tested.
 Expected<bool> obeys_laws(conformance::AskIfSupported const& ask, Profile const& profile, bool is_strict,
-                          Output& output) {
+                          bool with_optional, Output& output) {
     std::size_t passed = 0;
     std::size_t failed = 0;
     std::size_t held = 0;
     std::size_t skipped = 0;
     for (auto const& law : conformance::laws()) {
-        auto const result = conformance::check_law(law, profile, ask);
+        auto const result = conformance::check_law(law, profile, ask, with_optional);
         if (!result) return tl::unexpected(result.error());
         held += result->held;
         skipped += result->skipped;
@@ -64,13 +64,15 @@ Expected<bool> obeys_laws(conformance::AskIfSupported const& ask, Profile const&
     return failed == 0 && passed > 0 && (!is_strict || skipped == 0);
 }
 
-Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_strict, Output& output) {
+Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_strict, bool with_optional,
+                           Output& output) {
     auto const ask = conformance::asking(implementation);
     auto const failed = conformance::failed_controls(ask);
     if (!failed) return tl::unexpected(failed.error());
     if (failed->empty())
-        return conformance::probe_readings(ask).and_then(
-            [&](Profile const& profile) { return obeys_laws(ask, profile, is_strict, output); });
+        return conformance::probe_readings(ask, with_optional).and_then([&](Profile const& profile) {
+            return obeys_laws(ask, profile, is_strict, with_optional, output);
+        });
     for (auto const& control : *failed)
         output.line(
             fmt::format("control case: expected {} for\n{}",
@@ -82,14 +84,13 @@ Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_
 
 }  // namespace
 
-ExitStatus check_laws(std::vector<std::string> const& implementations,
-                      conformance::Implementation::Limits limits, bool is_strict,
-                      conformance::Stop const& stop) {
+ExitStatus check_laws(std::vector<std::string> const& implementations, conformance::RunOptions const& options,
+                      bool is_strict, conformance::Stop const& stop) {
     auto status = ExitStatus::done;
     Output output;
     for (auto const& command : implementations) {
-        conformance::Implementation implementation(command, limits, stop);
-        auto const passed = passes_laws(implementation, is_strict, output);
+        conformance::Implementation implementation(command, options.limits, stop);
+        auto const passed = passes_laws(implementation, is_strict, options.requires_optional, output);
         if (!passed) return complain({command, passed.error().message});
         if (!*passed) status = ExitStatus::failure;
     }

@@ -5,12 +5,11 @@
 #include <vector>
 
 #include "cli/exit_status.hpp"
-#include "conformance/protocol/implementation.hpp"
+#include "conformance/runner/runner.hpp"
 
 namespace ssbroute::cli {
 
-ExitStatus check_laws(std::vector<std::string> const& implementations,
-                      conformance::Implementation::Limits limits, bool is_strict,
-                      conformance::Stop const& stop);
+ExitStatus check_laws(std::vector<std::string> const& implementations, conformance::RunOptions const& options,
+                      bool is_strict, conformance::Stop const& stop);
 
 }  // namespace ssbroute::cli

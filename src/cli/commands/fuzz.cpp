@@ -79,6 +79,8 @@ Fuzz::Fuzz(CLI::App& program)
     command_->add_option("--time", time_, "Stop after this many seconds")->check(seconds_up_to(a_year));
     command_->add_flag("--first", first_, "Stop at the first disagreement");
     command_->add_flag("--strict", strict_, "Fail if any case is unsupported");
+    command_->add_flag("--optional", optional_, "Also draw scenarios that depend on ssbroute's conventions")
+        ->excludes("--timelines");
     command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
         ->check(seconds_up_to(a_day));
     command_
@@ -96,6 +98,7 @@ ExitStatus Fuzz::run() const {
     options.limits.timeout = milliseconds(timeout_);
     options.seed = seed_ ? *seed_ : random_seed();
     options.cases = cases_;
+    options.with_optional = optional_;
     if (time_) options.time = milliseconds(*time_);
     if (time_ && command_->count("--cases") == 0) options.cases = SIZE_MAX;
     if (first_) options.after_disagreement = conformance::FuzzOptions::AfterDisagreement::stop;
@@ -108,9 +111,9 @@ ExitStatus Fuzz::run() const {
     Output output;
     output.line(fmt::format("seed {}", options.seed));
     output.flush();
-    auto const arguments =
-        fmt::format("{}--impl {}{}", timelines_ ? "--timelines " : "", shell_word(implementation_),
-                    profile_.empty() ? "" : " --profile " + shell_word(profile_));
+    auto const arguments = fmt::format("{}{}--impl {}{}", timelines_ ? "--timelines " : "",
+                                       optional_ ? "--optional " : "", shell_word(implementation_),
+                                       profile_.empty() ? "" : " --profile " + shell_word(profile_));
     std::optional<Error> fault;
     bool const is_terminal = system::is_terminal(stderr);
     auto const show = [&](std::size_t asked, std::size_t wrong) {

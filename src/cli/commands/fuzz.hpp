@@ -25,6 +25,7 @@ private:
     bool timelines_ = false;
     bool first_ = false;
     bool strict_ = false;
+    bool optional_ = false;
     double timeout_ = 10;
     std::string profile_;
     std::string directory_ = ".";

@@ -102,7 +102,8 @@ void keep_first_garbage(std::vector<CaseReport const*>& cases) {
 std::string cases_text(Report const& report) {
     constexpr std::size_t most_shown = 20;
     auto const is_listed = [](CaseReport const& one) {
-        return one.verdict != Verdict::conforms && one.verdict != Verdict::unsupported && one.was_asked;
+        return one.verdict != Verdict::conforms && one.verdict != Verdict::unsupported &&
+               one.verdict != Verdict::differs && one.was_asked;
     };
     auto cases = informative_cases(report);
     std::erase_if(cases, [&](CaseReport const* one) { return !is_listed(*one); });
@@ -231,14 +232,18 @@ std::string counts_text(conformance::Identity const& implementation, conformance
                             printable(implementation.version), cases);
     for (std::size_t i = 0; i < counts.size(); ++i)
         if (counts[i] > 0) text += fmt::format(", {} {}", counts[i], conformance::verdicts[i]);
+    if (auto const differing = counts[static_cast<std::size_t>(Verdict::differs)]; differing > 0)
+        text += fmt::format(
+            "\noptional cases that differ from ssbroute's conventions: {} (--optional makes them failures)",
+            differing);
     if (cases < selected) text += fmt::format("\nended after {} of {} cases", cases, selected);
     return text + "\n";
 }
 
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
-                        std::size_t cases) {
+                        std::size_t cases, std::size_t differing) {
     auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
-    if (passed && unsupported == cases) text = styled("nothing tested", Style::open);
+    if (passed && unsupported + differing == cases) text = styled("nothing tested", Style::open);
     std::vector<std::string_view> inconsistent;
     for (auto const& reading : conformance::all_readings)
         if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading)))
@@ -262,7 +267,7 @@ std::string report_text(Report const& report, Summary const& summary) {
     if (report.suite == conformance::Suite::timelines)
         text += fmt::format("level: {}\n", conformance::level_in_words(report.implementation.level));
     text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
-                        report.cases.size());
+                        report.cases.size(), summary.count(Verdict::differs));
     if (auto const known = count_known_failures(report); known > 0)
         text += fmt::format("; {} of {} cases are known failures", known, report.cases.size());
     return text + "\n";

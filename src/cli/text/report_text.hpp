@@ -27,7 +27,7 @@ std::string counts_text(conformance::Identity const& implementation, conformance
 /// `passed` or `failed`, followed by inconsistent readings and the number of unsupported cases. If every case
 /// was unsupported, `nothing tested` replaces `passed`.
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
-                        std::size_t cases);
+                        std::size_t cases, std::size_t differing = 0);
 
 /// Shows the progress of a run on a terminal. The line is erased when the function is destroyed.
 std::function<void(conformance::Progress const&)> progress_line();

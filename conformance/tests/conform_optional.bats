@@ -1,0 +1,92 @@
+#!/usr/bin/env bats
+# Optional cases: a correct router with other conventions about values fails only with --optional.
+
+load conform
+
+other() { echo "python3 $here/test_implementations/other_conventions.py --answer permitted --deviate $1"; }
+values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'examples/1-*' "$@"; }
+
+@test "routers with lenient and with strict parsers pass every required case" {
+    local kind
+    for kind in lenient strict; do
+        run -0 conform --strict --timeout 60 --impl "$(other $kind)"
+        shows '^optional cases that differ .*: [0-9]+ '
+        shows_not '^differs '
+        run -1 values --optional --impl "$(other $kind)"
+        shows_not 'differs'
+    done
+}
+
+@test "Microsoft's examples are required" {
+    run -0 "$SSBROUTE" cases --filter 'examples/*'
+    shows_not '"optional"'
+}
+
+@test "a timeline with an invalid route is optional, also after an export" {
+    "$SSBROUTE" cases --timelines --filter '*/picked-at-the-last-resort' >cases.jsonl
+    grep -q '"optional":"invalid-route"' cases.jsonl
+    local rejecting=(--timelines --cases cases.jsonl --impl "$(always '{"error": "invalid route"}')")
+    run -0 conform "${rejecting[@]}"
+    run -1 conform "${rejecting[@]}" --optional
+}
+
+@test "an optional case does not count for --max-failures or --strict" {
+    run -0 values --max-failures 1 --impl "$(other strict)"
+    local only=(--strict --filter errors/second-of-60 --errors --impl "$(always '{"unsupported": "this"}')")
+    run -0 conform "${only[@]}"
+    run -1 conform "${only[@]}" --optional
+}
+
+@test "a run in which every case differs has tested nothing" {
+    run -0 conform --errors --filter errors/second-of-60 --impl "$drops"
+    shows '^nothing tested'
+}
+
+@test "reports mark optional cases, and merging keeps the result" {
+    run -0 values --impl "$(other strict)" --report json=1.json --report junit=1.xml --report tap=1.tap --shard 1/2
+    grep -q '"optional": "invalid-route"' 1.json
+    grep -q '<skipped message="differs: ' 1.xml
+    grep -q '^ok .* # SKIP optional$' 1.tap
+    run -0 values --impl "$(other strict)" --report json=2.json --shard 2/2
+    run -0 "$SSBROUTE" report merge 1.json 2.json
+    run -1 values --impl "$(other strict)" --report json=2.json --shard 2/2 --optional
+    run -2 "$SSBROUTE" report merge 1.json 2.json
+    shows '--optional differs'
+}
+
+@test "known failures of optional cases are checked only with --optional, and survive an update without it" {
+    run -0 values --impl "$(other strict)" --update-known known.txt
+    run ! grep -q '^error ' known.txt
+    run -0 values --impl "$(other strict)" --update-known known.txt --optional
+    grep -q '^error ' known.txt
+    cp known.txt before.txt
+    run -0 values --impl "$(other strict)" --update-known known.txt
+    cmp before.txt known.txt
+    run -0 values --impl "$router" --known known.txt
+    run -1 values --impl "$router" --known known.txt --optional
+}
+
+@test "harness.py and conform agree on exported optional cases" {
+    local harness=(python3 "$root/packaging/suite/harness.py") differing
+    "$SSBROUTE" cases --no-derived >cases.jsonl
+    run -0 conform --cases cases.jsonl --impl "$(other strict)"
+    differing=$(grep -oE ' [0-9]+ differs' <<<"$output")
+    run -0 "${harness[@]}" cases.jsonl sh -c "$(other strict)"
+    shows "$differing"
+    run -1 "${harness[@]}" --optional cases.jsonl sh -c "$(other strict)"
+}
+
+@test "fuzz draws optional scenarios only with --optional" {
+    run -0 "$SSBROUTE" fuzz --seed 1 --cases 1000 --impl "$(other lenient)"
+    run -0 "$SSBROUTE" fuzz --seed 1 --cases 1000 --impl "$(other strict)"
+    run -1 "$SSBROUTE" fuzz --seed 1 --first --optional --impl "$(other strict)"
+    shows 'reproduce with: ssbroute fuzz --optional '
+}
+
+@test "--laws and --exhaustive require optional scenarios only with --optional" {
+    run -0 conform --laws --strict --timeout 60 --impl "$(other strict)"
+    run -2 conform --laws --optional --impl "$(other strict)"
+    shows 'the catalog cannot hold this value'
+    run -0 conform --exhaustive --every 1000 --impl "$(other strict)"
+    run -1 conform --exhaustive --every 1000 --optional --impl "$(other strict)"
+}
