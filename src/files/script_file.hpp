@@ -6,8 +6,10 @@
 
 namespace ssbroute::formats {
 
-/// Adds a byte order mark to a non-ASCII script, which SSMS needs to recognize UTF-8. A generated script also
-/// gets a closing checksum comment.
+/// Adds a byte order mark to a non-ASCII script, which SSMS and sqlcmd need to recognize UTF-8.
+std::string with_encoding_mark(std::string_view script);
+
+/// The same, and a generated script also gets a closing checksum comment.
 std::string script_file_content(std::string_view script);
 
 /// Whether the file ends with its own checksum. The header alone proves nothing, because users fill in

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/text/output.hpp"
+#include "files/script_file.hpp"
 #include "import/emit_tsql.hpp"
 #include "import/exports/queries.hpp"
 #include "import/import.hpp"
@@ -47,7 +48,7 @@ void describe_sources(formats::Import const& import) {
 void print_tsql(Output& output, formats::Import const& import, UtcTime now, sql::Login const& login) {
     auto const script = formats::write_tsql(import.instances, now, login);
     for (auto const& remark : script.left_out) complain({"left out of the T-SQL", remark});
-    output.write(script.text);
+    output.write(formats::with_encoding_mark(script.text));
 }
 
 }  // namespace

@@ -193,6 +193,12 @@ CSV
     [ "$(json "[i['instance'] for i in d['instances']]")" = "$first" ]
 }
 
+@test "--emit tsql marks a script with non-ASCII names as UTF-8" {
+    echo "CREATE DATABASE [Bücher]" >books.sql
+    imported --emit tsql books.sql
+    [[ $output == $'\xEF\xBB\xBF-- Generated'*Bücher* ]]
+}
+
 @test "--emit tsql tells what T-SQL cannot say" {
     cat >known.json <<'JSON'
 {"databases": [{"name": "msdb", "service_broker_guid": "0f0e0d0c-0b0a-0908-0706-050403020100"}]}
