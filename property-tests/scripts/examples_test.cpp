@@ -352,6 +352,46 @@ TEST(Boundary, DynamicSqlInAnUnrelatedFileRaisesNoDoubt) {
     EXPECT_EQ(verdicts_with("EXEC ('ALTER DATABASE Books SET OFFLINE')"), "+-+");
 }
 
+TEST(Boundary, AFileWithoutBrokerStatementsCountsIfItChangesWhatTheOthersUse) {
+    EXPECT_EQ(verdicts_with("ALTER AVAILABILITY GROUP g FAILOVER"), "+++");
+    EXPECT_EQ(verdicts_with("RESTORE DATABASE Samples FROM DISK = 'b'", "DROP SERVICE Stock"), "-++");
+    EXPECT_EQ(verdicts_with("RESTORE DATABASE books FROM DISK = 'b' EXEC (@x)"), "+?+");
+    EXPECT_EQ(verdicts_with("SET @s = 'RESTORE DATABASE Books FROM DISK = ''' + @x + '''' EXEC (@s)"), "+?+");
+    EXPECT_EQ(verdicts_with("IF DB_ID('Books') IS NOT NULL DROP DATABASE Books"), "+-+");
+    EXPECT_EQ(verdicts_with("ALTER DATABASE CURRENT SET READ_ONLY"), "---");
+    EXPECT_EQ(verdicts_with("ALTER ENDPOINT Gate STATE = STOPPED"), "++-");
+    EXPECT_EQ(verdicts_with("EXEC sp_rename 'StockQueue', 'Old'"), "?++");
+    EXPECT_EQ(verdicts_with("EXEC sp_rename @x, 'Old'"), "+++");
+    EXPECT_EQ(verdicts_with("EXEC Reset", "CREATE PROC Reset AS DROP ROUTE Out"), "++?");
+}
+
+TEST(Boundary, IncludedTextCountsAsTheFilesOwn) {
+    EXPECT_EQ(verdicts_of({{"all.sql", ":r s.sql\nEXEC (@x)"}, {"s.sql", working_setup}}), "???");
+    EXPECT_EQ(verdicts_with(":r gone.sql"), "+++");
+    EXPECT_EQ(verdicts_after(":r gone.sql"), "???");
+}
+
+TEST(Boundary, AGuardThatEnsuresAnOptionLeavesItKnown) {
+    auto const check = [](std::string const& off, std::string const& test, std::string const& on) {
+        SCOPED_TRACE(on);
+        auto const unset = "ALTER DATABASE Store SET " + off;
+        auto const guard = " IF EXISTS (SELECT * FROM sys.databases WHERE name = 'Store' AND " + test + ") ";
+        auto const set = "BEGIN PRINT 1 ALTER DATABASE Store SET " + on + " END";
+        EXPECT_EQ(verdicts_after(unset + guard + set), "+++");
+        EXPECT_EQ(verdicts_after("IF @x = 1 " + unset + guard + set), "+++");
+        EXPECT_THAT(verdicts_after("IF @x = 1 " + unset + guard + "AND @y = 1 " + set), HasSubstr("?"));
+        EXPECT_THAT(verdicts_after("IF @x = 1 " + unset + guard + unset), HasSubstr("?"));
+    };
+    check("TRUSTWORTHY OFF", "is_trustworthy_on = 0", "TRUSTWORTHY ON");
+    check("DISABLE_BROKER", "is_broker_enabled <> 1", "ENABLE_BROKER");
+    check("READ_ONLY", "is_read_only = 1", "READ_WRITE");
+}
+
+TEST(Boundary, SecurityAuditIsAName) {
+    EXPECT_EQ(verdicts_after("CREATE DATABASE SecurityAudit USE SecurityAudit DROP ROUTE AutoCreatedLocal"),
+              "+++");
+}
+
 TEST(Boundary, AnUnrelatedProcedureRunsTheBrokerStatementsOfItsCaller) {
     auto const calling = [](std::string const& call) {
         return verdicts_of(

@@ -26,11 +26,6 @@ bool is_named(Database const& database, std::string_view name) {
     return ascii::equal_without_case(database.name, name);
 }
 
-bool is_system_database(Database const& database) {
-    return is_named(database, "master") || is_named(database, "model") || is_named(database, "msdb") ||
-           is_named(database, "tempdb");
-}
-
 std::string route_exists(std::string_view route) {
     return fmt::format("EXISTS (SELECT * FROM sys.routes WHERE name = {})", sql::safe_string(route));
 }
@@ -116,7 +111,7 @@ void InstanceWriter::check_target() {
     begin_batch();
     if (target_variable_.empty()) check_name();
     for (auto const& database : source_.instance.databases())
-        if (!is_system_database(database))
+        if (!is_system_database(database.name))
             script_.stop_if(fmt::format("DB_ID({}) IS NOT NULL", sql::safe_string(database.name)),
                             "This server already has a database of the source. Nothing was changed.");
     script_.use("msdb");
@@ -180,7 +175,7 @@ void InstanceWriter::write_database(Database const& database) {
     if (is_named(database, "master") && database.routes.as_given().empty() &&
         std::all_of(database.services.begin(), database.services.end(), is_built_in))
         return leave_out("system database 'master' has no routes or user services");
-    if (!is_system_database(database)) {
+    if (!is_system_database(database.name)) {
         begin_batch();
         script_.add(fmt::format("CREATE DATABASE {};", tsql_name(database.name)));
         script_.end_batch();

@@ -28,33 +28,41 @@
 namespace ssbroute::formats {
 namespace {
 
+struct UnrelatedFile {
+    Source const* source;
+    std::string server;  // if the caller named one
+    Changes attempts;
+};
+
 // Applies the selected inputs to their servers, in order.
 class Importer {
 public:
     Importer(std::vector<InstanceSources> const& sources, ImportOptions const& options)
         : sources_(sources), options_(options), files_(sources, options), servers_(options.strictness) {}
 
-    Expected<Import> run();
+    // Files without Service Broker statements are skipped, unless they are in `related`.
+    std::optional<Error> read(std::set<Source const*> const& related);
+    // The skipped files that affect the others, or are all that their server has.
+    [[nodiscard]] std::set<Source const*> related_files() const;
+    Expected<Import> take();
 
 private:
     std::optional<Error> read(InputGroup& group);
     std::optional<Error> read(InputFile& input, std::string const& instance, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
     std::optional<Error> read_export(Export& rows, std::vector<std::string> const& servers);
-    ScriptResult read_script_file(Source const& script, std::string const& server,
-                                  ScriptVariables& variables);
-    ScriptResult read_project(Project const& project, std::string const& server);
-    std::optional<Error> add_script(ScriptResult script, std::string const& server);
+    ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
+    ScriptResult read_project(Project const& project, InputFile const& input);
+    void add_script(ScriptResult script, std::string const& server);
     bool is_created_later(std::string const& name);
     void report(std::vector<Reported> reported);
-    void excuse_unrelated_files(ScriptResult& script);
-    void report_idle_scripts();
-    void report_skipped_files();
 
     std::optional<Error> add(ImportedInstance instance);
     // Scripts and exports change servers only.
     void load_given_instances();
-    [[nodiscard]] bool is_read_after(std::string const& file, std::string const& other) const;
+    // Null if the file was only included.
+    [[nodiscard]] ImportedSource const* source_at(Place const& place) const;
+    [[nodiscard]] std::string cleanup_advice(Place const& place) const;
     // The remark on a dialog that is no longer begun, because a later statement removed its source.
     std::optional<Reported> removal(ImportedMessage const& message,
                                     std::vector<std::shared_ptr<Sender const>> const& senders);
@@ -63,7 +71,6 @@ private:
     // Names the statement that dropped the database of a message's sender or target.
     [[nodiscard]] std::optional<Reported> cleanup_warning(ImportedMessage const& message,
                                                           bool has_origin) const;
-    Expected<Import> take();
 
     // The source that is being read.
     ImportedSource& current() { return result_.sources.back(); }
@@ -81,12 +88,9 @@ private:
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
     // The senders of each message from a script, by its index in the result.
     std::map<std::size_t, std::vector<std::shared_ptr<Sender const>>> senders_;
-    // The files or folders with scripts that say nothing about routing, and the folders with a file that
-    // does.
-    std::vector<std::string> idle_scripts_;
-    std::unordered_set<std::string> useful_folders_;
+    bool is_group_idle_ = true;  // no file of the current group affects routing
     std::map<std::pair<std::string, Skipped::Kind>, std::vector<std::string>> skipped_;  // by folder and kind
-    std::vector<std::string> excused_;          // unrelated scripts with errors
+    std::vector<UnrelatedFile> unrelated_;
     std::vector<FolderScript> folder_scripts_;  // without those of named servers
     std::set<std::string> connected_;           // the servers that scripts ran on, in lowercase
     Import result_;
@@ -96,33 +100,29 @@ std::string name_or_local(std::string const& instance) {
     return instance.empty() ? std::string(local_server) : instance;
 }
 
-Expected<Import> Importer::run() {
-    auto groups = select_inputs(sources_, files_, options_, result_.reported);
-    if (!groups) return tl::unexpected(std::move(groups.error()));
+std::optional<Error> Importer::read(std::set<Source const*> const& related) {
+    auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
+    if (!groups) return std::move(groups.error());
     for (auto const& group : *groups)
-        if (auto fault = check_one_server(group, files_, options_, result_.reported))
-            return tl::unexpected(std::move(*fault));
+        if (auto fault = check_one_server(group, files_, options_, result_.reported)) return fault;
     auto assignment = assign_servers(*groups, options_.option_names, result_.reported);
-    if (!assignment) return tl::unexpected(std::move(assignment.error()));
+    if (!assignment) return std::move(assignment.error());
     assignment_ = std::move(*assignment);
     for (auto const& [alias, name] : assignment_.aliases) servers_.add_alias(alias, name);
     for (auto const& group : *groups)
         for (auto const& input : group.inputs)
             if (std::holds_alternative<Project>(input.content)) ++projects_;
     for (auto& group : *groups)
-        if (auto fault = read(group)) return tl::unexpected(std::move(*fault));
-    if (auto fault = unused_database_scope(options_, sources_, connected_))
-        return tl::unexpected(std::move(*fault));
-    reconcile_independent_scripts(folder_scripts_, servers_, result_.reported);
-    report_idle_scripts();
-    report_skipped_files();
-    return take();
+        if (auto fault = read(group)) return fault;
+    return unused_database_scope(options_, sources_, connected_);
 }
 
 std::optional<Error> Importer::read(InputGroup& group) {
     auto variables = initial_variables(options_);
     unread_ = group.inputs;
     last_creators_.reset();
+    is_group_idle_ = true;
+    std::optional<Place> script;
     for (auto& input : group.inputs) {
         unread_ = unread_.subspan(1);
         result_.sources.push_back({.file = input.source->name,
@@ -132,20 +132,17 @@ std::optional<Error> Importer::read(InputGroup& group) {
         if (auto fault = read(input, group.server, variables))
             return in_source(*input.source, std::move(*fault));
         current().is_by_default = current().is_by_default && !current().servers.empty();
+        if (current().is_script) script = Place{current().folder.empty() ? current().file : current().folder};
+        is_group_idle_ = is_group_idle_ && (current().is_script || current().is_skipped);
     }
+    if (is_group_idle_ && script)
+        report({{*script, Severity::warning, "found no statement that affects routing"}});
     return std::nullopt;
 }
 
 std::optional<Error> Importer::read(InputFile& input, std::string const& instance,
                                     ScriptVariables& variables) {
     auto const& file = input.source->name;
-    if (auto* script = std::get_if<ScriptText>(&input.content);
-        script != nullptr && input.is_unrelated && instance.empty() && assignment_.candidates.size() > 1) {
-        // Later scripts may need its variables.
-        read_script({file, std::move(script->text)}, variables, files_.as_sqlcmd());
-        input.content =
-            Skipped::unrelated("a script without Service Broker statements, for an unknown server");
-    }
     if (auto const* skipped = std::get_if<Skipped>(&input.content)) {
         if (skipped->kind != Skipped::Kind::routine)
             skipped_[{current().folder, skipped->kind}].push_back(file);
@@ -157,16 +154,25 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
     if (auto const* json = std::get_if<Json>(&input.content)) return read_json(file, *json, instance);
     load_given_instances();
     if (auto* rows = std::get_if<Export>(&input.content)) return read_export(*rows, input.servers);
-    auto const& server = input.servers.front();
     servers_.take_used();
     auto const* project = std::get_if<Project>(&input.content);
-    auto script = project != nullptr
-                      ? read_project(*project, server)
-                      : read_script_file({file, std::move(std::get<ScriptText>(input.content).text)}, server,
-                                         variables);
-    if (project != nullptr || !current().folder.empty()) excuse_unrelated_files(script);
+    auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
+    if (script.refusal) return script.refusal;
+    // Independent scripts often begin by creating the same database. The statements after it still run.
+    for (auto& one : script.reported)
+        if ((project != nullptr || !current().folder.empty()) && one.message.starts_with("message 1801:"))
+            one = {one.place, Severity::warning, one.message, one.certainty, true};
+    report(std::exchange(script.reported, {}));
+    if (input.is_unrelated) {
+        if (!script.messages.empty()) script.attempts.emplace_back();
+        unrelated_.push_back({input.source, instance, std::move(script.attempts)});
+        current().read_as = "unrelated to Service Broker";
+        current().is_skipped = current().is_dispensable = true;
+        return std::nullopt;
+    }
     if (!script.definitions.empty()) folder_scripts_.push_back({file, std::move(script.definitions)});
-    return add_script(std::move(script), server);
+    add_script(std::move(script), input.servers.front());
+    return std::nullopt;
 }
 
 bool Importer::is_created_later(std::string const& name) {
@@ -182,8 +188,9 @@ bool Importer::is_created_later(std::string const& name) {
     return found != last_creators_->end() && found->second >= unread_.data();
 }
 
-ScriptResult Importer::read_script_file(Source const& script, std::string const& server,
-                                        ScriptVariables& variables) {
+ScriptResult Importer::read_script_file(InputFile& input, ScriptVariables& variables) {
+    Source const script{input.source->name, std::move(std::get<ScriptText>(input.content).text)};
+    auto const& server = input.servers.front();
     current().read_as = "T-SQL";
     current().is_fix_script = sql::is_fix_script(script.text);
     auto const scoped = scoped_database(options_, server, script.name);
@@ -195,6 +202,8 @@ ScriptResult Importer::read_script_file(Source const& script, std::string const&
     ScriptStart start{server, database_on(server), options_.now, files_.as_sqlcmd(), database_on};
     start.lists_definitions = current().is_by_default && !current().folder.empty();
     start.is_created_later = [this](std::string const& name) { return is_created_later(name); };
+    start.is_dry_run = input.is_unrelated;
+    if (!current().folder.empty()) start.unrelated_severity = Severity::warning;
     if (!scoped) return run_script(script, start, servers_, variables);
     // $(DatabaseName) follows the script's database, and later scripts get the earlier value back.
     auto earlier = variables.extract("DatabaseName");
@@ -265,7 +274,6 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
     current().read_as = rows.servers.front().is_whole ? "a result of the collection query"
                                                       : fmt::format("rows of {}", fmt::join(views, ", "));
     if (!rows.servers.front().name().empty()) current().is_by_default = false;
-    useful_folders_.insert(current().folder);
     report(std::move(rows.reported));
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (servers[i].empty()) continue;
@@ -284,7 +292,8 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
     return std::nullopt;
 }
 
-ScriptResult Importer::read_project(Project const& project, std::string const& server) {
+ScriptResult Importer::read_project(Project const& project, InputFile const& input) {
+    auto const& server = input.servers.front();
     // The caller can rename the database of one project, but not of several.
     auto const variables = initial_variables(options_);
     auto const renamed = variables.find("DatabaseName");
@@ -293,86 +302,44 @@ ScriptResult Importer::read_project(Project const& project, std::string const& s
             .value_or(projects_ == 1 && renamed != variables.end() ? renamed->second : project.database);
     current().read_as = fmt::format("a database project (database {}, {})", database,
                                     counted(project.members.size(), "file"));
-    return publish(project, {server, database, options_.now, files_.as_project()}, servers_);
+    if (input.is_unrelated) return {.messages = {}, .reported = {}, .attempts = {{.database = database}}};
+    ScriptStart start{server, database, options_.now, files_.as_project()};
+    start.unrelated_severity = Severity::note;
+    return publish(project, start, servers_);
 }
 
-std::optional<Error> Importer::add_script(ScriptResult script, std::string const& server) {
-    if (script.refusal) return script.refusal;
+void Importer::add_script(ScriptResult script, std::string const& server) {
     auto& source = current();
     source.is_script = true;
+    source.is_dispensable = !script.is_setup;
     source.servers = servers_.take_used();
     source.is_by_default =
         source.is_by_default &&
         std::any_of(source.servers.begin(), source.servers.end(),
                     [&](std::string const& used) { return ascii::equal_without_case(used, server); });
     if (source.is_by_default && assignment_.candidates.size() > 1)
-        return ambiguous_server("", assignment_.candidates, options_.option_names);
+        assignment_.ambiguous.push_back(source.file);
     if (source.is_by_default && script.concerns_routing)
         servers_.named(server).facts().unnamed_scripts.push_back(source.file);
-    if (script.concerns_routing)
-        useful_folders_.insert(source.folder);
-    else
-        idle_scripts_.push_back(source.folder.empty() ? source.file : source.folder);
+    is_group_idle_ = is_group_idle_ && !script.concerns_routing;
     for (auto& one : script.messages) {
         senders_[result_.messages.size()] = std::move(one.senders);
         result_.messages.push_back({std::move(one.server), std::move(one.message), std::nullopt,
                                     std::move(one.place), std::move(one.from_service_name),
                                     std::move(one.dialog)});
     }
-    report(std::move(script.reported));
-    return std::nullopt;
 }
 
-// The user did not name these files, so their problems count only if they have Service Broker statements.
-void Importer::excuse_unrelated_files(ScriptResult& script) {
-    std::unordered_map<std::string, std::optional<Severity>> error_severities;  // unset for related files
-    auto const error_severity = [&](std::string const& file) -> std::optional<Severity> {
-        if (is_project_file(file))
-            return script.concerns_routing ? std::nullopt : std::optional(Severity::warning);
-        auto const source = files_.read(file);
-        if (!source || has_broker_statement(source->text)) return std::nullopt;
-        // A file that it fails to include may have them.
-        return has_phrase(source->text, ":r") ? Severity::warning : Severity::note;
-    };
-    for (auto& one : script.reported) {
-        if (one.weight() == Severity::note) continue;
-        // Independent scripts often begin by creating the same database. The statements after it still run.
-        if (one.message.starts_with("message 1801:")) {
-            one.severity = Severity::warning;
-            one.is_advisory = true;
-            continue;
-        }
-        auto const [known, is_new] = error_severities.try_emplace(one.place.file);
-        auto& severity = known->second;
-        if (is_new) severity = error_severity(one.place.file);
-        if (!severity) continue;
-        one.is_advisory = true;
-        if (one.severity != Severity::error) continue;
-        one.severity = *severity;
-        if (one.severity == Severity::note && (excused_.empty() || excused_.back() != one.place.file))
-            excused_.push_back(one.place.file);
+std::set<Source const*> Importer::related_files() const {
+    std::set<Source const*> related;
+    auto const& all = servers_.all();
+    for (auto const& [source, server, attempts] : unrelated_) {
+        bool counts = server.empty() ? all.empty() && given_.empty() : !servers_.has(server);
+        for (auto const& change : attempts)
+            for (auto const& one : all) counts = counts || one.is_concerned_by(change);
+        if (counts) related.insert(source);
     }
-}
-
-void Importer::report_skipped_files() {
-    for (auto const& [key, files] : skipped_)
-        result_.reported.push_back(skip_summary(key.first, key.second, files));
-    if (excused_.empty()) return;
-    result_.reported.push_back({.place = {excused_.front()},
-                                .severity = Severity::warning,
-                                .message = "ignored errors in scripts without Service Broker statements: " +
-                                           some_file_names(excused_),
-                                .is_advisory = true});
-}
-
-void Importer::report_idle_scripts() {
-    std::erase_if(idle_scripts_,
-                  [&](std::string const& path) { return !path.empty() && useful_folders_.contains(path); });
-    if (idle_scripts_.empty()) return;
-    std::string message = "found no statement that affects routing";
-    if (idle_scripts_.size() > 1)
-        message += fmt::format(" in {} scripts, starting here", idle_scripts_.size());
-    result_.reported.push_back({{idle_scripts_.front()}, Severity::warning, std::move(message)});
+    return related;
 }
 
 std::optional<Reported> Importer::cleanup_warning(ImportedMessage const& message, bool has_origin) const {
@@ -385,9 +352,8 @@ std::optional<Reported> Importer::cleanup_warning(ImportedMessage const& message
         auto const* dropped = is_sender ? server.dropped_database(origin) : server.dropped_with(service);
         if (dropped == nullptr || (!has_origin && !is_sender)) continue;
         return Reported{dropped->place, Severity::warning,
-                        fmt::format("this drops database '{}', which the dialog to '{}' needs; if it is "
-                                    "cleanup code, leave its file out with --exclude",
-                                    dropped->name, service.text())};
+                        fmt::format("this drops database '{}', which the dialog to '{}' needs{}",
+                                    dropped->name, service.text(), cleanup_advice(dropped->place))};
     }
     if (has_origin) return std::nullopt;
     return Reported{message.place, Severity::note,
@@ -395,12 +361,17 @@ std::optional<Reported> Importer::cleanup_warning(ImportedMessage const& message
                                 service.text(), origin)};
 }
 
-bool Importer::is_read_after(std::string const& file, std::string const& other) const {
-    auto const position = [&](std::string const& name) {
-        return std::find_if(result_.sources.begin(), result_.sources.end(),
-                            [&](auto const& one) { return one.file == name; });
-    };
-    return position(file) > position(other) && position(file) != result_.sources.end();
+ImportedSource const* Importer::source_at(Place const& place) const {
+    for (auto const& one : result_.sources)
+        if (one.file == place.file) return &one;
+    return nullptr;
+}
+
+std::string Importer::cleanup_advice(Place const& place) const {
+    auto const* source = source_at(place);
+    return source != nullptr && source->is_dispensable
+               ? "; if it is cleanup code, leave its file out with --exclude"
+               : "; if it is cleanup code, comment it out";
 }
 
 std::optional<Reported> Importer::removal(ImportedMessage const& message,
@@ -413,7 +384,8 @@ std::optional<Reported> Importer::removal(ImportedMessage const& message,
             auto const& dropped =
                 servers_.named(message.instance).facts(*message.message.origin_database).dropped_services;
             if (auto const drop = dropped.find(message.from_service_name->text());
-                drop != dropped.end() && is_read_after(drop->second.file, message.place.file))
+                drop != dropped.end() && source_at(message.place) != nullptr &&
+                std::greater()(source_at(drop->second), source_at(message.place)))
                 last.removed_at = drop->second;
         }
         if (!last.removed_at) return std::nullopt;
@@ -422,8 +394,7 @@ std::optional<Reported> Importer::removal(ImportedMessage const& message,
         *last.removed_at, last.is_replaced ? Severity::note : Severity::warning,
         fmt::format("this {} the dialog to '{}' at {}, which is therefore not checked{}",
                     last.is_replaced ? "replaces" : "removes", message.message.to_service_name.text(),
-                    file_and_line(message.place),
-                    last.is_replaced ? "" : "; if it is cleanup code, leave its file out with --exclude"),
+                    file_and_line(message.place), last.is_replaced ? "" : cleanup_advice(*last.removed_at)),
         Certainty::certain, true};
 }
 
@@ -447,7 +418,16 @@ void Importer::leave_out_lost_messages() {
 }
 
 Expected<Import> Importer::take() {
+    if (!assignment_.ambiguous.empty())
+        return tl::unexpected(
+            ambiguous_server(assignment_.ambiguous, assignment_.candidates, options_.option_names));
+    reconcile_independent_scripts(folder_scripts_, servers_, result_.reported);
+    for (auto const& [key, files] : skipped_)
+        result_.reported.push_back(skip_summary(key.first, key.second, files));
     servers_.assume_ports();
+    // If no file describes a server, it is as it is when it is new.
+    if (servers_.all().empty() && given_.empty())
+        servers_.named(name_or_local(sources_.empty() ? "" : sources_.front().name));
     for (auto const& server : servers_.all()) {
         auto instance = server.instance();
         if (!instance) {
@@ -468,13 +448,16 @@ Expected<Source> no_included_files(std::string const& path, std::string const& /
 }
 
 Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptions const& options) {
-    auto result = Importer(sources, options).run();
-    // Nothing was said of any instance: it is as it is when it is new.
-    if (result && result->instances.empty()) {
-        Server const server(name_or_local(sources.empty() ? "" : sources.front().name), options.strictness);
-        result->instances.push_back({server.name(), server.instance().value(), server.background()});
-    }
-    return result;
+    std::set<Source const*> related;
+    if (sources.size() == 1 && sources.front().sources.size() == 1)
+        related.insert(sources.front().sources.data());
+    // The first pass shows which databases matter. A second one adds the other files that change them.
+    std::optional<Importer> importer;
+    auto fault = importer.emplace(sources, options).read(related);
+    related = importer->related_files();
+    if (!fault && !related.empty()) fault = importer.emplace(sources, options).read(related);
+    if (fault) return tl::unexpected(std::move(*fault));
+    return importer->take();
 }
 
 }  // namespace ssbroute::formats

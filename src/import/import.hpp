@@ -59,6 +59,8 @@ struct ImportedSource {
     bool is_fix_script = false;
     /// A script or a project, as opposed to an export or JSON.
     bool is_script = false;
+    /// A script that is not part of the Service Broker setup, so the rest can be checked without it.
+    bool is_dispensable = false;
 };
 
 /// What was read. The names of instances differ even without regard to case (ASCII), and each message is in

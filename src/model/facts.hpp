@@ -88,6 +88,8 @@ struct DatabaseFacts {
     ByName<ServiceFacts> services = {};
     /// The id of its availability group. Empty if it is in none, or the export does not say.
     std::string group_id = {};
+    /// The input gives all of its services, as it does for a database that a script creates.
+    bool has_service_list = false;
 
     // The Instance holds routes, services and identifiers. These members say which of them are in doubt.
 

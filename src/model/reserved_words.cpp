@@ -205,4 +205,8 @@ bool is_reserved(std::string_view word) {
         [](std::string_view a, std::string_view b) { return ascii::compare_without_case(a, b) < 0; });
 }
 
+bool is_keyword(std::string_view word) {
+    return is_reserved(word) && !ascii::equal_without_case(word, "securityaudit");
+}
+
 }  // namespace ssbroute

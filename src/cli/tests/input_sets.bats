@@ -67,8 +67,8 @@ migrations() {
     ssbroute import deploy >saved.json 2>/dev/null
     mv saved.json deploy
     run -0 ssbroute lint --fail-on warning deploy
-    contains "no findings" "findings.json, trace.out" "could not be read: dump.sql, gone.sql" "ssbroute: saved.json" \
-        "statements: other.sql"
+    contains "no findings" "findings.json, trace.out" "could not be read: dump.sql, gone.sql" "ssbroute: saved.json"
+    [[ $output != *other.sql* ]]
     refused "deploy/dump.sql: larger than the limit of 32 MB" ssbroute lint deploy/dump.sql
 }
 
@@ -132,6 +132,7 @@ site() {
     run -1 ssbroute where --check repo --instance east=repo/east --instance west=repo/west
     refused "repo/east/send.sql: this file could belong to several servers (east, west)" \
         ssbroute where repo --instance east=repo/east/objects.sql --instance west=repo/west/objects.sql
+    [[ $stderr == *"the same for repo/west/send.sql"* ]]
 }
 
 @test "two projects with an endpoint each are two servers" {

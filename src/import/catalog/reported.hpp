@@ -31,6 +31,7 @@ struct Reported {
     Certainty certainty = Certainty::certain;
     /// It concerns which files were read, or a file that is not about Service Broker. It never fails a check.
     bool is_advisory = false;
+    bool is_missing_include = false;
 
     /// How much it matters.
     [[nodiscard]] Severity weight() const {

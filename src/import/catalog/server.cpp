@@ -166,7 +166,7 @@ bool Server::knows_routes(std::string_view database) const {
 
 bool Server::knows_services(std::string_view database) const {
     auto const* entry = databases_.find(database);
-    return entry != nullptr && entry->knows_services;
+    return entry != nullptr && entry->facts.has_service_list;
 }
 
 Route const* Server::route(std::string_view database, std::string_view route) const {
@@ -231,7 +231,7 @@ Complaints Server::create_database(std::string_view database) {
             numbered(1801, fmt::format("database {} already exists", in_quotes(database))));
     }
     auto& entry = add_database(database);
-    entry.is_known = entry.knows_routes = entry.knows_services = true;
+    entry.is_known = entry.knows_routes = entry.facts.has_service_list = true;
     return {};
 }
 
@@ -308,7 +308,7 @@ Complaints Server::drop_service(std::string_view database, std::string_view serv
     entry->facts.services.erase(std::string(service));
     entry->facts.doubted_services.erase(std::string(service));
     if (entry->services.remove(service)) return {};
-    return without_effect_unless(!entry->knows_services && !entry->services.was_removed(service),
+    return without_effect_unless(!entry->facts.has_service_list && !entry->services.was_removed(service),
                                  numbered(15151, fmt::format("service {} does not exist in database {}",
                                                              in_quotes(service), in_quotes(entry->name))));
 }
@@ -433,7 +433,7 @@ void Server::set_database(std::string_view database, std::optional<BrokerIdentif
 
 void Server::mark_incomplete(std::string_view database) {
     auto& entry = database_or_new(database);
-    entry.knows_routes = entry.knows_services = knows_databases_ = false;
+    entry.knows_routes = entry.facts.has_service_list = knows_databases_ = false;
 }
 
 void Server::set_identifier(std::string_view database, BrokerIdentifier identifier) {
@@ -467,7 +467,7 @@ void Server::set_services(std::string_view database, std::vector<ServiceName> se
     entry.facts.doubted_services.clear();
     entry.facts.dropped_services.clear();
     entry.queue_statuses.clear();
-    entry.is_known = entry.knows_services = entry.has_exported_services = true;
+    entry.is_known = entry.facts.has_service_list = entry.has_exported_services = true;
     for (auto& service : services) {
         auto const name = service.text();
         entry.services.add(name, std::move(service));
@@ -496,7 +496,7 @@ Complaints Server::load(Instance const& instance, Background const& background) 
         if (is(database.name, master)) show_master();
         set_database(database.name, database.service_broker_guid, database.broker);
         auto& entry = *databases_.find(database.name);
-        entry.knows_services = entry.has_exported_services = true;
+        entry.has_exported_services = true;
         entry.services = {};
         for (auto const& service : database.services) entry.services.add(service.text(), service);
         std::vector<Route> routes;
@@ -513,6 +513,11 @@ Complaints Server::load(Instance const& instance, Background const& background) 
 
 void Server::restore(Background const& background) {
     restore_facts(background.facts);
+    bool const lists_all = std::none_of(background.assumptions.begin(), background.assumptions.end(),
+                                        [](auto const& one) { return one.unknown == Unknown::services; });
+    for (auto const& name : databases())
+        if (auto& entry = *databases_.find(name); entry.has_exported_services)
+            entry.facts.has_service_list |= lists_all;
     for (auto const& [database, service] : background.services_without_contract)
         if (auto* entry = databases_.find(database)) entry->without_contract.insert(service);
     for (auto const& one : background.assumptions) {
@@ -521,10 +526,7 @@ void Server::restore(Background const& background) {
             case Unknown::routes:
                 if (entry != nullptr) entry->knows_routes = false;
                 break;
-            case Unknown::services:
-                knows_databases_ = false;
-                if (auto* system = databases_.find(msdb)) system->knows_services = false;
-                break;
+            case Unknown::services: knows_databases_ = false; break;
             case Unknown::port:
                 for (auto const& address : loaded_addresses_)
                     if (address.is_network() && address.is_well_formed() &&
@@ -543,7 +545,7 @@ Background Server::background() const {
     databases_.for_each([&](DatabaseEntry const& entry) {
         if (!is_shown(entry)) return;
         result.facts.databases[entry.name] = facts_of(entry);
-        knows_services = knows_services && entry.knows_services;
+        knows_services = knows_services && entry.facts.has_service_list;
         entry.services.for_each([&](ServiceName const& service) {
             if (has_no_contract(entry, service))
                 result.services_without_contract.push_back({entry.name, service.text()});

@@ -166,6 +166,8 @@ public:
     /// Whether the change creates an object that the catalog has, or changes one that it lacks.
     [[nodiscard]] bool conflicts_with(Change const& change) const;
     [[nodiscard]] bool may_reject(Change const& change) const;
+    /// Whether the change concerns Service Broker objects, or a database that this server has or had.
+    [[nodiscard]] bool is_concerned_by(Change change) const;
 
     // What statements do.
 
@@ -244,7 +246,6 @@ private:
         /// What was said whole: by an export, or because the database was made here.
         bool is_known = false;
         bool knows_routes = false;
-        bool knows_services = false;
         DatabaseFacts facts = {};
         /// Set by scripts, by lowercase schema and name. These override the status in `facts`.
         std::map<std::pair<std::string, std::string>, Fact<bool>> queue_statuses = {};

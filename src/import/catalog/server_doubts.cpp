@@ -269,6 +269,19 @@ bool Server::may_reject(Change const& change) const {
            (adds || (is_route ? knows_routes(change.database) : knows_services(change.database)));
 }
 
+bool Server::is_concerned_by(Change change) const {
+    if (is_endpoint_aspect(change.aspect))
+        return change.object.empty() ||
+               !effects({Aspect::endpoint, Action::alters, "", change.object}).empty();
+    if (change.aspect == Aspect::queue_name) {
+        if (change.database == unnamed_database) change.database.clear();
+        return !effects(change).empty();
+    }
+    if (change.aspect >= Aspect::route || change.database.empty()) return true;
+    auto const* entry = databases_.find(change.database);
+    return entry != nullptr ? is_shown(*entry) : is_dropped(change.database);
+}
+
 // --- Putting facts in doubt ---
 
 std::size_t Server::doubt(Change const& change, Doubt const& cause) {

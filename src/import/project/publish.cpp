@@ -84,6 +84,7 @@ private:
     void run(Source const& script) {
         auto read = run_script(script, start_, servers_, variables_);
         result_.concerns_routing |= read.concerns_routing;
+        result_.is_setup |= read.is_setup;
         if (read.concerns_routing)
             for (auto const& remark : script.remarks)
                 result_.reported.push_back({{script.name}, Severity::warning, remark});

@@ -169,7 +169,7 @@ private:
     void find_server(ExportPart const& part) {
         auto const identity = reported_identity(part.rows);
         auto const servers = servers_matching(identity);
-        if (servers.size() > 1) return fail(ambiguous_server(part.file, servers, option_names_));
+        if (servers.size() > 1) return fail(ambiguous_server({part.file}, servers, option_names_));
         part.server = servers.empty() ? part.rows.name() : servers.front();
         if (servers.empty()) {
             if (candidates_.contains(part.server) || named_.contains(part.server))
@@ -199,8 +199,9 @@ private:
             for (auto& input : group.inputs) {
                 if (is_ambiguous && !input.servers.front().empty()) continue;
                 if (is_ambiguous && std::holds_alternative<Export>(input.content))
-                    return fail(ambiguous_server(input.source->name, candidates, option_names_));
-                std::fill(input.servers.begin(), input.servers.end(), server);
+                    result_.ambiguous.push_back(input.source->name);
+                else
+                    std::fill(input.servers.begin(), input.servers.end(), server);
             }
         }
     }
@@ -248,12 +249,15 @@ Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, Optio
     return ServerAssigner(groups, option_names, reported).assign();
 }
 
-Error ambiguous_server(std::string const& file, std::vector<std::string> const& candidates,
+Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
                        OptionNames const& option_names) {
-    return needs_instance_option(file,
-                                 fmt::format("this file could belong to several servers ({})",
-                                             shortened(fmt::format("{}", fmt::join(candidates, ", ")))),
-                                 option_names);
+    auto const servers = shortened(fmt::format("{}", fmt::join(candidates, ", ")));
+    auto error = needs_instance_option(
+        files.front(), "this file could belong to several servers (" + servers + ")", option_names);
+    if (files.size() > 1)
+        error.message +=
+            fmt::format(", and do the same for {}", fmt::join(files.begin() + 1, files.end(), ", "));
+    return error;
 }
 
 }  // namespace ssbroute::formats

@@ -15,6 +15,8 @@ struct ServerAssignment {
     std::vector<std::string> candidates = {};
     /// Pairs of the name that a server reports and the name under which it is imported.
     std::vector<std::pair<std::string, std::string>> aliases = {};
+    /// The files that could describe any of the candidates.
+    std::vector<std::string> ambiguous = {};
 };
 
 /// Sets `InputFile::servers`. A name from the caller wins over the name in an export. If the caller names no
@@ -22,8 +24,8 @@ struct ServerAssignment {
 Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, OptionNames const& option_names,
                                           std::vector<Reported>& reported);
 
-/// Refuses a file that could describe any of several servers.
-Error ambiguous_server(std::string const& file, std::vector<std::string> const& candidates,
+/// Refuses files that could describe any of several servers.
+Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
                        OptionNames const& option_names);
 
 }  // namespace ssbroute::formats

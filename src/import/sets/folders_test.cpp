@@ -126,6 +126,48 @@ TEST(UnrelatedFiles, NeedNoServerBesideSeveralExports) {
                 ElementsAre(HasSubstr("several servers")));
 }
 
+TEST(UnrelatedScripts, PrintNothingAndNeedNoServer) {
+    for (std::string const text :
+         {"CREATE DATABASE Lab CREATE DATABASE Lab", "USE Fleet EXEC (@x)",
+          "ALTER DATABASE <name> SET OFFLINE", ":connect C\nRESTORE DATABASE Lab FROM DISK = 'b'",
+          "ALTER ENDPOINT Hadr STATE = STARTED", "ALTER SERVICE MASTER KEY REGENERATE",
+          "USE master CREATE MASTER KEY ENCRYPTION BY PASSWORD = '$(Secret)'",
+          "USE Fleet SELECT * FROM sys.services"}) {
+        SCOPED_TRACE(text);
+        auto const result = scan({routes_of("A"), routes_of("B"), {"tool.sql", text}});
+        ASSERT_THAT(routes(result), ElementsAre("A/Fleet/R", "B/Fleet/R"));
+        EXPECT_EQ(write_import(*result), write_import(scan({routes_of("A"), routes_of("B")}).value()));
+    }
+    EXPECT_TRUE(scan({routes_of("A"),
+                      routes_of("B"),
+                      {"Lab/Lab.sqlproj", R"(<Project Sdk="x"/>)"},
+                      {"Lab/t.sql", "CREATE TABLE T (id int)"}}));
+}
+
+TEST(UnrelatedScripts, StillSetVariablesAndReportAMissingInclude) {
+    auto const result =
+        scan({{"1.sql", ":setvar Name R\n:r gone.sql"}, {"2.sql", "USE Fleet " + route("$(Name)")}});
+    ASSERT_THAT(routes(result), ElementsAre("(local)/Fleet/R"));
+    EXPECT_THAT(said(*result), Contains(AllOf(HasSubstr("warning"), HasSubstr("gone.sql"))));
+    EXPECT_THAT(failures(*result), IsEmpty());
+}
+
+TEST(RelatedFiles, AreNotHiddenByAnUnterminatedComment) {
+    EXPECT_THAT(failures(scan({setup(), {"more.sql", "USE Fleet /* new:\n" + route("S")}}).value()),
+                Not(IsEmpty()));
+}
+
+TEST(RelatedFiles, ThatNeedAServerAreRefusedTogether) {
+    auto const result = scan({routes_of("A"),
+                              routes_of("B"),
+                              setup(),
+                              {"drop.sql", "DROP DATABASE Fleet"},
+                              {"rows.csv", "db,name,service_id\nFleet,Depot,1\n"},
+                              {"lab.sql", "DROP DATABASE Lab"}});
+    EXPECT_THAT(routes(result), ElementsAre(AllOf(HasSubstr("setup.sql"), HasSubstr("drop.sql"),
+                                                  HasSubstr("rows.csv"), Not(HasSubstr("lab.sql")))));
+}
+
 TEST(UnrelatedFiles, AreSummarizedInOneLine) {
     std::vector<Source> files = {setup()};
     for (int i = 1; i <= 8; ++i) files.push_back({fmt::format("{}.txt", i), "Call Kim"});

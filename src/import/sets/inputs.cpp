@@ -81,7 +81,8 @@ public:
         for (auto& input : inputs_) input.is_given_for_a_server = taken_.contains(identity_of(*input.source));
     }
 
-    Expected<std::vector<InputFile>> select() {
+    Expected<std::vector<InputFile>> select(std::set<Source const*> const& related) {
+        for (auto& input : inputs_) input.is_unrelated = !related.contains(input.source);
         for (auto& input : inputs_)
             if (is_project_file(input.source->name))
                 if (auto fault = read_once(input, &InputSelector::load))
@@ -91,7 +92,7 @@ public:
             if (std::holds_alternative<std::monostate>(input.content))
                 if (auto fault = read_once(input, &InputSelector::parse))
                     return tl::unexpected(in_source(*input.source, std::move(*fault)));
-        if (inputs_.size() > 1) find_included_scripts();
+        find_included_scripts();
         skip_members();
         if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
         report_unpublished();
@@ -134,7 +135,7 @@ private:
             input.content = Skipped::unrelated(project.error().message);
             return std::nullopt;
         }
-        add_members(project->file, project->members);
+        add_members(input, project->members);
         unpublished_[project->file] = project->unbuilt;
         input.content = std::move(*project);
         return std::nullopt;
@@ -149,17 +150,17 @@ private:
         auto variables = initial_variables(options_);
         for (auto& input : inputs_) {
             auto const* script = std::get_if<ScriptText>(&input.content);
-            if (script == nullptr) continue;
-            auto const members =
-                included_by({input.source->name, script->text}, variables, files_.as_sqlcmd());
-            add_members(input.source->name, members);
-            for (auto const& member : members)
-                input.is_unrelated = input.is_unrelated && !is_broker_script(member);
+            if (script == nullptr || (inputs_.size() == 1 && !input.is_unrelated)) continue;
+            add_members(input,
+                        included_by({input.source->name, script->text}, variables, files_.as_sqlcmd()));
         }
     }
 
     // If files include each other, the first one is run.
-    void add_members(std::string const& owner, std::vector<std::string> const& members) {
+    void add_members(InputFile& input, std::vector<std::string> const& members) {
+        auto const& owner = input.source->name;
+        for (auto const& member : members)
+            input.is_unrelated = input.is_unrelated && !is_broker_script(member);
         if (owners_.contains(paths::key(owner))) return;
         for (auto const& member : members) owners_.emplace(paths::key(member), owner);
         owners_.erase(paths::key(owner));
@@ -211,8 +212,8 @@ private:
     std::optional<Error> accept(InputFile& input, Recognized recognized) {
         auto const& source = *input.source;
         auto* script = std::get_if<ScriptText>(&recognized.content);
-        input.is_unrelated = script != nullptr && !source.folder.empty() &&
-                             !has_broker_statement(script->text) && !has_phrase(script->text, ":connect");
+        input.is_unrelated = input.is_unrelated && script != nullptr && !has_broker_statement(script->text) &&
+                             !is_generated_script(script->text);
         if (recognized.is_taken_for_windows_1252 && !input.is_unrelated)
             reported_.push_back({{source.name}, Severity::warning, std::string(taken_for_windows_1252)});
         if (auto const* tables = std::get_if<Tables>(&recognized.content))
@@ -308,6 +309,7 @@ ScriptVariables initial_variables(ImportOptions const& options) {
 
 Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> const& sources,
                                                 FileSet const& files, ImportOptions const& options,
+                                                std::set<Source const*> const& related,
                                                 std::vector<Reported>& reported) {
     std::vector<InputGroup> groups;
     for (auto const& instance : sources) {
@@ -315,7 +317,7 @@ Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> con
             InputSelector(instance,
                           is_named(instance) ? std::set<FileIdentity>() : files_of_named_servers(sources),
                           files, options, reported)
-                .select();
+                .select(related);
         if (!inputs) return tl::unexpected(std::move(inputs.error()));
         groups.push_back({is_named(instance) ? instance.name : "", instance.is_live, std::move(*inputs)});
     }

@@ -1,6 +1,7 @@
 // The first step of an import: selects, orders and parses the given files.
 #pragma once
 
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -21,7 +22,7 @@ struct InputFile {
     /// Set by assign_servers: one name for each server in an export, or a single name for any other file. The
     /// name is empty for rows that are not used.
     std::vector<std::string> servers = {};
-    /// A script in a folder that has no Service Broker statement. It may still create a database or a key.
+    /// A script or project without Service Broker statements that is not known to affect the other files.
     bool is_unrelated = false;
     /// It was given without a server, but also with one, which takes precedence.
     bool is_given_for_a_server = false;
@@ -39,9 +40,10 @@ struct InputGroup {
 ScriptVariables initial_variables(ImportOptions const& options);
 
 /// Parses the sources, and marks duplicates, members of projects, included scripts and unrelated files of
-/// folders as skipped. The result refers to `sources`.
+/// folders as skipped. The files in `related` are never unrelated. The result refers to `sources`.
 Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> const& sources,
                                                 FileSet const& files, ImportOptions const& options,
+                                                std::set<Source const*> const& related,
                                                 std::vector<Reported>& reported);
 
 }  // namespace ssbroute::formats

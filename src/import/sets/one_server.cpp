@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -29,8 +31,7 @@ bool creates_endpoint(InputFile const& input, FileSet const& files, ImportOption
 }
 
 bool has_words(InputFile const& input, FileSet const& files, std::string_view words) {
-    if (auto const* script = std::get_if<ScriptText>(&input.content))
-        return !input.is_unrelated && has_phrase(script->text, words);
+    if (auto const* script = std::get_if<ScriptText>(&input.content)) return has_phrase(script->text, words);
     auto const* project = std::get_if<Project>(&input.content);
     return project != nullptr &&
            std::any_of(project->members.begin(), project->members.end(), [&](std::string const& path) {
@@ -73,12 +74,19 @@ std::optional<Error> check_one_server(InputGroup const& group, FileSet const& fi
     auto const scripts = two_endpoints(group, files, options);
     if (!scripts) return std::nullopt;
     auto const& [first, second] = *scripts;
+    auto const own = own_folder(first->name, second->name);
+    auto const parent = own.substr(0, own.find_last_of("/\\") + 1);
+    std::set<std::string> parts;
+    for (auto const& input : group.inputs)
+        if (!input.is_unrelated && (std::holds_alternative<ScriptText>(input.content) ||
+                                    std::holds_alternative<Project>(input.content)))
+            parts.insert(own_folder(input.source->name, parent));
     auto message = fmt::format(
         "{} and {} each create a Service Broker endpoint, so they appear to be for two servers; name the "
-        "servers of {} and {} with {}, as their routes do (if they are for one server, give all files the "
-        "same name)",
-        first->name, second->name, own_folder(first->name, second->name),
-        own_folder(second->name, first->name), options.option_names.instance);
+        "servers of {} with {}, as their routes do (if they are for one server, give all files the same "
+        "name)",
+        first->name, second->name, fmt::join(parts, parts.size() == 2 ? " and " : ", "),
+        options.option_names.instance);
     if (!second->folder.empty() && options.strictness != Strictness::lenient)
         return Error{second->folder, std::move(message)};
     reported.push_back({.place = {second->name},

@@ -50,7 +50,8 @@ std::optional<Skipped> skip_script(Source const& source, std::string_view text, 
     if (has_script_extension(source.name)) {
         if (text.size() <= large_file || has_broker_statement(text) || has_phrase(text, ":r"))
             return std::nullopt;
-        return Skipped::unrelated("a large script without Service Broker statements");
+        return Skipped{"a large script without Service Broker statements", "",
+                       has_phrase(text, "database") ? Skipped::Kind::unrelated : Skipped::Kind::routine};
     }
     if (!has_broker_statement(text)) return Skipped::unrelated("text without Service Broker statements");
     if (!begins_as_script(text) && neighbors.has_broker_script())

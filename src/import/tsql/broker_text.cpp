@@ -19,12 +19,13 @@ std::string words_of_code(std::string_view bytes) {
     std::string_view const text = ascii_text;
     std::string words = " ";
     bool is_in_string = false;
+    auto const comments_end = text.rfind("*/") + 1;  // an unterminated comment must not hide statements
     for (std::size_t at = 0; at < text.size(); ++at) {
         char const c = ascii::lower(text[at]);
         if (c == '\'') is_in_string = !is_in_string;
         if (!is_in_string && c == '-' && text.substr(at, 2) == "--")
             at = std::min(text.find_first_of("\r\n", at), text.size());
-        else if (!is_in_string && c == '/' && text.substr(at, 2) == "/*")
+        else if (!is_in_string && c == '/' && at < comments_end && text.substr(at, 2) == "/*")
             at = std::min(text.find("*/", at + 2), text.size()) + 1;
         if (is_word_character(c) || c == ':')
             words += c;
@@ -40,11 +41,13 @@ bool contains_words(std::string_view text, std::string_view words) {
 }
 
 bool defines_broker_object(std::string_view words, std::string_view verb) {
-    constexpr std::array objects = {"route ",    "service ",      "queue ",          "contract ",
-                                    "endpoint ", "message type ", "remote service ", "event notification "};
+    constexpr std::array objects = {
+        "route ",          "service ",           "queue ", "contract ", "message type ",
+        "remote service ", "event notification "};
     for (auto at = words.find(verb); at != std::string_view::npos; at = words.find(verb, at + 1)) {
         auto const rest = words.substr(at + verb.size());
-        if (std::any_of(objects.begin(), objects.end(),
+        if (!rest.starts_with("service master key ") &&
+            std::any_of(objects.begin(), objects.end(),
                         [&](auto object) { return rest.starts_with(object); }))
             return true;
     }
@@ -76,8 +79,9 @@ std::string ascii_only(std::string_view bytes) {
 bool has_broker_statement(std::string_view bytes) { return has_broker_words(words_of_code(bytes)); }
 
 bool mentions_broker(std::string_view bytes) {
-    constexpr std::array phrases = {"sys routes", "sys services", "sys service_queues", "create master key",
-                                    "set trustworthy"};
+    constexpr std::array phrases = {"sys routes",        "sys services",    "sys service_queues",
+                                    "create master key", "set trustworthy", "service_broker_endpoints",
+                                    "service_broker"};
     auto const words = words_of_code(bytes);
     return has_broker_words(words) ||
            std::any_of(phrases.begin(), phrases.end(), [&](auto one) { return contains_words(words, one); });

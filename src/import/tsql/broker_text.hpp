@@ -17,7 +17,7 @@ bool has_broker_statement(std::string_view bytes);
 bool has_phrase(std::string_view bytes, std::string_view words);
 
 /// Like has_broker_statement, but also counts the views of broker objects and the settings that dialogs need.
-/// Only such text can use dynamic SQL to put facts in doubt.
+/// Only such text can raise a doubt about a database or object that it does not name.
 bool mentions_broker(std::string_view bytes);
 
 /// The lowercase names of the queues and contracts that a script in UTF-8 creates, apart from dynamic SQL.

@@ -414,6 +414,16 @@ bool is_temporary(std::vector<Statement> const& statements, std::size_t index, s
     return false;
 }
 
+std::optional<Change> only_option_set(If const& statement, std::string const& database) {
+    if (statement.branches.size() != 1 || !statement.otherwise.empty()) return std::nullopt;
+    Changes changes;
+    bool const does_more = any_statement(statement.branches.front().statements, [&](Statement const& one) {
+        if (std::holds_alternative<Block>(one.what)) return false;
+        return !std::exchange(changes, changes_of(one, database)).empty() || changes.size() != 1;
+    });
+    return does_more || changes.empty() ? std::nullopt : std::optional(changes.front());
+}
+
 Purpose purpose_of(Statement const& statement) {
     auto purpose = Purpose::neutral;
     bool const sets_up = any_statement(statement, [&](Statement const& one) {

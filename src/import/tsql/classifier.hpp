@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +45,9 @@ bool raises_error(Statement const& statement);
 /// Whether the statement at `index` disables a queue or restricts a database, and a later one of the list
 /// reverses that before anything can skip it. The caller must rule out that an error skips it.
 bool is_temporary(std::vector<Statement> const& statements, std::size_t index, std::string const& database);
+
+/// The change of an IF without ELSE whose only statement changes one fact.
+std::optional<Change> only_option_set(If const& statement, std::string const& database);
 
 /// A statement is cleanup if it, with its nested statements, only drops or disables things.
 enum class Purpose : std::uint8_t { neutral, cleanup, setup };

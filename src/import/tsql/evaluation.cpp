@@ -188,13 +188,25 @@ Value cell_of_route(Route const& route, std::string_view column) {
     return {};
 }
 
-Value cell_of_database(Server& server, std::string const& database, std::string_view column) {
+Value cell_of_database(Server& server, std::string const& database, std::string_view column,
+                       Change const& pending) {
     // A database that may not exist may or may not match.
     if (server.is_object_in_doubt({Aspect::database, Action::alters, database})) return {};
     if (column == "name") return text_value(database);
-    if (column == "is_broker_enabled" && server.facts(database).broker.doubt() == nullptr)
-        return {Value::Kind::number, server.broker(database) == Broker::enabled ? "1" : "0"};
-    if (column == "service_broker_guid" && !server.facts(database).doubted_identifier) {
+    auto const& facts = server.facts(database);
+    auto const option = [&](Aspect aspect, bool is_known, bool is_on, Action turns_on = Action::adds) {
+        if (pending.aspect == aspect && ascii::equal_without_case(pending.database, database))
+            return number_value(pending.action == turns_on ? 0 : 1);
+        return is_known ? number_value(is_on ? 1 : 0) : Value();
+    };
+    if (column == "is_broker_enabled")
+        return option(Aspect::broker, facts.broker.doubt() == nullptr,
+                      server.broker(database) == Broker::enabled);
+    if (auto const& fact = facts.is_trustworthy; column == "is_trustworthy_on")
+        return option(Aspect::trustworthy, fact.has_value(), is_known_to_be(fact, true));
+    if (auto const& fact = facts.is_read_only; column == "is_read_only")
+        return option(Aspect::writable, fact.has_value(), is_known_to_be(fact, true), Action::removes);
+    if (column == "service_broker_guid" && !facts.doubted_identifier) {
         auto const identifier = server.identifier(database);
         return identifier ? text_value(identifier->text()) : Value{};
     }
@@ -478,7 +490,7 @@ Truth Evaluation::exists_database(CatalogueQuery const& query) {
     Search search(wanted, query.view, work_);
     auto const look_at = [&](std::string const& database) {
         return search.row(
-            [&](std::string_view column) { return cell_of_database(server_, database, column); });
+            [&](std::string_view column) { return cell_of_database(server_, database, column, pending_); });
     };
     if (auto const name = wanted_name(wanted)) {
         if (server_.is_object_in_doubt({Aspect::database, Action::alters, *name})) return Truth::not_known;

@@ -84,6 +84,11 @@ public:
     [[nodiscard]] Value value(Operand const& operand);
     [[nodiscard]] Value value(Expression const& expression);
     [[nodiscard]] Truth truth(Condition const& condition);
+    /// The same, supposing that a database option has the opposite of the value that the change sets.
+    [[nodiscard]] Truth truth_before(Change const& change, Condition const& condition) {
+        pending_ = change;
+        return truth(condition);
+    }
 
     /// Databases that a condition found missing although nothing says that they are.
     [[nodiscard]] std::vector<std::string> const& missed() const { return missed_; }
@@ -116,6 +121,7 @@ private:
     Variables const& variables_;
     Work& work_;
     SessionState session_;
+    Change pending_;
     std::vector<std::string> missed_;
     std::vector<std::string> assumed_;
     bool missed_rows_ = false;

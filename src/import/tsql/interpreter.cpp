@@ -83,6 +83,17 @@ ClosingCleanup closing_cleanup(std::vector<Parsed> const& batches) {
     return cleanup;
 }
 
+// A file that cannot be included may have Service Broker statements, so it is always reported.
+void excuse(std::vector<Reported>& reported, ScriptStart const& start) {
+    if (start.is_dry_run)
+        std::erase_if(reported, [](Reported const& one) { return !one.is_missing_include; });
+    for (auto& one : reported) {
+        auto const least = one.is_missing_include ? Severity::warning : Severity::note;
+        one.severity = std::min(one.severity, std::max(start.unrelated_severity, least));
+        one.is_advisory = start.unrelated_severity != Severity::error;
+    }
+}
+
 class Interpreter {
 public:
     Interpreter(ScriptStart const& start, Servers& servers, std::size_t bytes)
@@ -156,12 +167,15 @@ private:
     // A dialog in a called procedure was added with its definition.
     template <typename Dialog>
     void add_dialog(Dialog const& one, std::shared_ptr<Sender const> sender) {
+        is_setup_ = true;
         if (calls_ == 0)
             dialogs_.add(one,
                          {session_.server(), scope().database, evaluation(), place(), std::move(sender)});
     }
     std::shared_ptr<Sender>& sender_named(DropSender const& one) {
-        return session_.server().sender(one.is_of_server ? "" : scope().database, one.schema, one.name);
+        auto const& name = session_.server_name();
+        return (servers_.has(name) ? servers_.named(name) : session_.server())
+            .sender(one.is_of_server ? "" : scope().database, one.schema, one.name);
     }
     std::shared_ptr<Sender> define_sender(DropSender const& name);
     void look_up_identifiers(std::vector<Operand> const& operands);
@@ -203,7 +217,8 @@ private:
     Work work_;
     Remarks remarks_;
     Paths paths_{work_};
-    Session session_{start_, servers_, paths_, work_, remarks_};
+    Servers scratch_;
+    Session session_{start_, start_.is_dry_run ? scratch_ : servers_, paths_, work_, remarks_};
     Dialogs dialogs_{servers_, remarks_};
     Procedures procedures_{servers_, work_};
 
@@ -228,7 +243,8 @@ private:
 
     bool is_over_ = false;
     bool concerns_routing_ = false;
-    bool mentions_broker_ = false;  // in the file of the running top-level statement
+    bool mentions_broker_ = false;  // in the script or a file that it includes
+    bool is_setup_ = false;
     ClosingCleanup cleanup_;
     std::string new_database_;  // created since the last USE
 };
@@ -244,6 +260,7 @@ ScriptResult Interpreter::refuse_as_too_large(std::string const& file) {
 }
 
 ScriptResult Interpreter::run(std::string const& file, Script script) && {
+    session_.is_in_broker_file = mentions_broker_ = is_in_broker_file({file});
     auto elements = script.elements();
     std::vector<Parsed> batches;
     std::set<std::pair<std::string, std::pair<std::uint64_t, std::uint64_t>>> harmless;
@@ -277,8 +294,13 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
     paths_.arrive(execution_resumes_);
     paths_.arrive(script_end_);
     session_.disconnect();
-    return {dialogs_.take(), remarks_.take(), concerns_routing_ || session_.count_doubted() > 0, std::nullopt,
-            session_.take_definitions()};
+    return {dialogs_.take(),
+            remarks_.take(),
+            concerns_routing_ || session_.count_doubted() > 0,
+            std::nullopt,
+            session_.take_definitions(),
+            session_.take_attempts(),
+            is_setup_};
 }
 
 void Interpreter::connect(Connection const& connection) {
@@ -387,7 +409,7 @@ void Interpreter::run(Statement const& statement) {
          std::holds_alternative<Transaction>(statement.what) || purpose_of(statement) == Purpose::cleanup))
         return;
     if (paths_.is_reachable() && &statement == cleanup_.start) skip_cleanup();
-    if (nesting_++ == 0) mentions_broker_ = is_in_broker_file(statement.place);
+    ++nesting_;
     auto const* outer = std::exchange(statement_, &statement);
     if (work_.take(paths_.is_reachable() ? work_of_a_statement : 1) && paths_.is_reachable() && !is_over_)
         std::visit(*this, statement.what);
@@ -448,6 +470,8 @@ void Interpreter::operator()(UseDatabase const& one) {
 
 void Interpreter::change_catalog() {
     auto const& what = statement_->what;
+    for (auto const& change : is_setup_ ? Changes() : changes_of(*statement_, ""))
+        is_setup_ |= change.action == Action::adds && change.aspect >= Aspect::route;
     if (auto const* created = std::get_if<CreateDatabase>(&what))
         new_database_ = shown(created->database.text);
     bool const is_outside = is_system_database(scope().database) || scope().database == unnamed_database;
@@ -484,12 +508,7 @@ void Interpreter::operator()(DropSender const& one) {
 void Interpreter::operator()(Unsimulated const& one) {
     auto const cause = outermost({place(), one.description});
     work_.take(work_of_parsing_a_byte * one.text.size());
-    auto changes = changes_of(*statement_, scope().database);
-    if (!is_in_broker_file(place())) std::erase(changes, Change());  // dynamic SQL that could not be parsed
-    if (one.affects_other_servers)
-        session_.doubt_on_all_servers(changes, cause);
-    else
-        session_.doubt(changes, cause);
+    session_.doubt(changes_of(*statement_, scope().database), cause, one.affects_other_servers);
     if (!one.statements.empty()) perhaps(cause, [&] { run(one.statements); });
 }
 
@@ -536,7 +555,6 @@ void Interpreter::operator()(Assignment const& one) {
     auto value = evaluation().value(one.value);
     auto& variable = scope().variables[key(one.variable.text)];
     variable = one.reads_rows || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
-    if (!mentions_broker_ && !is_in_broker_file(place())) variable.alternatives.clear();
 }
 
 void Interpreter::operator()(ExecuteString const& one) {
@@ -547,7 +565,7 @@ void Interpreter::operator()(ExecuteString const& one) {
     if (text.kind == Value::Kind::text) return run_dynamic(text.text, one);
     if (text.kind != Value::Kind::not_known) return;  // NULL does nothing
     for (auto const& possible : text.possible_texts())
-        if (is_in_broker_file(place()) || mentions_broker(possible))
+        if (session_.is_in_broker_file || mentions_broker(possible) || has_phrase(possible, "database"))
             perhaps({one.text.place, description_of(possible)}, [&] { run_dynamic(possible, one); });
 }
 
@@ -629,7 +647,9 @@ void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedur
     }
     ++body.active_calls;
     ++calls_;
+    bool const outer = std::exchange(session_.is_in_broker_file, is_in_broker_file(procedure->place));
     run_in_scope(body.statements, std::move(inner));
+    session_.is_in_broker_file = outer;
     --calls_;
     --body.active_calls;
 }
@@ -639,6 +659,7 @@ void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedur
 // A database that a condition asks for exists, unless the input lists the databases, or the IF creates or
 // drops it.
 Truth Interpreter::truth(Condition const& condition, If const* statement) {
+    if (start_.is_dry_run) return Truth::not_known;
     // A check for SQLCMD mode before the first :connect must not add a server to the result.
     std::optional<Server> scratch;
     if (!servers_.has(session_.server_name()) &&
@@ -667,6 +688,11 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
             is_any_assumed |= report(require_database(session_.server(), database));
     }
     if (is_any_assumed) holds = evaluation().truth(condition);
+    // If the branch runs whenever the option is not yet set, the option ends up set either way.
+    if (auto const option =
+            holds == Truth::not_known ? only_option_set(*statement, scope().database) : std::nullopt;
+        option && evaluation().truth_before(*option, condition) == Truth::yes)
+        return Truth::yes;
     bool const is_open =
         holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && branch.checks_server;
     if (!is_open || !is_guard()) return holds;
@@ -819,8 +845,13 @@ void Interpreter::operator()(Jump const& one) {
 
 ScriptResult run_script(Source const& source, ScriptStart const& start, Servers& servers,
                         ScriptVariables& variables) {
+    std::vector<std::string> files;
+    bool has_statement = false;
+    bool has_mention = false;
     auto const classify = [&](Source const& file) {
-        if (mentions_broker(file.text)) servers.broker_files().insert(file.name);
+        files.push_back(file.name);
+        has_statement = has_statement || has_broker_statement(file.text);
+        has_mention = has_mention || has_statement || mentions_broker(file.text);
     };
     classify(source);
     auto script = read_script(source, variables, [&](std::string const& path, std::string const& including) {
@@ -828,10 +859,12 @@ ScriptResult run_script(Source const& source, ScriptStart const& start, Servers&
         if (included) classify(*included);
         return included;
     });
+    if (has_mention) servers.broker_files().insert(files.begin(), files.end());
     std::size_t bytes = 0;
     for (auto const& step : script.steps)
         if (auto const* batch = std::get_if<Batch>(&step)) bytes += batch->text().size();
     auto result = Interpreter(start, servers, bytes).run(source.name, std::move(script));
+    if (!has_statement) excuse(result.reported, start);
     // One of our own scripts may have every statement commented out.
     result.concerns_routing |= source.text.starts_with(sql::signature);
     return result;

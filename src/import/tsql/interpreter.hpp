@@ -47,6 +47,10 @@ struct ScriptStart {
     /// Whether a later script creates a queue or contract of this name, which suggests that the files are out
     /// of order. If unset, the queue and contracts of a service are not checked.
     std::function<bool(std::string const& name)> is_created_later = {};
+    /// Lists the changes that the script may make, instead of making them. Its procedures are still defined.
+    bool is_dry_run = false;
+    /// The highest severity of a remark, if the script has no Service Broker statement.
+    Severity unrelated_severity = Severity::error;
 };
 
 /// A statement that creates a database, a service or a route, and is known to run.
@@ -71,6 +75,10 @@ struct ScriptResult {
     /// Set if the script is too large to be run at all.
     std::optional<Error> refusal = std::nullopt;
     std::vector<Definition> definitions = {};
+    /// The changes of a dry run.
+    Changes attempts = {};
+    /// It creates or enables a Service Broker object, or has a dialog.
+    bool is_setup = false;
 };
 
 /// Executes a script in UTF-8, statement by statement.
@@ -85,7 +93,7 @@ struct ScriptResult {
 /// - Dialogs in a procedure, or under an unknown condition, are messages too.
 /// - A closing teardown that drops a sending database or procedure is skipped, with a warning.
 /// - Objects that are created after an unconditional stop are in doubt, because people step over such guards.
-/// - Dynamic SQL that is not fully known is skipped, unless it or its file mentions Service Broker.
+/// - A script that never mentions Service Broker raises doubts only about what it names.
 /// - 'CURRENT DATABASE' is the identifier of the current database. Where that is not known, the database gets
 ///   one that stands for it, with a note.
 /// - A script that does far more than its length warrants is cut off, with an error.

@@ -252,7 +252,7 @@ struct bare_name {
         auto const* const begin = in.current();
         return marker(
             Control<identifier>::template match<A, pegtl::rewind_mode::required, Action, Control>(in, tree) &&
-            !is_reserved({begin, static_cast<std::size_t>(in.current() - begin)}));
+            !is_keyword({begin, static_cast<std::size_t>(in.current() - begin)}));
     }
 };
 

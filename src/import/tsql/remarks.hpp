@@ -20,15 +20,11 @@ public:
     std::vector<Reported> take();
 
 private:
-    using Key = std::tuple<std::size_t, std::uint64_t, std::uint64_t, Severity, std::string>;
-    struct Remark {
-        std::size_t file;
-        Reported reported;
-    };
+    using Position = std::tuple<std::size_t, std::uint64_t, std::uint64_t>;
 
     std::map<std::string, std::size_t> files_;
-    std::set<Key> keys_;
-    std::vector<Remark> remarks_;
+    std::set<std::tuple<Position, Severity, std::string>> seen_;
+    std::multimap<Position, Reported> remarks_;
 };
 
 }  // namespace ssbroute::formats

@@ -43,6 +43,12 @@ std::string_view error_in_transaction(Statement const& statement) {
     return "";
 }
 
+// Whether nothing ties the change to Service Broker: its database, endpoint or renamed object could be any.
+bool is_unspecific(Change const& change) {
+    if (change.aspect >= Aspect::queue_name) return change.object.empty();
+    return change.aspect < Aspect::route && change.database.empty();
+}
+
 }  // namespace
 
 Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks)
@@ -136,9 +142,12 @@ Session::Result Session::apply(Statement const& statement) {
         catalog.facts(scope().database).dropped_services[changes.front().object] = statement.place;
         return result;
     }
+    if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
+        record_attempt({.database = setting->database->text});
     Changes still_doubted;
     bool is_error_uncertain = false;
     for (auto const& change : changes) {
+        record_attempt(change);
         doubt_named_databases(change, statement.place);
         if (open.most > 0) {
             auto effects = catalog.effects(change);
@@ -181,7 +190,14 @@ void Session::doubt_named_databases(Change const& change, Place const& place) {
     work_.take(server().doubt_in_named_databases(change, {place, std::string(missing_use)}));
 }
 
-void Session::doubt(Changes changes, Doubt const& cause) {
+void Session::record_attempt(Change change) {
+    if (is_in_broker_file && change.database == unnamed_database) change.database.clear();
+    if (start_.is_dry_run) attempts_.push_back(std::move(change));
+}
+
+void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
+    if (!is_in_broker_file) std::erase_if(changes, is_unspecific);
+    for (auto const& change : changes) record_attempt(change);
     // Ignore a rename unless it can apply to a known queue.
     std::erase_if(changes, [&](Change one) {
         if (one.aspect != Aspect::queue_name) return false;
@@ -197,12 +213,8 @@ void Session::doubt(Changes changes, Doubt const& cause) {
     for (auto const& change : changes) {
         doubt_named_databases(change, cause.place);
         work_.take(server().doubt(change, cause));
+        if (on_all_servers) work_.take(servers_.doubt_all(change, cause));
     }
-}
-
-void Session::doubt_on_all_servers(Changes const& changes, Doubt const& cause) {
-    doubt(changes, cause);
-    for (auto const& change : changes) work_.take(servers_.doubt_all(change, cause));
 }
 
 void Session::doubt_journal(std::size_t first, Doubt const& cause) {

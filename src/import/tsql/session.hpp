@@ -46,19 +46,23 @@ public:
     /// Registers the names of the queues in a batch of the script, before any batch runs.
     void note_queues(std::vector<Statement> const& statements);
 
-    /// Reports the statement, and doubts the facts that the changes affect.
-    void doubt(Changes changes, Doubt const& cause);
-    /// Like `doubt`, but on every server read so far.
-    void doubt_on_all_servers(Changes const& changes, Doubt const& cause);
+    /// Reports the statement, and doubts the facts that the changes affect, here or on every server read so
+    /// far.
+    void doubt(Changes changes, Doubt const& cause, bool on_all_servers = false);
 
     /// How many statements could not be applied so far.
     [[nodiscard]] std::size_t count_doubted() const { return doubted_; }
     std::vector<Definition> take_definitions() { return std::move(definitions_); }
+    Changes take_attempts() { return std::move(attempts_); }
+
+    /// Whether the file of the running statement mentions Service Broker.
+    bool is_in_broker_file = false;
 
 private:
     // The error for a service on a queue or contract that does not exist.
     Complaints missing_references(Statement const& statement);
     void doubt_named_databases(Change const& change, Place const& place);
+    void record_attempt(Change change);
     void doubt_journal(std::size_t first, Doubt const& cause);
 
     ScriptStart const& start_;
@@ -69,6 +73,7 @@ private:
     std::string server_name_;
     std::size_t doubted_ = 0;
     std::vector<Definition> definitions_;
+    Changes attempts_;  // of a dry run
     // The effects of the statements that ran in a transaction. A savepoint is an index into them.
     Changes journal_;
     std::map<std::string, std::size_t> savepoints_;

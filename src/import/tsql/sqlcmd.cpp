@@ -194,6 +194,7 @@ private:
 
     void skip_include(std::string problem) {
         report(Severity::error, std::move(problem));
+        script_.reported.back().is_missing_include = true;
         script_.steps.emplace_back(MissingInclude{here()});
     }
 
