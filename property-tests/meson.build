@@ -84,7 +84,7 @@ test(
 # Doubt, from T-SQL to the verdict.
 script_properties = executable(
     'script-properties',
-    files('scripts/branches_test.cpp', 'scripts/examples_test.cpp'),
+    files('scripts/branches_test.cpp', 'scripts/examples_test.cpp', 'scripts/findings_test.cpp'),
     include_directories: property_include,
     dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
     override_options: 'optimization=0',

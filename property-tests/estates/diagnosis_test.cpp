@@ -9,7 +9,9 @@
 #include <vector>
 
 #include "api/imported_estate.hpp"
+#include "diagnosis/checks/lint.hpp"
 #include "diagnosis/diagnose.hpp"
+#include "diagnosis/lookup.hpp"
 #include "estates/generator.hpp"
 #include "sql/fix_script.hpp"
 
@@ -103,6 +105,17 @@ TEST(Estates, AHealthyEstateGetsNoCauseAndNoFix) {
             if (!answer.diagnostics.empty()) RC_FAIL(answer.diagnostics.front().message);
         RC_ASSERT(found.plan.steps.empty());
         RC_ASSERT(found.plan.remaining.empty());
+    }));
+}
+
+TEST(Estates, LintFailsWheneverAKnownMessageIsBlocked) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_faults(healthy_deployment());
+        auto const found = diagnose_exports(deployment, some_omission(deployment));
+        auto const is_blocked = [](auto const& one) { return one.verdict == Verdict::blocked; };
+        auto const is_error = [](auto const& one) { return one.severity == Severity::error; };
+        RC_PRE(diagnosis::any_of(found.answers, is_blocked));
+        RC_ASSERT(diagnosis::any_of(diagnosis::lint(found.estate).findings, is_error));
     }));
 }
 

@@ -41,6 +41,8 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
             auto const id = ids.find(ascii::lower(server));
             if (id == ids.end()) continue;
             if (source.is_fix_script) servers[id->second].fix_scripts.insert(source.file);
+            if (source.is_dispensable && import.sources.size() > 1)
+                servers[id->second].dispensable_scripts.insert(source.file);
             if (!source.is_script) servers[id->second].has_only_scripts = false;
         }
     std::vector<diagnosis::Conversation> conversations;

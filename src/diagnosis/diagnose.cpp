@@ -16,48 +16,13 @@
 #include "diagnosis/groups.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/question.hpp"
+#include "diagnosis/status/status_check.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/open_questions.hpp"
 #include "diagnosis/walk/unseen.hpp"
-#include "status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
-
-class BriefTrace final : public Observer {
-public:
-    void passed(Step const& step) override {
-        if (step.rule != Rule::expiry_1) recorder_.passed(step);
-    }
-    void handed_on(Step const& step) override { recorder_.handed_on(step); }
-    [[nodiscard]] std::vector<TraceStep> const& steps() const { return recorder_.steps(); }
-
-private:
-    TraceRecorder recorder_;
-};
-
-std::vector<TraceStep> brief_trace(RoutingProcess& process, Way const& way) {
-    BriefTrace observer;
-    repeat(process, {}, OtherReadings::explored, way, observer);
-    return observer.steps();
-}
-
-Expected<std::vector<ExplainedOutcome>> first_outcomes(Scenario const& scenario, Question const& question) {
-    RoutingProcess process(scenario);
-    auto found = answer_with_ways_within(question.limits, process);
-    if (!found) return tl::unexpected(std::move(found.error()));
-    std::vector<ExplainedOutcome> outcomes;
-    for (auto& one : *found) {
-        Explanation explanation;
-        if (one.readings.empty() && outcomes.size() < MessageAnswer::most_explained) {
-            explanation.trace =
-                question.lists_expired_routes ? trace(process, one) : brief_trace(process, one.way);
-            explanation.transmission_status = expected_status(scenario, one.outcome, explanation.trace);
-        }
-        outcomes.push_back({std::move(one.outcome), one.readings, std::move(explanation)});
-    }
-    return outcomes;
-}
 
 // Builds the answer for one conversation.
 class AnswerBuilder {
@@ -80,7 +45,12 @@ public:
         auto others = check_dialog(later, conversation_, later_trip);
         for (auto const& one : others)
             if (one.severity == Severity::error) report(one);
-        if (auto const& status = conversation_.transmission_status) report_status(*status, is_fixed(given));
+        if (conversation_.transmission_status) {
+            auto status =
+                check_status({estate_, conversation_, trip_, answer_.outcomes, others, is_fixed(given)});
+            answer_.status = std::move(status.comparison);
+            if (status.diagnostic) report(std::move(*status.diagnostic));
+        }
         for (auto& one : open_questions(estate_, conversation_, trip_)) report(std::move(one));
         for (auto& one : others) report(std::move(one));
         for (auto const& walk : trip_.walks)
@@ -106,44 +76,6 @@ private:
         return uses_previewed_fix(estate_, trip_) ||
                (question_.after_fixes && !trip_.is_blocked() &&
                 round_trip(given, conversation_, question_.limits).is_blocked());
-    }
-
-    void report_status(std::string const& text, bool predates_fix) {
-        bool const is_blank = is_blank_status(text);
-        auto const status = compare_status(text, answer_.outcomes);
-        auto const first = trip_.outward().hops.front().ending;
-        bool const is_outdated = status.agreement == Agreement::disagrees && first != Ending::undecided;
-        // The sender also gets this status if the destination has no service or route for the message.
-        constexpr int unreachable = 9753;
-        auto const is_not_routed = [](Hop const& hop) { return hop.ending == Ending::not_routed; };
-        bool const has_cause = first == Ending::not_routed ||
-                               (status.number == unreachable && any_of(trip_.outward().hops, is_not_routed));
-        bool const is_explained =
-            is_blank ? trip_.is_blocked() : status.agreement == Agreement::agrees && has_cause;
-        if (predates_fix && (is_outdated || is_blank)) return;
-        answer_.status = status;
-        if (is_explained) return;
-        Diagnostic found{Kind::status_disagrees,
-                         Severity::note,
-                         answer_.server,
-                         conversation_.message.origin_database.value_or(""),
-                         {},
-                         status.sentence,
-                         {},
-                         conversation_.place};
-        if (!is_outdated) {
-            auto meaning = explain_status(text);
-            found.kind = Kind::reported_by_the_server;
-            found.message = std::move(meaning.sentence);
-            found.advice = std::move(meaning.advice);
-            if (is_blank && trip_.walks.size() > 1 && open_questions(estate_, conversation_, trip_).empty())
-                found.advice =
-                    "The routes work in both directions. If it keeps waiting, check the SEND permission on "
-                    "the target service, the certificates and the firewalls.";
-            // The status was written before the fixes, so it may no longer apply.
-            if (!is_blank) found.severity = predates_fix ? Severity::warning : Severity::error;
-        }
-        report(std::move(found));
     }
 
     void add_hop(TripHop const& at) {
@@ -204,7 +136,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
         MessageAnswer answer{estate.server(one.server).name,
                              *Scenario::create(found.estate.targets(one.server), one.message, estate.now()),
                              one.from_service, is_waiting(one) || !has_waiting ? one.dialog.count : 0};
-        if (auto outcomes = first_outcomes(answer.scenario, question)) {
+        if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
             AnswerBuilder(found.estate, one, question, answer)
                 .build(std::move(plan.causes[index]), estate, plan.fixed);

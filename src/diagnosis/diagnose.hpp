@@ -12,6 +12,7 @@
 #include "diagnosis/estate/estate.hpp"
 #include "diagnosis/progress.hpp"
 #include "diagnosis/status/transmission_status.hpp"
+#include "diagnosis/walk/first_outcomes.hpp"
 #include "model/scenario.hpp"
 #include "oracle/explanation.hpp"
 #include "oracle/limits.hpp"
@@ -79,7 +80,7 @@ struct MessageAnswer {
     /// The message's transmission_status, compared with the outcomes.
     std::optional<StatusComparison> status = {};
 
-    static constexpr std::size_t most_explained = 8;
+    static constexpr std::size_t most_explained = most_explained_outcomes;
 };
 
 /// Messages with the same cause (groups.hpp).

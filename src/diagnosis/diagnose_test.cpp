@@ -467,6 +467,33 @@ TEST_F(Evidence, AMissingServiceExplainsAnUnreachableBroker) {
     EXPECT_EQ(result(), "blocked; service-missing depot");
 }
 
+TEST_F(Evidence, AKnownCauseReplacesTheAdviceAboutFirewalls) {
+    order.transmission_status = "";
+    EXPECT_THAT(answered().diagnostics.at(0).advice, HasSubstr("firewall"));
+    facts("depot", "Parts").is_read_only = Known<bool>{true};
+    EXPECT_EQ(result(), "blocked; database-unavailable depot");
+    facts("depot", "Parts") = {};
+    order.transmission_status = "Connection attempt failed with error: '10060(Timed out)'.";
+    EXPECT_THAT(answered().diagnostics.at(0).advice, HasSubstr("firewall"));
+    hosts["depot"].port = 4023;
+    EXPECT_EQ(answered().diagnostics.at(1).advice, "");
+}
+
+TEST_F(Evidence, LintFailsOnAnErrorThatTheServerReports) {
+    order.transmission_status = "Connection attempt failed with error: '10060(Timed out)'.";
+    EXPECT_EQ(diagnosis::lint(estate()).findings.at(0).severity, Severity::error);
+}
+
+TEST_F(Evidence, AMessageThatLoopedNeedsAReturnPath) {
+    order.from_service.reset();
+    sales.routes = {route_via("Stock", "shop")};
+    auto& local = hosts["shop"].databases["Spares"] = {guid_3, {"Stock"}};
+    EXPECT_EQ(result(), "arrives");
+    local.routes = {route_via("Orders", "depot")};
+    EXPECT_EQ(answered().verdict, diagnosis::Verdict::blocked);
+    EXPECT_EQ(answered().diagnostics.at(0).leg, diagnosis::Leg::acknowledgement);
+}
+
 TEST_F(Evidence, AnAssumedSendingServiceReceivesOnlyReplies) {
     hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
     sales.services.clear();

@@ -16,7 +16,7 @@
 namespace ssbroute::diagnosis {
 
 /// A part of a round trip. Acknowledgements and replies take the same path, so a trip has one return leg: the
-/// acknowledgement between servers, and the reply within a server.
+/// acknowledgement of a message that used the network, and otherwise the reply.
 enum class Leg : std::uint8_t { message, acknowledgement, reply };
 
 constexpr std::string_view id(Leg leg) {

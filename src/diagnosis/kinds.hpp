@@ -108,7 +108,7 @@ enum class Kind : std::uint8_t {
 struct KindEntry {
     Kind kind = {};
     std::string_view id;
-    /// The default severity in `lint`. In `where`, everything that blocks a message is an error.
+    /// The default severity. A finding that blocks a known message is always an error.
     Severity severity = {};
     std::string_view sentence;
     /// The usual fix.

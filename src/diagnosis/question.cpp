@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 
@@ -63,7 +64,7 @@ std::optional<ServiceName> usual_sender(Estate const& estate, Conversation const
          values_of(estate.index().conversations_to, asked.message.to_service_name.text())) {
         auto const& known = estate.index().conversations[index];
         if (known.server == asked.server && known.message.origin_database == asked.message.origin_database &&
-            known.from_service)
+            known.from_service && !lacks_sender(estate, known))
             senders.insert(*known.from_service);
     }
     return senders.size() == 1 ? std::optional(*senders.begin()) : std::nullopt;

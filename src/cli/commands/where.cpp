@@ -112,7 +112,7 @@ static Error no_conversations(std::vector<formats::Reported> const& reported) {
     for (auto const& one : reported)
         if (one.message.starts_with(formats::dialog_not_evaluated))
             return {file_and_line(one.place), one.message + advice};
-    return {"", "the input has no dialogs or waiting messages" + advice};
+    return {"", "there are no dialogs or waiting messages to check" + advice};
 }
 
 ExitStatus Where::run() const {

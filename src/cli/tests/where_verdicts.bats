@@ -7,7 +7,7 @@ load commands
 server() {
     cat <<SQL
 CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;
-CREATE DATABASE $1;
+${database_statement:-CREATE DATABASE} $1;
 GO
 USE $1;
 CREATE QUEUE Inbox;
@@ -77,19 +77,21 @@ answers() {
 }
 
 @test "a failover that runs on the new primary also affects the old one" {
-    echo 'ALTER AVAILABILITY GROUP Stock FAILOVER;' >replica.sql
+    echo 'ALTER DATABASE Parts SET PARTNER FAILOVER;' >replica.sql
     answers 'cannot-tell not-given' '' '' OFF --instance replica=replica.sql
 }
 
-@test "a sending service that no file creates is a stated assumption" {
+@test "a sending service that no file creates is assumed only if the database already exists" {
     answers arrives ''
     [[ $output != *'sending service'* ]]
-    created=Unrelated answers arrives ''
+    created=Unrelated answers 'blocked sending-service-missing' ''
+    created=Unrelated database_statement=USE answers arrives ''
     [[ $output == *"'Sales' has the sending service 'Orders'"* ]]
     answers 'blocked sending-service-missing' '' 'DROP SERVICE Orders;'
 }
 
 @test "a misspelled sending service gets a warning, and no executable return route" {
+    local database_statement=USE
     for name in Ordrs orders; do
         created=$name answers 'cannot-tell sending-service-misspelled' ''
         created=$name answers 'blocked route-missing sending-service-misspelled' 'DROP ROUTE Peer;' '' OFF --fix "$name.fix.sql"

@@ -97,6 +97,7 @@ Table::Table(Estate const& estate, Server const& of, Database const& whose)
     : owner(of),
       database(whose),
       identifiers(estate.identifiers()),
+      targets(estate.targets(estate.index().servers.at(of.name))),
       live(without_expired(whose.routes, estate.now())),
       router(of.instance, whose, live, estate.now(), dynamic_routing_last()) {
     auto const as_given = database.routes.as_given();

@@ -39,6 +39,8 @@ struct Table {
     Server const& owner;
     Database const& database;
     Identifiers const& identifiers;
+    /// The instance without standby replicas and assumed senders, which no dialog reaches.
+    Instance const& targets;
     /// All routes, those without service name first.
     std::vector<Route const*> routes;
     /// The places of these in the order in which they were given.

@@ -39,9 +39,8 @@ BEGIN DIALOG @dialog FROM SERVICE Ordres TO SERVICE 'Stock' WITH ENCRYPTION = OF
         .kind = Kind::sending_service_missing,
         .id = "sending-service-missing",
         .severity = Severity::warning,
-        .sentence =
-            "A dialog's sending service is in another database, or a script drops it, which is an error.",
-        .remedy = "Add the missing USE, or leave out the cleanup script.",
+        .sentence = "A dialog's sending service is never created, is dropped, or is in another database.",
+        .remedy = "Create the service, add the missing USE, or leave out the cleanup script.",
         .example_command = "where",
         .example = R"(
 USE master;
@@ -207,7 +206,6 @@ public:
         std::set<Site> targets;
         for (auto const& hop : hops)
             if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
-        if (auto const likely = likely_sender(estate_, conversation_)) report_misspelled_sender(*likely);
         if (origin && conversation_.from_service) check_sending_service({conversation_.server, *origin});
         if (origin && (is_remote || !targets.empty()))
             check_sender({conversation_.server, *origin}, is_remote);
@@ -279,43 +277,44 @@ private:
         return bound && is_one_of(service_.text(), bound->value);
     }
 
-    void report_misspelled_sender(std::string_view likely) {
-        auto const& database = *conversation_.message.origin_database;
-        report(Kind::sending_service_misspelled, {conversation_.server, database}, conversation_.place,
-               fmt::format("The input does not define the sending service '{}', but database {} has '{}'.",
-                           conversation_.from_service->text(), database, likely),
-               std::nullopt)
-            .advice = entry(Kind::sending_service_misspelled).remedy;
-    }
-
     void check_sending_service(Site const& sender) {
         auto const& server = estate_.server(sender.server);
         auto const& facts = facts_of(sender);
         auto const& service = *conversation_.from_service;
-        if (conversation_.dialog.source != MessageSource::dialog ||
-            facts.doubted_services.contains(service.text()) || facts.doubted_services.contains(any_name))
-            return;
+        bool const is_missing = lacks_sender(estate_, conversation_);
+        auto const add = [&](Kind kind, Place const& place, std::string message, std::string_view advice) {
+            auto& one = report(kind, sender, place, std::move(message), std::nullopt);
+            one.advice = advice;
+            if (is_missing) one.severity = Severity::error;
+        };
         if (auto const dropped = facts.dropped_services.find(service.text());
-            dropped != facts.dropped_services.end()) {
-            auto& one = report(
-                Kind::sending_service_missing, sender, dropped->second,
+            is_missing && dropped != facts.dropped_services.end())
+            return add(
+                Kind::sending_service_missing, dropped->second,
                 fmt::format("The sending service '{}' is rejected or dropped at {}, so BEGIN DIALOG fails.",
                             service.text(), file_and_line(dropped->second)),
-                std::nullopt);
-            one.severity = Severity::error;
-            one.advice = "If that is cleanup code, leave its file out with --exclude.";
-            return;
-        }
-        bool const is_described = server.assumed(Unknown::routes, sender.database) == nullptr;
-        for (auto const& site : other_sites_of_sender(estate_, conversation_)) {
-            if (!is_described && !is_system_database(site.database)) continue;
-            report(Kind::sending_service_missing, sender, server.facts(site.database, service).place,
-                   fmt::format("The sending service '{}' is in database {}, but the dialog begins in {}.",
-                               service.text(), site.database, sender.database),
-                   std::nullopt)
-                .advice = "A USE may be missing before CREATE SERVICE or BEGIN DIALOG.";
-            return;
-        }
+                cleanup_advice(estate_, dropped->second));
+        bool const is_doubted =
+            facts.doubted_services.contains(service.text()) || facts.doubted_services.contains(any_name);
+        for (auto const& site : other_sites_of_sender(estate_, conversation_))
+            if (is_missing || (!is_doubted && is_system_database(site.database)))
+                return add(
+                    Kind::sending_service_missing, server.facts(site.database, service).place,
+                    fmt::format("The sending service '{}' is in database {}, but the dialog begins in {}.",
+                                service.text(), site.database, sender.database),
+                    "A USE may be missing before CREATE SERVICE or BEGIN DIALOG.");
+        auto const remedy = entry(Kind::sending_service_misspelled).remedy;
+        if (auto const likely = likely_sender(estate_, conversation_))
+            return add(
+                Kind::sending_service_misspelled, conversation_.place,
+                fmt::format("The input does not define the sending service '{}', but database {} has '{}'.",
+                            service.text(), sender.database, *likely),
+                remedy);
+        if (is_missing)
+            add(Kind::sending_service_missing, conversation_.place,
+                fmt::format("Database {} has no service '{}', so BEGIN DIALOG fails.", sender.database,
+                            service.text()),
+                remedy);
     }
 
     void check_sender(Site const& sender, bool is_remote) {

@@ -117,12 +117,9 @@ std::string databases_listed(std::vector<Database const*> const& databases) {
     return fmt::format("{} {}", inflected(names.size(), "database"), listed(names));
 }
 
-// Without standby replicas, which receive no messages.
-std::vector<Database const*> having(Server const& server, ServiceName const& service) {
-    std::vector<Database const*> hosts;
-    for (auto const* database : server.instance.databases_with_service(service))
-        if (!server.is_standby(database->name)) hosts.push_back(database);
-    return hosts;
+std::vector<Database const*> having(Table const& table, ServiceName const& service) {
+    auto const hosts = table.targets.databases_with_service(service);
+    return {hosts.begin(), hosts.end()};
 }
 
 std::unordered_map<std::string_view, Database const*> services_of_disabled(Instance const& instance) {
@@ -163,7 +160,7 @@ private:
         if (database == nullptr) return unknown_identifier(routes, service, *identifier);
         if (table_.instance().has_service(*database, service) || is_opaque(*database)) return;
 
-        auto const elsewhere = having(table_.owner, service);
+        auto const elsewhere = having(table_, service);
         auto const where =
             elsewhere.empty() ? "" : fmt::format(" The service is in {}.", databases_listed(elsewhere));
         auto& finding = findings_.add(
@@ -246,7 +243,7 @@ private:
         auto const& service = *name.all().front().remote_service_name;
         if (is_built_in(service)) return;  // every database has it, and the routes are for that of another
         if (table_.router.route(service).matched_by != Rule::match_3) return;
-        auto hidden = having(table_.owner, service);
+        auto hidden = having(table_, service);
         hidden.erase(std::remove_if(hidden.begin(), hidden.end(),
                                     [&](Database const* database) { return is_reached(name, *database); }),
                      hidden.end());
@@ -292,7 +289,7 @@ private:
         if (set.empty() || !set.local().empty()) return;
         auto const& service = *set.all().front().remote_service_name;
         if (is_built_in(service)) return;  // as above
-        auto const here = having(table_.owner, service);
+        auto const here = having(table_, service);
         if (here.empty()) return;
         auto leading_away = table_.router.route(service).remote_routes();
         std::erase_if(leading_away, [&](Route const* route) { return leads_here(route->address); });

@@ -9,11 +9,16 @@
 #include <utility>
 
 #include "diagnosis/backlog.hpp"
+#include "diagnosis/causes/cause.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/checks/probes.hpp"
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/fixes/preview.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
+#include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/first_outcomes.hpp"
 #include "status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
@@ -94,6 +99,12 @@ std::string_view effect_text(Kind effect) {
     return effect == Kind::no_way_back ? "get no acknowledgement" : "are not delivered";
 }
 
+bool has_doubts(Estate const& estate) {
+    for (ServerId id = 0; id < estate.size(); ++id)
+        if (!doubts_in(estate.server(id).background.facts).empty()) return true;
+    return false;
+}
+
 class PathCheck {
 public:
     PathCheck(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings)
@@ -117,10 +128,12 @@ public:
             for (auto const& cause : plan.causes[index]) report(index, cause);
             auto const& one = conversations_[index];
             if (one.is_implied) continue;
-            for (auto const& problem : check_dialog(plan.fixed, one, round_trip(plan.fixed, one)))
-                report(index, problem);
-            if (plan.causes[index].empty()) report_status(index);
+            auto const problems = check_dialog(plan.fixed, one, round_trip(plan.fixed, one));
+            for (auto const& problem : problems) report(index, problem);
+            if (plan.causes[index].empty()) report_status(index, problems);
         }
+        if (has_doubts(estate_))
+            for (std::size_t index = 0; index < conversations_.size(); ++index) report_doubts(index);
         return {std::move(plan), std::move(found_)};
     }
 
@@ -166,13 +179,15 @@ private:
     void report(std::size_t index, Diagnostic const& cause) {
         auto* const existing = table_finding(cause);
         if (existing != nullptr) offer_fix(*existing, cause);
+        bool const is_outage = !conversations_[index].is_implied && cause.severity == Severity::error;
+        if (existing != nullptr && is_outage) existing->severity = Severity::error;
         auto const kind = reported_as(index, cause);
         if (!kind) return;
 
         PathFinding found{cause, existing != nullptr ? table_fault(cause) : fault_behind(cause)};
         auto& finding = found.diagnostic;
         finding.kind = *kind;
-        finding.severity = severity_of(*kind, cause);
+        if (!is_outage) finding.severity = std::min(cause.severity, entry(*kind).severity);
         bool const is_about_route = conversations_[index].is_implied && is_effect(*kind);
         if (is_about_route) attribute_to_route(finding, probes_[index], cause);
         if (is_effect(*kind)) found.summary = describe_effect(index, *kind);
@@ -198,13 +213,6 @@ private:
         return fmt::format("Messages {} {} ({}).", messages, effect_text(kind), id(kind));
     }
 
-    // A route or service that is absent from incomplete input may still exist on the server.
-    static Severity severity_of(Kind kind, Diagnostic const& cause) {
-        bool const is_absence = kind == Kind::route_missing || kind == Kind::service_missing;
-        return std::min(is_absence && !cause.assumptions.empty() ? Severity::warning : cause.severity,
-                        entry(kind).severity);
-    }
-
     void attribute_to_route(Diagnostic& finding, Probe const& probe, Diagnostic const& cause) const {
         auto const& server = estate_.server(probe.conversation.server);
         finding.message = fmt::format("Messages that take route {} {}. On {}: {}", probe.routes.front(),
@@ -220,18 +228,45 @@ private:
                 {Kind::route_for_another_service, finding.server, finding.database, probe.routes.front()});
     }
 
-    void report_status(std::size_t index) {
+    void report_status(std::size_t index, std::vector<Diagnostic> const& problems) {
         auto const& one = conversations_[index];
         if (!one.transmission_status || is_blank_status(*one.transmission_status)) return;
-        auto const meaning = explain_status(*one.transmission_status);
-        report(index, {Kind::reported_by_the_server,
-                       Severity::warning,
-                       estate_.server(one.server).name,
-                       one.message.origin_database.value_or(""),
-                       {},
-                       meaning.sentence,
-                       meaning.advice,
-                       one.place});
+        auto const outcomes =
+            first_outcomes(*Scenario::create(estate_.targets(one.server), one.message, estate_.now()));
+        if (!outcomes) return;
+        auto const trip = round_trip(estate_, one);
+        auto const status =
+            check_status({estate_, one, trip, *outcomes, problems, uses_previewed_fix(estate_, trip)});
+        if (status.diagnostic) report(index, *status.diagnostic);
+    }
+
+    // A fault that a statement may have corrected is a note. A setting in doubt has no value to report, so
+    // its note names only the statement.
+    void report_doubts(std::size_t index) {
+        auto const& one = conversations_[index];
+        auto const trip = disregarding_doubts(round_trip(estate_, one));
+        auto doubts = doubts_on_dialog(estate_, one, trip);
+        if (auto const on_path = doubt_on_path(trip)) add_once(doubts, *on_path);
+        for (auto const& walk : trip.walks)
+            for (auto const& hop : walk.hops) {
+                if (!hop.doubt || !hop.is_blocked()) continue;
+                auto cause = cause_of({estate_, one, trip, walk, hop});
+                cause.message.insert(0, "In doubt: ");
+                cause.severity = Severity::note;
+                cause.fix.reset();
+                cause.advice = gap_of(estate_, *hop.doubt).sentence;
+                report(index, cause);
+                std::erase(doubts, *hop.doubt);
+            }
+        if (one.is_implied) return;
+        for (auto const& doubt : doubts) {
+            auto const gap = gap_of(estate_, doubt);
+            report(index, {.kind = gap.kind,
+                           .server = estate_.server(one.server).name,
+                           .message = gap.sentence,
+                           .advice = gap.advice,
+                           .place = doubt.place});
+        }
     }
 
     Estate const& estate_;

@@ -71,7 +71,8 @@ Destinations destinations_of(Estate const& estate, Addressee const& addressee) {
     Destinations found{candidate_sites(estate, addressee), addressee.identifier && !identified};
     std::erase_if(found.sites, [&](Site const& site) {
         return estate.server(site.server).is_standby(site.database) ||
-               (identified && !has_service(estate.database(site), addressee.service));
+               (identified &&
+                !has_service(*estate.targets(site.server).database(site.database), addressee.service));
     });
     auto const is_disabled = [&](Site const& site) {
         return estate.database(site).broker == Broker::disabled;

@@ -61,18 +61,22 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
 }
 
 // Adds the sending services that no file defines. A waiting message proves that its sender exists, but a
-// BEGIN DIALOG in a script only suggests it.
+// BEGIN DIALOG in a script only suggests it, and only if the database's services are unknown.
 void add_sending_services(std::vector<Server>& servers, EstateIndex& index) {
     std::map<ServerId, std::map<std::string, std::set<ServiceName>>> missing;
     std::set<std::pair<Site, ServiceName>> proven;
     for (auto const& one : index.conversations) {
         auto const& server = servers[one.server];
         auto const& origin = one.message.origin_database;
-        if (!origin || !one.from_service || server.assumed(Unknown::services) == nullptr ||
+        if (!origin || !one.from_service ||
             has_service(*server.instance.database(*origin), *one.from_service))
             continue;
+        bool const is_dialog = one.dialog.source == MessageSource::dialog;
+        if (is_dialog ? server.lacks_service(*origin, *one.from_service)
+                      : server.assumed(Unknown::services) == nullptr)
+            continue;
         missing[one.server][*origin].insert(*one.from_service);
-        auto& services = one.dialog.source == MessageSource::dialog ? index.assumed_services : proven;
+        auto& services = is_dialog ? index.assumed_services : proven;
         services.emplace(Site{one.server, *origin}, *one.from_service);
     }
     for (auto const& one : proven) index.assumed_services.erase(one);

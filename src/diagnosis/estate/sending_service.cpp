@@ -26,14 +26,21 @@ std::optional<Assumed> sender_assumption(Estate const& estate, Conversation cons
                                site->database, conversation.from_service->text())};
 }
 
+bool lacks_sender(Estate const& estate, Conversation const& conversation) {
+    auto const& origin = conversation.message.origin_database;
+    return conversation.dialog.source == MessageSource::dialog && origin && conversation.from_service &&
+           estate.server(conversation.server).lacks_service(*origin, *conversation.from_service);
+}
+
 std::optional<std::string_view> likely_sender(Estate const& estate, Conversation const& conversation) {
-    auto const site = site_of_assumed_sender(estate, conversation);
-    if (!site) return std::nullopt;
+    if (!site_of_assumed_sender(estate, conversation) && !lacks_sender(estate, conversation))
+        return std::nullopt;
+    Site const site{conversation.server, *conversation.message.origin_database};
     auto names = estate.service_names().look_alikes(conversation.from_service->text());
     auto const& misspellings = estate.misspellings(*conversation.from_service);
     names.insert(names.end(), misspellings.begin(), misspellings.end());
     for (auto const name : names)
-        if (is_one_of(*site, estate.sites_with(ServiceName(std::string(name))))) return name;
+        if (is_one_of(site, estate.sites_with(ServiceName(std::string(name))))) return name;
     return std::nullopt;
 }
 

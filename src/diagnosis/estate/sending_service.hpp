@@ -13,7 +13,11 @@ namespace ssbroute::diagnosis {
 /// The assumption that the sending service exists, unless the input shows that it does.
 std::optional<Assumed> sender_assumption(Estate const& estate, Conversation const& conversation);
 
-/// If the sending service is only assumed, a service of its database that has almost the same name.
+/// Whether BEGIN DIALOG fails because its database does not have the sending service.
+bool lacks_sender(Estate const& estate, Conversation const& conversation);
+
+/// If the sending service is missing or only assumed, a service of its database that has almost the same
+/// name.
 std::optional<std::string_view> likely_sender(Estate const& estate, Conversation const& conversation);
 
 /// The other databases of the server that define a dialog's sending service, if its own database does not.

@@ -65,6 +65,15 @@ bool Server::is_standby(std::string_view database) const {
     return is_known_to_be(role, ReplicaRole::mirror) || is_known_to_be(role, ReplicaRole::secondary);
 }
 
+bool Server::lacks_service(std::string const& database, ServiceName const& service) const {
+    auto const& known = facts(database);
+    if (has_service(*instance.database(database), service) ||
+        known.doubted_services.contains(service.text()) || known.doubted_services.contains(any_name))
+        return false;
+    return known.has_service_list || assumed(Unknown::services) == nullptr ||
+           known.dropped_services.contains(service.text());
+}
+
 Instance Server::active_instance() const {
     if (!any_of(instance.databases(), [&](Database const& one) { return is_standby(one.name); }))
         return instance;

@@ -29,6 +29,8 @@ struct Server {
     bool has_only_scripts = false;
     /// The databases whose broker identifier was given. The estate fills this in.
     std::set<std::string, std::less<>> identified = {};
+    /// The scripts without which the rest of the input can still be checked.
+    std::set<std::string> dispensable_scripts = {};
 
     [[nodiscard]] EndpointFacts const& endpoint() const { return background.facts.endpoint; }
     /// All facts are unknown for an object that the input does not describe.
@@ -52,6 +54,8 @@ struct Server {
     [[nodiscard]] bool knows_identifier(std::string_view database) const {
         return identified.contains(database);
     }
+    /// Whether the input shows that the database does not have the service.
+    [[nodiscard]] bool lacks_service(std::string const& database, ServiceName const& service) const;
     /// The name of its computer. Empty if the input gives none.
     [[nodiscard]] std::string host() const;
     /// The name for sqlcmd's :connect. Empty if the input gives none.

@@ -7,6 +7,7 @@
 
 #include "diagnosis/estate/destinations.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
 
 namespace ssbroute::diagnosis {
@@ -113,6 +114,8 @@ private:
         if (auto const count = ++names_[name]; count > 1) name += fmt::format(" ({})", count);
         if (!message.origin_database || message.sent_by == SentBy::target)
             return remark(name + ": left out, because the input does not begin its conversation");
+        if (lacks_sender(estate_, one))
+            return remark(name + ": left out, because its sending service does not exist");
         auto from = one.from_service;
         if (!from)
             if (auto const own = user_services(estate_.database({one.server, *message.origin_database}));

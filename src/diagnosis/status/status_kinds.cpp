@@ -10,7 +10,7 @@ constexpr std::array status_kinds = {
     KindEntry{
         .kind = Kind::reported_by_the_server,
         .id = "reported-by-the-server",
-        .severity = Severity::warning,
+        .severity = Severity::error,
         .sentence = "A message's transmission_status reports something that the routes do not explain.",
         .remedy = "Follow the advice for that status.",
         .example_command = "where",

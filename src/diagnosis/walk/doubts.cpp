@@ -131,13 +131,13 @@ private:
     ServiceName const& service_;
 };
 
-void set_doubt(Hop& hop, std::optional<Doubt> const& doubt, bool is_inherited) {
+void set_doubt(Estate const& estate, Hop& hop, std::optional<Doubt> const& doubt, bool is_inherited) {
     if (!doubt || hop.doubt) return;
     hop.doubt = doubt;
     hop.inherits_doubt = is_inherited;
     if (!hop.is_blocked() && hop.ending != Ending::undecided) return;
-    hop.ending = Ending::undecided;
-    hop.gap = gap_of(*doubt);
+    hop.doubted_ending = std::exchange(hop.ending, Ending::undecided);
+    hop.gap = gap_of(estate, *doubt);
 }
 
 // If the sending service is in another database and one of the two is unnamed, they may be the same.
@@ -161,12 +161,18 @@ std::optional<Doubt> doubt_on_reading(Server const& server, std::string const& d
     return std::nullopt;
 }
 
+bool is_dispensable(Estate const& estate, Place const& place) {
+    for (ServerId id = 0; id < estate.size(); ++id)
+        if (estate.server(id).dispensable_scripts.contains(place.file)) return true;
+    return false;
+}
+
 }  // namespace
 
 void apply_doubts(Estate const& estate, Walk& walk) {
     for (auto& hop : walk.hops) {
-        if (auto const* before = walk.before(hop)) set_doubt(hop, before->doubt, true);
-        set_doubt(hop, HopDoubts(estate, walk, hop).first(), false);
+        if (auto const* before = walk.before(hop)) set_doubt(estate, hop, before->doubt, true);
+        set_doubt(estate, hop, HopDoubts(estate, walk, hop).first(), false);
     }
 }
 
@@ -174,8 +180,14 @@ void apply_doubts(Estate const& estate, Conversation const& conversation, RoundT
     auto const origin = doubt_on_origin(estate, conversation);
     for (auto& walk : trip.walks)
         for (auto& hop : walk.hops)
-            set_doubt(hop, walk.answers ? trip.outward().hops[*walk.answers].doubt : origin,
+            set_doubt(estate, hop, walk.answers ? trip.outward().hops[*walk.answers].doubt : origin,
                       walk.answers || hop.previous);
+}
+
+RoundTrip disregarding_doubts(RoundTrip trip) {
+    for (auto& walk : trip.walks)
+        for (auto& hop : walk.hops) hop.ending = hop.doubted_ending.value_or(hop.ending);
+    return trip;
 }
 
 std::optional<Doubt> doubt_on_path(RoundTrip const& trip) {
@@ -211,7 +223,9 @@ std::vector<Doubt> doubts_on_dialog(Estate const& estate, Conversation const& co
     if (!origin) return found;
     auto const& sender = estate.server(conversation.server).facts(*origin);
     if (conversation.from_service)
-        add({doubt_named(sender.doubted_services, conversation.from_service->text())});
+        add({doubt_named(sender.doubted_services, conversation.from_service->text()),
+             sender_assumption(estate, conversation) ? doubt_named(sender.doubted_services, any_name)
+                                                     : nullptr});
     bool const is_bound = sender.bound_services && is_one_of(conversation.message.to_service_name.text(),
                                                              sender.bound_services->value);
     for (auto const& hop : trip.outward().hops) {
@@ -278,12 +292,18 @@ std::string describe(Doubt const& doubt) {
     return fmt::format("{} ({})", file_and_line(doubt.place), doubt.statement);
 }
 
-Gap gap_of(Doubt const& doubt) {
+Gap gap_of(Estate const& estate, Doubt const& doubt) {
     return {
         fmt::format("The result depends on a statement that could not be evaluated: {}.", describe(doubt)),
-        doubt.statement == missing_use
-            ? "Add USE to the script, or name the database with --database."
-            : "Check what it does. If the deployment does not run its script, leave it out with --exclude."};
+        doubt.statement == missing_use ? "Add USE to the script, or name the database with --database."
+        : is_dispensable(estate, doubt.place)
+            ? "Check what it does. If the deployment does not run its script, leave it out with --exclude."
+            : "Check what it does, or check an export of the server after the script has run."};
+}
+
+std::string cleanup_advice(Estate const& estate, Place const& place) {
+    return is_dispensable(estate, place) ? "If that is cleanup code, leave its file out with --exclude."
+                                         : "If that is cleanup code, comment it out.";
 }
 
 Assumed assumed_about(Server const& server, std::string const& database, Doubt const& doubt) {

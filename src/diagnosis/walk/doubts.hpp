@@ -15,6 +15,9 @@ void apply_doubts(Estate const& estate, Walk& walk);
 /// Extends that to the sender's database, and from each delivery to its return leg.
 void apply_doubts(Estate const& estate, Conversation const& conversation, RoundTrip& trip);
 
+/// The trip if none of the doubted statements has any effect: its hops are blocked again.
+RoundTrip disregarding_doubts(RoundTrip trip);
+
 /// The first doubt that decides where the message or its reply goes.
 std::optional<Doubt> doubt_on_path(RoundTrip const& trip);
 /// The doubts about settings that can block a correctly routed message, such as a queue's status.
@@ -32,7 +35,9 @@ std::optional<Doubt> doubt_on_subject(Estate const& estate, Diagnostic const& fi
 
 /// `setup.sql:12 (IF EXISTS (SELECT * FROM dbo.Flags))`
 std::string describe(Doubt const& doubt);
-Gap gap_of(Doubt const& doubt);
+Gap gap_of(Estate const& estate, Doubt const& doubt);
+/// How to check the input without the statement at this place, in case it is cleanup code.
+std::string cleanup_advice(Estate const& estate, Place const& place);
 Assumed assumed_about(Server const& server, std::string const& database, Doubt const& doubt);
 
 }  // namespace ssbroute::diagnosis

@@ -89,8 +89,8 @@ Database const* presumed_database(Estate const& estate, Walk const& walk, Hop co
     if (!identifier || !identifier->is_guid() ||
         estate.identifiers().state_of(*identifier) != IdentifierState::unclaimed)
         return nullptr;
-    for (auto const* database :
-         estate.routing(hop.server).databases_with_service(walk.message.to_service_name))
+    auto const& instance = walk.answers ? estate.routing(hop.server) : estate.targets(hop.server);
+    for (auto const* database : instance.databases_with_service(walk.message.to_service_name))
         if (!estate.server(hop.server).knows_identifier(database->name) &&
             (!walk.intended || *walk.intended == Site{hop.server, database->name}))
             return database;
@@ -172,9 +172,8 @@ std::optional<std::string> removal_note(Estate const& estate, Walk const& walk, 
     if (hop.ending != Ending::not_routed) return std::nullopt;
     auto const& server = estate.server(hop.server);
     auto const& service = walk.message.to_service_name.text();
-    auto const note = [](std::string const& event, Place const& place) {
-        return fmt::format("{} at {}. If that is cleanup code, leave its file out with --exclude.", event,
-                           file_and_line(place));
+    auto const note = [&](std::string const& event, Place const& place) {
+        return fmt::format("{} at {}. {}", event, file_and_line(place), cleanup_advice(estate, place));
     };
     if (hop.decision.misses_service)
         for (auto const& [database, facts] : server.background.facts.databases)

@@ -69,12 +69,14 @@ std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const&
 
     auto doubts = doubts_on_dialog(estate, conversation, trip);
     auto const on_path = doubt_on_path(trip);
-    auto const names_it = [&](Diagnostic const& one) { return one.message == gap_of(*on_path).sentence; };
+    auto const names_it = [&](Diagnostic const& one) {
+        return one.message == gap_of(estate, *on_path).sentence;
+    };
     std::erase(doubts, on_path);
     if (on_path && !any_of(found, names_it)) doubts.insert(doubts.begin(), *on_path);
     auto const& sender = estate.server(conversation.server);
     for (auto const& doubt : doubts) {
-        auto& question = found.emplace_back(unanswered(sender, gap_of(doubt)));
+        auto& question = found.emplace_back(unanswered(sender, gap_of(estate, doubt)));
         if (doubt != on_path) question.assumptions.push_back(assumed_about(sender, "", doubt));
     }
 

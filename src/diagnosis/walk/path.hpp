@@ -53,6 +53,8 @@ struct Hop {
     /// The first doubted fact that this hop or an earlier one depends on.
     std::optional<Doubt> doubt = {};
     bool inherits_doubt = false;
+    /// The ending that the doubt has replaced with `undecided`.
+    std::optional<Ending> doubted_ending = {};
 
     [[nodiscard]] bool is_blocked() const { return ending >= Ending::not_routed; }
 };

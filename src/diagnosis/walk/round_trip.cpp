@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
@@ -27,6 +28,9 @@ void excuse_missing_routes(Estate const& estate, Conversation const& conversatio
     hop.gap = routes_gap(origin.name);
 }
 
+// An acknowledgement is routed for every message that came through the endpoint, even from the same server.
+bool is_acknowledged(Hop const& delivery) { return delivery.previous || delivery.decision.looped; }
+
 class ReturnLeg {
 public:
     ReturnLeg(Estate const& estate, Site sender, Walk const& outward, std::size_t delivery,
@@ -36,7 +40,8 @@ public:
           sender_(std::move(sender)),
           delivery_(delivery),
           receiver_{outward.hops[delivery].server, outward.hops[delivery].database},
-          side_(outward.message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator) {}
+          side_(outward.message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator),
+          leg_(is_acknowledged(outward.hops[delivery]) ? Leg::acknowledgement : Leg::reply) {}
 
     // If the sender's identifier was not given, it can be any that the return routes have.
     [[nodiscard]] Walk to(ServiceName const& service) const {
@@ -50,7 +55,8 @@ public:
                 return hop.link && hop.link->to && hop.link->to->server == sender_.server;
             });
             if (heads_back) return other;
-            if (!other.is_blocked()) first = std::move(other);
+            if (!other.is_blocked() || (first.is_blocked() && !reaches_namesake(other)))
+                first = std::move(other);
         }
         return first;
     }
@@ -75,6 +81,16 @@ public:
     }
 
 private:
+    // A route that leads to another database with the sender's service name was meant for that database.
+    [[nodiscard]] bool reaches_namesake(Walk const& walk) const {
+        return any_of(estate_.sites_with(walk.message.to_service_name), [&](Site const& site) {
+            return site != sender_ && any_of(walk.hops, [&](Hop const& hop) {
+                       return hop.link ? hop.link->to && hop.link->to->server == site.server
+                                       : hop.server == site.server;
+                   });
+        });
+    }
+
     // An expired or misspelled route still shows which service the receiver expects to answer.
     [[nodiscard]] bool has_return_route(ServiceName const& service) const {
         auto const& routes = estate_.database(receiver_).routes;
@@ -84,9 +100,8 @@ private:
     }
 
     [[nodiscard]] Walk walk(ServiceName const& service, BrokerIdentifier const& identifier) const {
-        auto const leg = receiver_.server == sender_.server ? Leg::reply : Leg::acknowledgement;
         return walk_from(estate_, receiver_.server,
-                         {{receiver_.database, side_, service, identifier}, sender_, leg, delivery_},
+                         {{receiver_.database, side_, service, identifier}, sender_, leg_, delivery_},
                          limits_);
     }
 
@@ -108,6 +123,7 @@ private:
     std::size_t delivery_;
     Site receiver_;
     SentBy side_;
+    Leg leg_;
 };
 
 }  // namespace
@@ -125,11 +141,11 @@ RoundTrip round_trip(Estate const& estate, Conversation const& conversation, Lim
         if (hop.ending != Ending::delivered || !receivers.insert({hop.server, hop.database}).second) continue;
         ReturnLeg const leg(estate, sender, trip.outward(), index, limits);
         if (conversation.from_service) {
-            trip.walks.push_back(leg.to(*conversation.from_service));
+            if (!lacks_sender(estate, conversation)) trip.walks.push_back(leg.to(*conversation.from_service));
             continue;
         }
-        // Within a server no acknowledgement is routed, so the message arrives whoever sent it.
-        if (hop.server == sender.server) continue;
+        // Without an acknowledgement, the message arrives whoever sent it.
+        if (!is_acknowledged(hop)) continue;
         auto const services = user_services(estate.database(sender));
         trip.is_sender_unknown = services.size() != 1;
         if (!services.empty()) trip.walks.push_back(leg.to_any(services));

@@ -68,6 +68,13 @@ std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& 
                     {id(Unknown::services), server.name, site.database,
                      fmt::format("'{}' is not the target (it is not online, so its services are unknown)",
                                  site.database)});
+    if (auto const& sender = walk.intended;
+        walk.answers && hop.is_blocked() &&
+        !estate.server(sender->server).knows_identifier(sender->database) &&
+        estate.identifiers().is_given(*walk.message.to_broker_instance))
+        found.push_back({"databases-not-given", estate.server(sender->server).name, sender->database,
+                         fmt::format("'{}' has broker identifier {} (a return route names it)",
+                                     sender->database, walk.message.to_broker_instance->text())});
     if (may_reach_other_instance(hop))
         found.push_back(
             {id(Kind::server_not_given), estate.server(hop.link->to->server).name, "",

@@ -1,0 +1,33 @@
+// Reports a transmission_status that the causes found in the configuration do not explain.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "diagnosis/status/transmission_status.hpp"
+#include "diagnosis/walk/path.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// A message that has a transmission_status, and its diagnosis so far.
+struct WaitingMessage {
+    Estate const& estate;
+    Conversation const& conversation;
+    RoundTrip const& trip;
+    /// The outcomes of its first routing decision.
+    std::span<ExplainedOutcome const> outcomes;
+    /// Its problems outside routing.
+    std::span<Diagnostic const> problems;
+    /// A fix has changed the trip since SQL Server wrote the status.
+    bool predates_fix = false;
+};
+
+struct StatusCheck {
+    /// Empty if a fix has made the status obsolete.
+    std::optional<StatusComparison> comparison = {};
+    std::optional<Diagnostic> diagnostic = {};
+};
+
+StatusCheck check_status(WaitingMessage const& waiting);
+
+}  // namespace ssbroute::diagnosis
