@@ -52,7 +52,7 @@ struct FixPlan {
     std::map<std::string, ServerCheck, std::less<>> checks = {};
 };
 
-/// A script for sqlcmd or SSMS. It stops on the wrong server and at the first error, can be run twice, and
+/// A script for sqlcmd or SSMS. It checks its server, stops at the first error, can be run twice, and
 /// has the undo statement beside each change. Only verified steps execute.
 std::string fix_script(FixPlan const& plan, UtcTime now, Login const& login = {});
 
