@@ -162,6 +162,8 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
     for (auto& one : script.reported)
         if ((project != nullptr || !current().folder.empty()) && one.message.starts_with("message 1801:"))
             one = {one.place, Severity::warning, one.message, one.certainty, true};
+    if (input.is_unrelated)
+        std::erase_if(script.reported, [](auto const& one) { return !one.is_missing_include; });
     report(std::exchange(script.reported, {}));
     if (input.is_unrelated) {
         if (!script.messages.empty()) script.attempts.emplace_back();
@@ -302,10 +304,13 @@ ScriptResult Importer::read_project(Project const& project, InputFile const& inp
             .value_or(projects_ == 1 && renamed != variables.end() ? renamed->second : project.database);
     current().read_as = fmt::format("a database project (database {}, {})", database,
                                     counted(project.members.size(), "file"));
-    if (input.is_unrelated) return {.messages = {}, .reported = {}, .attempts = {{.database = database}}};
     ScriptStart start{server, database, options_.now, files_.as_project()};
     start.unrelated_severity = Severity::note;
-    return publish(project, start, servers_);
+    if (!input.is_unrelated) return publish(project, start, servers_);
+    Servers scratch;
+    auto result = publish(project, start, scratch);
+    result.attempts = {{.database = database}};
+    return result;
 }
 
 void Importer::add_script(ScriptResult script, std::string const& server) {

@@ -152,6 +152,13 @@ TEST(UnrelatedScripts, StillSetVariablesAndReportAMissingInclude) {
     EXPECT_THAT(failures(*result), IsEmpty());
 }
 
+TEST(UnrelatedProjects, StillReportAMissingInclude) {
+    Source const project{"Lab/Lab.sqlproj",
+                         R"(<Project><ItemGroup><PostDeploy Include="p.sql"/></ItemGroup></Project>)"};
+    EXPECT_THAT(said(scan({setup(), project, {"Lab/p.sql", ":r gone.sql"}}).value()),
+                ElementsAre(HasSubstr("gone.sql")));
+}
+
 TEST(RelatedFiles, AreNotHiddenByAnUnterminatedComment) {
     EXPECT_THAT(failures(scan({setup(), {"more.sql", "USE Fleet /* new:\n" + route("S")}}).value()),
                 Not(IsEmpty()));

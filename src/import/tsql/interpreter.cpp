@@ -85,8 +85,6 @@ ClosingCleanup closing_cleanup(std::vector<Parsed> const& batches) {
 
 // A file that cannot be included may have Service Broker statements, so it is always reported.
 void excuse(std::vector<Reported>& reported, ScriptStart const& start) {
-    if (start.is_dry_run)
-        std::erase_if(reported, [](Reported const& one) { return !one.is_missing_include; });
     for (auto& one : reported) {
         auto const least = one.is_missing_include ? Severity::warning : Severity::note;
         one.severity = std::min(one.severity, std::max(start.unrelated_severity, least));
