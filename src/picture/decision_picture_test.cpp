@@ -237,6 +237,24 @@ TEST(Svg, SetsNoLineBeyondItsEdge) {
         EXPECT_LT(std::string(found.node().child_value()).size(), 85U) << found.node().child_value();
 }
 
+// The vertical position of an element in the whole picture.
+double top_of(pugi::xml_node node) {
+    if (node.empty()) return 0;
+    std::string const transform = node.attribute("transform").as_string("translate(0 0)");
+    return top_of(node.parent()) + node.attribute("y").as_double() +
+           std::stod(transform.substr(transform.find(' ')));
+}
+
+TEST(Svg, KeepsAWrappedReasonInsideItsCard) {
+    auto picture = drawn(example_2());
+    picture.steps.front().fallen.shown = {{"Old", std::string(40, 'a') + " " + std::string(40, 'b')}};
+    auto const document = parsed(svg(picture));
+    auto const card = document.select_node("//g[@data-step='0']//rect[@class='card']").node();
+    auto const last_line = document.select_node("//text[starts-with(., 'bbb')]").node();
+    ASSERT_FALSE(last_line.empty());
+    EXPECT_LT(top_of(last_line), top_of(card) + card.attribute("height").as_double());
+}
+
 TEST(Svg, StaysSmallWithAThousandRoutes) {
     auto const text = svg(drawn(outgoing("A", "Svc").in({database("A").routing_by(routes_to("Svc", 1000))})));
     EXPECT_LT(text.size(), 40'000U);

@@ -108,7 +108,8 @@ Block fallen_route(Named const& route, double most) {
     auto const room = most - mark_width;
     auto name = paragraph(route.name, "name", name_font, room);
     auto reason = paragraph(route.beside, "small", small, room);
-    bool const fits = name.width + 12 + reason.width <= room && name.height <= line_height(name_font);
+    bool const fits = name.width + 12 + reason.width <= room && name.height <= line_height(name_font) &&
+                      reason.height <= line_height(small);
     auto const text = fits ? Block{name.svg + at(name.width + 12, 1, reason.svg), most, name.height}
                            : stacked({name, reason}, 0);
     return {
