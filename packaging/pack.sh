@@ -54,6 +54,17 @@ npm() {
     command npm pack --silent --pack-destination "$dist" ./build-wasm/bindings/js
 }
 
+add_sql_server_scripts() {
+    local selection=(--filter 'examples/*' --filter 'readings/*')
+    # A server cannot settle dynamic-routing-order and transport-self-address with their own cases.
+    selection+=(--filter 'errata/c-10/*' --filter rules/routing-loops/outgoing-transport)
+    mkdir "$1"
+    cp packaging/suite/sql-server.md "$1/README.md"
+    "$build/ssbroute" cases --format tsql "${selection[@]}" >"$1/cases.sql"
+    "$build/ssbroute" cases --format tsql "${selection[@]}" --instance-wide >"$1/instance-wide.sql"
+    "$build/ssbroute" cases --format tsql --cleanup >"$1/cleanup.sql"
+}
+
 # The archive is reproducible: it depends only on the commit.
 suite() {
     local folder=$staging/$name-suite schema
@@ -68,6 +79,7 @@ suite() {
     "$build/ssbroute" cases --timelines >"$folder/timelines.jsonl"
     python3 -c 'import json, sys; print(*map(json.dumps, json.load(sys.stdin)["cases"]), sep="\n")' \
         <conformance/runner/error_cases.json >"$folder/invalid.jsonl"
+    add_sql_server_scripts "$folder/sql-server"
     tar -C "$staging" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
         -czf "$dist/${folder##*/}.tar.gz" "${folder##*/}"
 }

@@ -44,6 +44,19 @@ harness() {
     [[ $output == *' contested' ]]
 }
 
+@test "the SQL Server scripts cover the examples and readings, and the cleanup covers their databases" {
+    unpack
+    cd sql-server
+    [ -s README.md ]
+    grep -q '^-- Case examples/' cases.sql
+    grep -q '^-- Case readings/' cases.sql
+    grep -q '^-- Or, if dynamic-routing-order ' cases.sql
+    run ! grep -q 'CREATE ENDPOINT' cases.sql
+    grep -q 'CREATE ENDPOINT' instance-wide.sql
+    local name
+    while read -r name; do grep -qF "DROP DATABASE $name" cleanup.sql; done < <(sed -n 's/^CREATE DATABASE //p' instance-wide.sql | sort -u)
+}
+
 @test "the archive has the files that its README lists, and every schema that another refers to" {
     unpack
     grep -q "ssbroute $VERSION " README.md

@@ -30,6 +30,11 @@ constexpr std::int64_t settling_seconds = 5;
 
 constexpr std::string_view error_text = "CONCAT(ERROR_NUMBER(), ': ', ERROR_MESSAGE())";
 
+// The password is random and never needed again, because the service master key opens the key.
+constexpr std::string_view declare_create_key =
+    "DECLARE @create_key nvarchar(200) = CONCAT('CREATE MASTER KEY ENCRYPTION BY PASSWORD = ''Aa1-', "
+    "NEWID(), ''';');";
+
 // CATCH handles a compilation error only if it occurs in dynamic SQL.
 std::string dynamic_sql(std::string_view statement) {
     return fmt::format("EXEC ({});", tsql_string(statement));
@@ -95,9 +100,13 @@ private:
     void set_up() {
         script_.use("master");
         start_event_session();
+        script_.add(declare_create_key);
         if (staged_.instance_changes) create_endpoint(staged_.instance_changes->forwarding);
         declare_identifiers();
         for (auto const& database : staged_.databases) create_services(database);
+        // SQL Server 2025 is reported to hold a remote message without this key, even with ENCRYPTION = OFF.
+        script_.use(*staged_.message.origin_database);
+        script_.add_if(fmt::format("NOT {}", has_master_key), "EXEC (@create_key);");
         for (auto const& database : staged_.databases) replace_routes(database.name, database.routes);
         if (staged_.instance_changes) replace_routes("msdb", staged_.instance_changes->msdb_routes);
     }
@@ -115,11 +124,19 @@ private:
         try_events({dynamic_sql(create), dynamic_sql(start)});
     }
 
+    // Endpoints on Linux have no Windows authentication. The instance connects only to itself, so one
+    // certificate serves both ends.
     void create_endpoint(MessageForwarding forwarding) {
+        script_.add_if(fmt::format("NOT {}", has_master_key),
+                       fmt::format("BEGIN CREATE ROLE {}; EXEC (@create_key); END;", master_key_marker));
+        script_.add(
+            fmt::format("CREATE CERTIFICATE {} WITH SUBJECT = 'ssbroute', START_DATE = '20200101', "
+                        "EXPIRY_DATE = '20991231';",
+                        certificate_name));
         script_.add(fmt::format(
             "CREATE ENDPOINT {} STATE = STARTED AS TCP (LISTENER_PORT = {}, LISTENER_IP = (127.0.0.1)) "
-            "FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);",
-            endpoint_name, loopback_port));
+            "FOR SERVICE_BROKER (AUTHENTICATION = CERTIFICATE {});",
+            endpoint_name, loopback_port, certificate_name));
         script_.add(sql::set_forwarding(std::string(endpoint_name), forwarding));
     }
 
@@ -162,10 +179,6 @@ private:
         for (auto const& route : routes) {
             create_route(database, route);
             if (route.lifetime == schedule::at(schedule::early_expiry)) has_early_expiry_ = true;
-            if (route.lifetime == schedule::at(schedule::mid_dialog_expiry))
-                expired_too_soon_.push_back(fmt::format(
-                    "NOT EXISTS (SELECT * FROM {}.sys.routes WHERE name = {} AND lifetime > GETUTCDATE())",
-                    tsql_name(database), tsql_string(route.name)));
         }
     }
 
@@ -200,12 +213,9 @@ private:
         script_.add(
             "SET @conversation = (SELECT conversation_id FROM sys.conversation_endpoints WHERE "
             "conversation_handle = @dialog);");
-        for (auto const& condition : expired_too_soon_)
-            script_.add_if(condition, raise_error("A route expired before the dialog began."));
     }
 
     void send_and_read() {
-        if (!expired_too_soon_.empty()) wait(schedule::send);
         script_.add("SEND ON CONVERSATION @dialog;");
         script_.use("master");
         wait(settling_seconds);
@@ -218,8 +228,6 @@ private:
     sql::Script script_{"case"};
     StagedCase const& staged_;
     bool has_early_expiry_ = false;
-    // A condition for each route that must expire between BEGIN DIALOG and SEND.
-    std::vector<std::string> expired_too_soon_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -21,6 +22,8 @@ namespace {
 // Engine message numbers that mean routing found no destination. Any other delay, such as 9797 while the
 // routing table is being updated, says nothing about the outcome.
 constexpr std::array routing_delays = {9750, 9785, 9791, 9793, 9795, 9796};
+// These mean that the instance has no working endpoint. They arise only after a network route was chosen.
+constexpr std::array transport_delays = {9666, 9748};
 
 Response not_observed(std::string const& reason) { return Unsupported{"not observed: " + reason}; }
 
@@ -116,6 +119,13 @@ bool has_route_type(EventRecord const& classification, std::string_view route_ty
     return mentions(ascii::lower(field_of(classification, "route_type")), route_type);
 }
 
+bool is_delayed_by(std::span<int const> numbers, EventRecord const& classification) {
+    return has_route_type(classification, "delayed") &&
+           std::any_of(numbers.begin(), numbers.end(), [&](int number) {
+               return field_of(classification, "delayed_error_number") == std::to_string(number);
+           });
+}
+
 void gather_events(CaseRecord const& record, Clues& clues) {
     for (auto const& event : record.events) {
         // Acknowledgments and errors travel back on the same conversation.
@@ -123,8 +133,8 @@ void gather_events(CaseRecord const& record, Clues& clues) {
         if (event.name == "broker_message_undeliverable") clues.is_undeliverable = true;
         if (event.name != "broker_message_classify") continue;
         clues.classification = event;
-        if (auto hop = next_hop(event); has_route_type(event, "remote") && !hop.empty())
-            clues.next_hops.push_back(std::move(hop));
+        bool const is_remote = has_route_type(event, "remote") || is_delayed_by(transport_delays, event);
+        if (auto hop = next_hop(event); is_remote && !hop.empty()) clues.next_hops.push_back(std::move(hop));
     }
 }
 
@@ -132,13 +142,10 @@ bool is_classified(Clues const& clues, std::string_view route_type) {
     return has_route_type(clues.classification, route_type);
 }
 
-bool is_delayed_by_routing(Clues const& clues) {
+bool is_delayed_by(std::span<int const> numbers, Clues const& clues) {
     auto const* known = known_status(*clues.status);
-    auto const event_number = field_of(clues.classification, "delayed_error_number");
-    return std::any_of(routing_delays.begin(), routing_delays.end(), [&](int number) {
-        return (known != nullptr && known->number == number) ||
-               (is_classified(clues, "delayed") && event_number == std::to_string(number));
-    });
+    return (known != nullptr && std::find(numbers.begin(), numbers.end(), known->number) != numbers.end()) ||
+           is_delayed_by(numbers, clues.classification);
 }
 
 Response observed_delivery(std::set<std::string> const& databases) {
@@ -188,17 +195,16 @@ Response observed_send(formats::GoldenCase const& golden, StagedCase const& stag
 
 Response observed_in_queue(formats::GoldenCase const& golden, StagedCase const& staged, Clues const& clues) {
     bool const is_remote = is_classified(clues, "remote");
-    bool const is_delayed = clues.has_route_request || is_delayed_by_routing(clues);
+    bool const is_delayed = clues.has_route_request || is_delayed_by(routing_delays, clues);
     if (is_remote && is_delayed) return not_observed("the evidence is contradictory");
     if (is_remote) return observed_send(golden, staged, clues);
     if (clues.has_route_request) return OneOutcome{Delay{RouteRequest::made}};
     // The configuration service is also asked for remote service bindings, which delays the message too.
     if (clues.has_configuration_dialog) return not_observed("no route request is visible");
+    if (is_delayed_by(transport_delays, clues))
+        return is_delayed || is_classified(clues, "local") ? not_observed("the evidence is contradictory")
+                                                           : observed_send(golden, staged, clues);
     if (is_delayed) return OneOutcome{Delay{}};
-    // Without events, this status still shows that the message was routed to the network.
-    if (clues.classification.name.empty() && mentions(*clues.status, "Service Broker protocol transport") &&
-        !can_be_sent(golden, staged))
-        return OneOutcome{Send{unrecorded_address()}};
     return not_observed(clues.status->empty() ? "queued without a status" : "queued: " + *clues.status);
 }
 

@@ -30,6 +30,9 @@ std::string has_named(std::string_view view, std::string_view name) {
     return has_row(view, "name = " + tsql_string(name));
 }
 
+std::string has_certificate() { return has_named("sys.certificates", certificate_name); }
+std::string has_key_marker() { return has_named("sys.database_principals", master_key_marker); }
+
 std::string has_any_database(Footprint const& footprint) {
     return has_row("sys.databases", "name IN " + string_list(footprint.databases));
 }
@@ -100,6 +103,9 @@ void restore_instance(sql::Script& script, Footprint const& footprint) {
     script.use("master");
     script.add(fmt::format("DROP ENDPOINT {};", endpoint_name));
     script.add("END;");
+    script.add_if(has_certificate(), fmt::format("DROP CERTIFICATE {};", certificate_name));
+    script.add_if(fmt::format("{} AND {}", has_key_marker(), has_master_key), "DROP MASTER KEY;");
+    script.add_if(has_key_marker(), fmt::format("DROP ROLE {};", master_key_marker));
 }
 
 // Dynamic SQL, because a batch that names a missing database does not compile.
@@ -183,12 +189,14 @@ void write_session_end(sql::Script& script) {
 void write_preflight(sql::Script& script, Footprint const& footprint) {
     script.add("BEGIN TRY");
     auto const leftover = fmt::format(
-        "An object named {}* already exists. After an interrupted run, use the script from: "
-        "ssbroute cases --format tsql --cleanup",
+        "An object named {}* already exists. After an interrupted run, run cleanup.sql "
+        "(ssbroute cases --format tsql --cleanup).",
         reserved_prefix);
     refuse_if(script,
               fmt::format("{} OR {}", has_any_database(footprint), has_named("sys.endpoints", endpoint_name)),
               leftover);
+    if (footprint.changes_instance)
+        refuse_if(script, has_certificate() + " OR " + has_key_marker(), leftover);
     if_event_session_exists(script, refusal(leftover));
     refuse_if(script, has_row("model.sys.routes", "name <> 'AutoCreatedLocal'"),
               "The model database has routes, which the test databases would inherit. Use another instance.");

@@ -15,6 +15,11 @@ inline constexpr std::string_view marker_service = "ssbroute_case_marker";
 /// The endpoint exists while msdb is modified, so it tells the teardown to restore msdb.
 inline constexpr std::string_view endpoint_name = "ssbroute_case_endpoint";
 inline constexpr std::string_view event_session = "ssbroute_case_events";
+inline constexpr std::string_view certificate_name = "ssbroute_case_certificate";
+/// An empty role in master. The teardown drops the master key only if this shows that the script created it.
+inline constexpr std::string_view master_key_marker = "ssbroute_case_master_key";
+inline constexpr std::string_view has_master_key =
+    "EXISTS (SELECT * FROM sys.symmetric_keys WHERE name = '##MS_DatabaseMasterKey##')";
 
 /// The objects that a set of cases creates or addresses.
 struct Footprint {

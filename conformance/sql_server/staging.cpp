@@ -139,7 +139,9 @@ private:
         auto const begun = parts_.message.conversation_begun_at;
         if (expiry == parts_.now || expiry == begun) skip("a route must expire at an exact instant");
         if (expiry > parts_.now) return schedule::at(schedule::late_expiry);
-        return schedule::at(begun && *begun < expiry ? schedule::mid_dialog_expiry : schedule::early_expiry);
+        // A dialog is first routed at its first SEND, so an earlier BEGIN DIALOG would not test this.
+        if (begun && *begun < expiry) skip("the conversation must use a route before it expires");
+        return schedule::at(schedule::early_expiry);
     }
 
     Route staged_route(Route route) {

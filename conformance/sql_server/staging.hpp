@@ -24,8 +24,6 @@ inline constexpr int loopback_port = 14022;
 namespace schedule {
 inline constexpr std::int64_t early_expiry = 1;
 inline constexpr std::int64_t begin_dialog = 3;
-inline constexpr std::int64_t mid_dialog_expiry = 10;
-inline constexpr std::int64_t send = 12;
 inline constexpr std::int64_t late_expiry = 86400;
 
 inline UtcTime at(std::int64_t seconds) { return UtcTime::from_unix_seconds(seconds); }

@@ -11,6 +11,7 @@
 #include "conformance/sql_server/recorder.hpp"
 #include "conformance/sql_server/safeguards.hpp"
 #include "model/outcome_words.hpp"
+#include "model/tsql_text.hpp"
 #include "sql/script.hpp"
 
 namespace ssbroute::conformance::sql_server {
@@ -30,11 +31,12 @@ void write_introduction(sql::Script& script, Footprint const& footprint) {
                     reserved_prefix));
     if (footprint.changes_instance)
         script.comment(
-            "It also REPLACES THE ROUTES IN msdb and creates an endpoint, and undoes both after each case.");
-    script.comment("  Run:       sqlcmd -S TEST -C -b -i cases.sql -o results.txt");
+            "It also REPLACES THE ROUTES IN msdb and creates an endpoint, a certificate and, if master has "
+            "none, a master key. It undoes these changes after each case.");
+    script.comment("  Run:       sqlcmd -S TEST -C -b -i cases.sql | tee results.txt");
     script.comment("  Judge:     ssbroute conform --results results.txt");
     script.comment(
-        "  Clean up an interrupted run with the script from: ssbroute cases --format tsql --cleanup");
+        "  Clean up an interrupted run with cleanup.sql (ssbroute cases --format tsql --cleanup).");
 }
 
 void write_recorder(sql::Script& script) {
@@ -66,8 +68,13 @@ void write_run(sql::Script& script, std::vector<RunnableCase> const& cases) {
     write_recorder(script);
     script.add("EXEC #ssbroute_print_run;");
     script.end_batch();
+    std::size_t number = 0;
     for (auto const& one : cases) {
         write_expectation(script, *one.golden);
+        // The server buffers PRINT until the batch ends.
+        script.add(fmt::format("PRINT {};", tsql_string(fmt::format("Case {} of {}: {}", ++number,
+                                                                    cases.size(), one.golden->id))));
+        script.end_batch();
         write_case(script, *one.golden, one.staged);
         Footprint own;
         own.add(one.staged);

@@ -1,13 +1,17 @@
 // All evidence here is synthetic: it follows the documentation of the views and events.
 #include "conformance/sql_server/observation.hpp"
 
+#include <algorithm>
 #include <gmock/gmock.h>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "conformance/sql_server/suite_script.hpp"
 #include "conformance/sql_server/tests/golden_cases.hpp"
+#include "conformance/verdicts/evidence.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {
@@ -149,9 +153,32 @@ TEST_F(Observation, WithoutEventsDeliveriesAndDelaysAreStillJudged) {
     expect(absent_service, Delay{});
     queue(no_transport);
     expect(absent_service, Send{Address("(address not recorded)")});
-    expect_not_observed(one_destination, std::string("queued: ") + no_transport + " (no events: error 25623");
+    expect_not_observed(two_destinations, "sent, but the address is unknown (no events: error 25623");
     sales().conversation_endpoints.push_back({"C", "T", false, "", ""});
     expect(absent_service, Deliver{"Sales"});
+}
+
+TEST_F(Observation, MissingTransportConfirmsASendToTheOnlyDestination) {
+    Send const sent{Address("TCP://host2.Adventure-Works.com:4022/")};
+    queue(no_transport);
+    expect(one_destination, sent);
+    classify({{"route_type", "Delayed"}, {"delayed_error_number", "9666"}});
+    expect(one_destination, sent);
+    queue("Der Transport ist deaktiviert.");
+    expect(one_destination, sent);
+    expect_not_observed(two_destinations, "sent, but the address is unknown");
+}
+
+TEST_F(Observation, MissingTransportDoesNotOverruleAnEvent) {
+    queue(no_transport);
+    classify({{"route_type", "Local"}});
+    expect_not_observed(one_destination, "the evidence is contradictory");
+    classify({{"route_type", "Delayed"}, {"delayed_error_number", "9793"}});
+    expect_not_observed(one_destination, "the evidence is contradictory");
+    classify({{"route_type", "Delayed"},
+              {"delayed_error_number", "9666"},
+              {"next_hop_address", "TCP://stranger.example:1"}});
+    expect(one_destination, Send{Address("TCP://stranger.example:1 (no route has this address)")});
 }
 
 TEST_F(Observation, ErrorWhileReadingEventsKeepsOtherEvidence) {
@@ -187,6 +214,69 @@ TEST_F(Observation, FailedSetupIsNotObserved) {
     expect_not_observed(absent_service, "error 9744");
     record = {};
     expect_not_observed(absent_service, "the conversation was not recorded");
+}
+
+// Simulates a server that records all the evidence that it can.
+class IdealRun : public Observation {
+public:
+    // The answers that some recording tells apart from the opposite answer, as `reading=answer`.
+    std::set<std::string> observable_answers(Reach reach) {
+        std::set<std::string> answers;
+        for (auto const& golden : test::golden_cases()) {
+            auto const staged = stage_within(reach, golden.scenario);
+            if (!staged) continue;
+            auto outcomes = golden.permitted;
+            for (auto const& other : golden.contested) outcomes.push_back(other.outcome);
+            for (auto const& outcome : outcomes) {
+                record_evidence(*staged, outcome);
+                if (auto const evidence = Expectation(golden.scenario).evidence(response(golden.id)))
+                    add_answers(*evidence, answers);
+            }
+        }
+        return answers;
+    }
+
+private:
+    static void add_answers(Evidence const& evidence, std::set<std::string>& answers) {
+        auto const& allowed = evidence.allowed;
+        for (auto const& reading : decision_readings)
+            for (auto const profile : allowed)
+                if (!std::binary_search(allowed.begin(), allowed.end(),
+                                        (profile ^ reading.mask) & evidence.met))
+                    answers.insert(text(PartialProfile{reading.mask, profile & reading.mask}));
+    }
+
+    void record_evidence(StagedCase const& staged, Outcome const& outcome) {
+        record = blank_;
+        if (auto const* deliver = std::get_if<Deliver>(&outcome))
+            record.databases.push_back(
+                {"ssbroute_case_" + deliver->database, "", {{"C", "T", false, "", ""}}, {}, {}});
+        if (std::holds_alternative<Drop>(outcome))
+            record.events.push_back({"broker_message_undeliverable", {}});
+        if (std::holds_alternative<Delay>(outcome)) queue(not_found);
+        if (outcome == Outcome(Delay{RouteRequest::made}))
+            sales().received = {
+                {"R", "Notice/MissingRoute", "", ">" + staged.message.to_service_name.text() + "<"}};
+        for (auto const& destination : staged.destinations) {
+            if (outcome != Outcome(destination.in_scenario)) continue;
+            queue(no_transport);
+            remote(destination.on_server.address.text());
+        }
+    }
+
+    CaseRecord blank_ = record;
+};
+
+TEST_F(IdealRun, SettlesTheReadingsThatTheReadmeLists) {
+    std::set<std::string> listed;
+    for (auto const reading : {Reading::absent_service_outgoing, Reading::dynamic_routing_order,
+                               Reading::identified_database_without_service, Reading::only_route})
+        listed.insert(
+            {text(PartialProfile{bit(reading), 0}), text(PartialProfile{bit(reading), bit(reading)})});
+    EXPECT_EQ(observable_answers(Reach::own_databases), listed);
+    // Only these answers lead to a delivery through the endpoint.
+    listed.insert({"self-address=address-or-mirror", "transport-self-address=outside"});
+    EXPECT_EQ(observable_answers(Reach::instance_wide), listed);
 }
 
 }  // namespace

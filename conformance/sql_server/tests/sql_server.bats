@@ -17,6 +17,9 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     shows '^-- Expected: delay \('
     shows '^-- Or, if absent-service-outgoing is drop: drop$'
     shows '^-- Skipped readings/identical-routes/outgoing-third-route: .*DEFINE-3'
+    shows '^-- Skipped readings/expired-route-existing-conversation/'
+    shows "^PRINT 'Case 1 of [0-9]+: readings/"
+    shows "^PRINT 'Case ([0-9]+) of \\1: readings/"
     shows_not 'CREATE ENDPOINT'
     run -0 "$SSBROUTE" cases --format tsql --filter 'readings/*' --instance-wide
     shows 'CREATE ENDPOINT'

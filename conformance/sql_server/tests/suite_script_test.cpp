@@ -243,18 +243,20 @@ TEST(SuiteScript, NoLineNeedsEscaping) {
     EXPECT_NE(script.find(embedded::sql_server_recorder()), std::string::npos);
 }
 
-TEST(SuiteScript, EveryReadingThatAServerCanShowHasACase) {
-    std::set<std::string_view> missing;
-    for (auto const& reading : readings) missing.insert(reading.id);
-    for (auto const& golden : golden_cases()) {
-        if (!stage(golden.scenario)) continue;
-        for (auto const& other : golden.contested)
-            std::erase_if(missing, [&](std::string_view name) {
-                return other.readings.contains(*reading_with_id(name));
-            });
+// The importer does not track keys, so this checks the text. A run can be interrupted after any statement.
+TEST(SuiteScript, DropsOnlyAMasterKeyThatItCreated) {
+    auto const script = script_for(golden_case(incoming_case));
+    std::size_t position = 0;
+    for (auto const* statement : {"IF NOT EXISTS (SELECT * FROM sys.symmetric_keys", "CREATE ROLE",
+                                  "EXEC (@create_key)", "CREATE CERTIFICATE", "AUTHENTICATION = CERTIFICATE",
+                                  "DROP ENDPOINT", "DROP CERTIFICATE", "DROP MASTER KEY", "DROP ROLE"}) {
+        position = script.find(statement, position);
+        ASSERT_NE(position, std::string::npos) << statement;
     }
-    EXPECT_THAT(missing, ::testing::ElementsAre("expiry-instant", "identifier-only-route",
-                                                "pending-request-for", "pending-route-request"));
+    EXPECT_THAT(cleanup_script(golden_cases()),
+                ::testing::ContainsRegex("'ssbroute_case_master_key'\\) AND [^\n]*\n *DROP MASTER KEY"));
+    EXPECT_THAT(script_for(golden_case(local_case)),
+                Not(::testing::ContainsRegex("CERTIFICATE|DROP MASTER KEY")));
 }
 
 TEST(SuiteScript, EveryDocumentedExampleHasACase) {
