@@ -36,7 +36,7 @@ conformance_library = static_library(
         'reports/report_junit.cpp',
         'reports/report_tap.cpp',
         'reports/scenario_text.cpp',
-        'reports/shared_traits.cpp',
+        'reports/expected_steps.cpp',
         'reports/decision_html.cpp',
         'runner/distribution.cpp',
         'runner/investigation.cpp',

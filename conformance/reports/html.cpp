@@ -39,7 +39,6 @@ a { color: var(--link); }
 blockquote { margin: .3rem 0; padding-left: .75rem; border-left: 3px solid var(--line); }
 li + li { margin-top: .4rem; }
 fieldset { display: grid; grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr)); gap: .3rem; border: 0; margin: 0; padding: 0; }
-legend { padding: 0 0 .4rem; color: var(--faint); }
 label { padding: .25rem .5rem; border: 1px solid var(--line); border-radius: 6px; font-size: .85rem; cursor: pointer; }
 label small { display: block; font-size: .8rem; }
 label input { margin: 0 .35rem 0 0; vertical-align: -.1em; }

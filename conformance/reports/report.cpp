@@ -13,7 +13,6 @@
 #include "conformance/reports/json_members.hpp"
 #include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/majority.hpp"
-#include "conformance/reports/shared_traits.hpp"
 #include "delivery/rules/rule_over_time.hpp"
 #include "json/history_json.hpp"
 #include "routing/rule.hpp"
@@ -74,7 +73,6 @@ std::vector<RuleScore> scores_of(Report const& report) {
             auto& score = *std::find_if(scores.begin(), scores.end(),
                                         [&](RuleScore const& entry) { return entry.rule == rule; });
             ++score.cases;
-            ++score.by_verdict[static_cast<std::size_t>(one.verdict)];
             if (one.verdict == Verdict::conforms) ++score.conform;
         }
     scores.erase(
@@ -132,6 +130,13 @@ std::optional<std::string_view> rule_id(std::string_view wanted) {
     return std::nullopt;
 }
 
+std::string Summary::rule_text(std::string_view rule) const {
+    auto const found = rule_texts.find(rule);
+    auto text = found == rule_texts.end() ? "" : found->second;
+    std::erase(text, '`');
+    return text;
+}
+
 Summary summarize(Report const& report) {
     Summary summary;
     std::vector<EvidenceOfCase> evidence;
@@ -144,11 +149,7 @@ Summary summarize(Report const& report) {
     summary.by_rule = scores_of(report);
     summary.profile = derive_profile(evidence);
     summary.causes = likely_causes(report, summary.profile.followed(report.declared));
-    bool const is_explained = std::any_of(summary.causes.begin(), summary.causes.end(), [](Cause const& one) {
-        return !one.as_if.empty() && one.explained == one.all_failing;
-    });
-    if (!is_explained) summary.shared = shared_traits(report);
-    if (report.suite == Suite::decisions) summary.smallest_failure = smallest_failure(report, summary.causes);
+    if (report.suite == Suite::decisions) summary.smallest_failure = smallest_failure(report);
     summary.unsupported = reasons_of(report);
     return summary;
 }

@@ -139,39 +139,20 @@ struct RuleScore {
     std::string_view rule;
     std::size_t cases = 0;
     std::size_t conform = 0;
-    VerdictCounts by_verdict{};
 };
 
-/// A rule that an implementation probably gets wrong.
+/// A rule that the answers show to be broken.
 struct Cause {
     std::string_view rule;
-    /// From 0 to 1.
-    double strength = 0;
-    /// Of the cases that pass the rule, how many there are, and how many fail.
+    /// The evidence, as a sentence.
+    std::string evidence;
+    /// The id of the simplest failing case.
+    std::string simplest;
+    /// The cases that exercise the rule, and how many of them fail.
     std::size_t cases = 0;
     std::size_t failing = 0;
-    /// Of all failing cases.
-    std::size_t all_failing = 0;
-    /// A common mistake that no passing case refutes. It completes "It answers as if", and can be empty.
+    /// The known mistake, which completes "It answers as if". Empty for timelines.
     std::string_view as_if = {};
-    /// The failing cases that a mistake in this rule explains, whether or not passing cases refute it.
-    std::size_t explained = 0;
-    /// The id of the simplest failing case that shows it.
-    std::string simplest = {};
-    /// The failing cases are known to break the rule, and do not merely involve it.
-    bool is_violated = false;
-    /// Whether the numbers leave out the derived cases.
-    bool is_from_golden_cases = false;
-};
-
-/// A trait that is far more common among the failing cases than among the others.
-struct SharedTrait {
-    /// Completes "These cases ...".
-    std::string what;
-    /// The cases with the trait, and how many of them fail.
-    std::size_t cases = 0;
-    std::size_t failing = 0;
-    std::size_t all_failing = 0;
 };
 
 /// A failing scenario to start debugging with.
@@ -199,10 +180,7 @@ struct Summary {
     ReadingProfile profile;
     /// Cases that fail the run.
     std::size_t new_failures = 0;
-    /// The most likely first.
     std::vector<Cause> causes;
-    /// Empty if a named mistake explains every failure.
-    std::vector<SharedTrait> shared;
     /// For decisions only.
     std::optional<SmallestFailure> smallest_failure;
     /// The wording of each rule, by id. The caller adds it, because the kit does not embed the specification.
@@ -210,6 +188,8 @@ struct Summary {
     /// The most frequent first.
     std::vector<UnsupportedReason> unsupported;
 
+    /// Without Markdown. Empty if the caller added no texts.
+    [[nodiscard]] std::string rule_text(std::string_view rule) const;
     [[nodiscard]] std::size_t count(Verdict verdict) const {
         return by_verdict[static_cast<std::size_t>(verdict)];
     }

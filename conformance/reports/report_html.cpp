@@ -9,13 +9,13 @@
 
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/decision_html.hpp"
+#include "conformance/reports/expected_steps.hpp"
 #include "conformance/reports/history_html.hpp"
 #include "conformance/reports/html.hpp"
 #include "conformance/reports/json_members.hpp"
 #include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/question_html.hpp"
 #include "conformance/reports/scenario_text.hpp"
-#include "conformance/reports/shared_traits.hpp"
 #include "model/phrases.hpp"
 
 namespace ssbroute::conformance {
@@ -57,27 +57,14 @@ std::string counts(Summary const& summary) {
     return text + "</p>\n";
 }
 
-std::string const& explanation_of(Report const& report, std::string const& case_id) {
-    return std::find_if(report.cases.begin(), report.cases.end(),
-                        [&](CaseReport const& one) { return one.id == case_id; })
-        ->explanation;
-}
-
-std::string rule_text(Summary const& summary, std::string_view rule) {
-    auto const found = summary.rule_texts.find(rule);
-    auto text = found == summary.rule_texts.end() ? "" : escaped(found->second);
-    std::erase(text, '`');
-    return text;
-}
-
-std::string causes(Report const& report, Summary const& summary) {
+std::string causes(Summary const& summary) {
     if (summary.causes.empty()) return "";
-    std::string text = "<h2>Likely causes</h2>\n<ol>\n";
+    std::string text = "<h2>Likely cause</h2>\n";
     for (auto const& cause : summary.causes)
-        text += fmt::format("<li><strong>{}</strong> {}<blockquote>{}</blockquote>{}: {}</li>\n", cause.rule,
-                            escaped(in_words(cause)), rule_text(summary, cause.rule), link_to(cause.simplest),
-                            escaped(explanation_of(report, cause.simplest)));
-    return text + "</ol>\n";
+        text += fmt::format("<p><strong>{}</strong> {} See {}.</p><blockquote>{}</blockquote>\n", cause.rule,
+                            escaped(cause.evidence), link_to(cause.simplest),
+                            escaped(summary.rule_text(cause.rule)));
+    return text;
 }
 
 std::string bullet_section(std::string_view title, std::vector<std::string> const& items) {
@@ -87,19 +74,22 @@ std::string bullet_section(std::string_view title, std::vector<std::string> cons
     return text + "</ul>\n";
 }
 
-std::string shared_section(Summary const& summary) {
-    std::vector<std::string> sentences;
-    for (auto const& trait : summary.shared) sentences.push_back(in_words(trait));
-    return bullet_section("Common to the failing cases", sentences);
-}
-
-std::string smallest_failure_section(Summary const& summary) {
+std::string smallest_failure_section(Report const& report, Summary const& summary) {
     auto const& example = summary.smallest_failure;
     if (!example) return "";
-    auto text = fmt::format("<h2>Smallest failing scenario</h2>\n<p>{} {}</p>\n<pre>{}</pre>\n<p>{}</p>\n",
-                            example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
-                            escaped(scenario_text(example->scenario)), escaped(example->explanation));
+    auto text = fmt::format(
+        "<h2>Smallest failing scenario</h2>\n<p>{} {}</p>\n<pre>{}</pre>\n<p><strong>{}</strong></p>\n",
+        example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
+        escaped(scenario_text(example->scenario)), escaped(example->explanation));
     for (auto const& note : example->notes) text += fmt::format("<p>{}</p>\n", escaped(note));
+    auto const steps = expected_steps(*example, report.declared);
+    if (steps.applied.empty()) return text;
+    text += fmt::format("<h2>Expected steps to {}</h2>\n<dl>\n", escaped(steps.outcome));
+    for (auto const& step : steps.applied)
+        text += fmt::format("<dt>{}</dt><dd>{}<blockquote>{}</blockquote></dd>\n", step.rule,
+                            escaped(step.result), escaped(summary.rule_text(step.rule)));
+    text += "</dl>\n";
+    for (auto const& route : steps.not_taken) text += fmt::format("<p>{}</p>\n", escaped(route));
     return text;
 }
 
@@ -122,38 +112,25 @@ std::string checks(Report const& report) {
     return "<h2>Protocol checks</h2>\n" + table(rows);
 }
 
-// A rule is red if any of its cases fails, and green if all of them conform.
-std::string rule_tile(RuleScore const& score, Summary const& summary) {
-    std::size_t failing = 0;
-    for (std::size_t i = 0; i < verdicts.size(); ++i)
-        if (is_failure(static_cast<Verdict>(i))) failing += score.by_verdict[i];
-    auto const answered = score.cases - score.by_verdict[static_cast<std::size_t>(Verdict::unsupported)];
-    std::string_view style_class = score.conform == score.cases ? "good" : "open";
-    auto result = fmt::format("{} of {} conform", score.conform, score.cases);
-    if (failing > 0) {
-        style_class = "bad";
-        result = fmt::format("{} of {} fail", failing, answered);
+// The radio buttons work through `filter_style`, so the page needs no script. The rules have no colors,
+// because a failing case also exercises rules that are implemented correctly.
+std::string rule_filter(Summary const& summary) {
+    if (summary.by_rule.empty()) return "";
+    std::string buttons;
+    std::string texts;
+    for (auto const& score : summary.by_rule) {
+        buttons += fmt::format(
+            "<label><input type=\"radio\" name=\"rule\" id=\"only-{0}\">{0}<small>{1} of {2} "
+            "conform</small></label>\n",
+            score.rule, score.conform, score.cases);
+        texts += fmt::format("<blockquote class=\"about-{0}\" hidden><strong>{0}</strong> {1}</blockquote>\n",
+                             score.rule, escaped(summary.rule_text(score.rule)));
     }
     return fmt::format(
-        "<label class=\"{0}\" title=\"{1}\"><input type=\"radio\" name=\"rule\" id=\"only-{2}\"><strong>{2}"
-        "</strong><small>{3}</small></label>\n",
-        style_class, rule_text(summary, score.rule), score.rule, result);
-}
-
-// The summary is also the filter. Its radio buttons work through `filter_style`, so the page needs no script.
-std::string rule_summary(Report const& report, Summary const& summary) {
-    if (summary.by_rule.empty()) return "";
-    auto text = fmt::format(
-        "<h2>Summary by rule</h2>\n<fieldset><legend>Select a rule to filter the cases.</legend>\n"
-        "<label><input type=\"radio\" name=\"rule\" id=\"all-rules\" checked><strong>All rules</strong>"
-        "<small>{} cases</small></label>\n",
-        report.cases.size());
-    for (auto const& score : summary.by_rule) text += rule_tile(score, summary);
-    text += "</fieldset>\n";
-    for (auto const& score : summary.by_rule)
-        text += fmt::format("<blockquote class=\"about-{0}\" hidden><strong>{0}</strong> {1}</blockquote>\n",
-                            score.rule, rule_text(summary, score.rule));
-    return text;
+        "<details><summary>Filter by rule</summary><div><fieldset aria-label=\"Rule\">\n"
+        "<label><input type=\"radio\" name=\"rule\" id=\"all-rules\" checked>All rules</label>\n"
+        "{}</fieldset></div></details>\n{}",
+        buttons, texts);
 }
 
 std::string filter_style(Summary const& summary) {
@@ -233,6 +210,7 @@ std::vector<CaseReport const*> cases_to_show(Report const& report, Summary const
     std::vector<CaseReport const*> shown;
     for (auto const& one : report.cases)
         if (ids.contains(one.id)) shown.push_back(&one);
+    std::stable_partition(shown.begin(), shown.end(), [](CaseReport const* one) { return is_example(*one); });
     return shown;
 }
 
@@ -244,6 +222,7 @@ std::string cases_section(Report const& report, Summary const& summary) {
     if (shown.size() < report.cases.size())
         text += fmt::format("<p>{} derived cases are not shown. The JSON report has every case.</p>\n",
                             report.cases.size() - shown.size());
+    text += rule_filter(summary);
     for (auto number = verdicts.size(); number-- > 0;) {
         auto const verdict = static_cast<Verdict>(number);
         std::string cases;
@@ -263,22 +242,15 @@ std::string cases_section(Report const& report, Summary const& summary) {
     return text;
 }
 
-// Sections that a filter hides, because they are about the whole run.
-std::string unfiltered(std::string const& sections) {
-    return "<div class=\"unfiltered\">\n" + sections + "</div>\n";
-}
-
 }  // namespace
 
 std::string html_report(Report const& report, Summary const& summary) {
-    auto const findings = causes(report, summary) + shared_section(summary) +
-                          smallest_failure_section(summary) +
+    auto const findings = smallest_failure_section(report, summary) + causes(summary) +
                           bullet_section("Lines to change in the list of known failures", report.ratchet) +
                           bullet_section("Warnings", report.warnings) + unsupported(summary);
     return page("Conformance of " + report.implementation.name,
-                heading(report, summary) + counts(summary) + rule_summary(report, summary) +
-                    unfiltered(findings) + cases_section(report, summary) +
-                    unfiltered(profile(report, summary) + checks(report) + about(report)),
+                heading(report, summary) + counts(summary) + findings + cases_section(report, summary) +
+                    profile(report, summary) + checks(report) + about(report),
                 filter_style(summary));
 }
 

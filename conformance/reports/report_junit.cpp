@@ -38,7 +38,7 @@ void add(pugi::xml_node suite, Report const& run, CaseReport const& report) {
     bool const has_group = slash != std::string::npos;
     auto one = add_case(suite, has_group ? report.id.substr(0, slash) : "",
                         report.id.substr(has_group ? slash + 1 : 0));
-    set(one, "time", fmt::format("{:.6f}", report.seconds));
+    set(one, "time", fmt::format("{:.3f}", report.seconds));
     auto const type = std::string(id(report.verdict));
     if (fails(run, report))
         add_failure(one, element_of(report.verdict), type, report.explanation);
@@ -109,7 +109,7 @@ std::string junit_report(Report const& report, Summary const& summary) {
 
     auto const total = static_cast<std::size_t>(
         std::distance(suite.children("testcase").begin(), suite.children("testcase").end()));
-    set(suite, "time", fmt::format("{:.6f}", seconds));
+    set(suite, "time", fmt::format("{:.3f}", seconds));
     set(suite, "tests", std::to_string(total));
     set(suite, "failures", std::to_string(count(suite, "failure")));
     set(suite, "errors", std::to_string(count(suite, "error")));

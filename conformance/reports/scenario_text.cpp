@@ -11,29 +11,25 @@ namespace {
 using formats::OrderedJson;
 
 std::string indented_json(OrderedJson const& value, std::size_t indent) {
-    constexpr std::size_t width = 100;
     constexpr std::size_t kept_at_each_end = 2;
-    if (!value.is_structured()) return formats::to_line(value);
+    if (!value.is_structured() || value.empty()) return formats::to_line(value);
     std::vector<std::string> parts;
     if (value.is_object()) {
         for (auto const& item : value.items())
-            parts.push_back(formats::to_line(item.key()) + ": " + indented_json(item.value(), indent + 2));
-    } else {
-        for (std::size_t i = 0; i < value.size(); ++i)
-            if (value.size() <= max_listed_elements || i < kept_at_each_end ||
-                i + kept_at_each_end >= value.size())
-                parts.push_back(indented_json(value[i], indent + 2));
-            else if (i == kept_at_each_end)
-                parts.push_back(fmt::format("... {} more ...", value.size() - 2 * kept_at_each_end));
+            parts.push_back(formats::to_line(item.key()) + ": " + indented_json(item.value(), indent + 1));
+        std::stable_partition(parts.begin(), parts.end(),
+                              [](std::string const& part) { return part.find('\n') == std::string::npos; });
+        return fmt::format("{{{}}}", fmt::join(parts, indent == 0 ? ",\n " : ", "));
     }
-    std::string_view const brackets = value.is_object() ? "{}" : "[]";
-    auto line = fmt::format("{}{}{}", brackets[0], fmt::join(parts, ", "), brackets[1]);
-    bool const is_flat =
-        std::none_of(value.begin(), value.end(), [](OrderedJson const& one) { return one.is_structured(); });
-    if (is_flat || indent + line.size() <= width) return line;
-    auto const separator = ",\n" + std::string(indent + 2, ' ');
-    return fmt::format("{}{}{}\n{}{}", brackets[0], separator.substr(1), fmt::join(parts, separator),
-                       std::string(indent, ' '), brackets[1]);
+    for (std::size_t i = 0; i < value.size(); ++i)
+        if (value.size() <= max_listed_elements || i < kept_at_each_end ||
+            i + kept_at_each_end >= value.size())
+            parts.push_back(indented_json(value[i], indent + 1));
+        else if (i == kept_at_each_end)
+            parts.push_back(fmt::format("... {} more ...", value.size() - 2 * kept_at_each_end));
+    if (!value.front().is_object()) return fmt::format("[{}]", fmt::join(parts, ", "));
+    auto const new_line = "\n" + std::string(indent + 1, ' ');
+    return fmt::format("[{}{}]", new_line, fmt::join(parts, "," + new_line));
 }
 
 }  // namespace

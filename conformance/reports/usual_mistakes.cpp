@@ -1,6 +1,5 @@
 #include "conformance/reports/usual_mistakes.hpp"
 
-#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <utility>
@@ -23,49 +22,20 @@ void change_routes(ScenarioParts& parts, Change change) {
 
 template <typename IsRemoved>
 void remove_routes(ScenarioParts& parts, IsRemoved is_removed) {
+    change_routes(parts, [&](Routes& routes) { std::erase_if(routes, is_removed); });
+}
+
+// Hides each `loser` that matches the same messages as a live `winner`.
+template <RouteDestination winner, RouteDestination loser>
+void see_before(ScenarioParts& parts) {
     change_routes(parts, [&](Routes& routes) {
-        auto const all = routes;
-        routes.clear();
-        std::copy_if(all.begin(), all.end(), std::back_inserter(routes),
-                     [&](Route const& route) { return !is_removed(route, all); });
-    });
-}
-
-bool match_same_messages(Route const& a, Route const& b) {
-    return a.remote_service_name == b.remote_service_name && a.broker_instance == b.broker_instance;
-}
-
-enum class Kind : std::uint8_t { local, network, transport };
-
-Kind kind_of(Route const& route) {
-    if (route.address.is_local()) return Kind::local;
-    return route.address.is_transport() ? Kind::transport : Kind::network;
-}
-
-// Hides routes of other kinds that match the same messages as a route of this kind.
-template <Kind kind>
-void see_first(ScenarioParts& parts) {
-    remove_routes(parts, [](Route const& route, Routes const& all) {
-        return kind_of(route) != kind && std::any_of(all.begin(), all.end(), [&](Route const& other) {
-                   return kind_of(other) == kind && match_same_messages(route, other);
-               });
-    });
-}
-
-void see_only_first_route(ScenarioParts& parts) {
-    remove_routes(parts, [](Route const& route, Routes const& all) {
-        auto const first = std::find_if(
-            all.begin(), all.end(), [&](Route const& other) { return match_same_messages(route, other); });
-        return first->name != route.name;
-    });
-}
-
-void see_catch_all_routes_first(ScenarioParts& parts) {
-    auto const is_catch_all = [](Route const& route) {
-        return !route.remote_service_name && !route.broker_instance;
-    };
-    remove_routes(parts, [&](Route const& route, Routes const& all) {
-        return !is_catch_all(route) && std::any_of(all.begin(), all.end(), is_catch_all);
+        for (auto const& first : Routes(routes)) {
+            if (destination_of(first) != winner || (first.lifetime && first.lifetime <= parts.now)) continue;
+            std::erase_if(routes, [&](Route const& route) {
+                return destination_of(route) == loser && route.broker_instance == first.broker_instance &&
+                       route.remote_service_name == first.remote_service_name;
+            });
+        }
     });
 }
 
@@ -121,8 +91,7 @@ std::vector<UsualMistake> general_mistakes() {
         {Rule::expiry_1, "routes never expired", see_no_lifetimes},
         {Rule::expiry_1, "every route with a lifetime had expired",
          [](ScenarioParts& parts) {
-             remove_routes(parts,
-                           [](Route const& route, Routes const&) { return route.lifetime.has_value(); });
+             remove_routes(parts, [](Route const& route) { return route.lifetime.has_value(); });
          }},
         {Rule::name_1, "service names were case-insensitive", see_lower_case},
         {Rule::enabled_1, "databases with a disabled broker took part",
@@ -138,21 +107,24 @@ std::vector<UsualMistake> general_mistakes() {
         {Rule::match_4, "no route were ever requested", nullptr, report_no_request},
         {Rule::match_4, "no route request were ever pending",
          [](ScenarioParts& parts) { parts.pending_route_requests.clear(); }},
-        {Rule::match_5, "catch-all routes came first", see_catch_all_routes_first},
-        {Rule::choose_0, "the first route that matches were taken", see_only_first_route},
-        {Rule::choose_2, "a LOCAL route were taken even if the instance does not have the service",
-         see_first<Kind::local>},
-        {Rule::choose_3, "network addresses came before LOCAL", see_first<Kind::network>},
-        {Rule::choose_4, "TRANSPORT came first", see_first<Kind::transport>},
+        {Rule::choose_3, "network addresses came before LOCAL",
+         see_before<RouteDestination::network, RouteDestination::local>},
+        {Rule::choose_4, "TRANSPORT came before network addresses",
+         see_before<RouteDestination::transport, RouteDestination::network>},
         {Rule::choose_4, "there were no TRANSPORT routes",
          [](ScenarioParts& parts) {
-             remove_routes(
-                 parts, [](Route const& route, Routes const&) { return kind_of(route) == Kind::transport; });
+             remove_routes(parts, [](Route const& route) { return route.address.is_transport(); });
          }},
         {Rule::send_1, "the mirror address did not belong to the outcome", nullptr, report_no_mirror},
+        {Rule::send_1, "only forwarded messages had a mirror address", nullptr,
+         [](Outcome& outcome) {
+             if (std::holds_alternative<Send>(outcome)) report_no_mirror(outcome);
+         }},
         {Rule::send_1, "address and mirror address were swapped", nullptr, report_mirror_first},
         {Rule::forward_1, "forwarding were always active",
          [](ScenarioParts& parts) { parts.message_forwarding = MessageForwarding::enabled; }},
+        {Rule::forward_2, "forwarding were never active",
+         [](ScenarioParts& parts) { parts.message_forwarding = MessageForwarding::disabled; }},
         {Rule::loop_1, "the instance did not know its own addresses",
          [](ScenarioParts& parts) { parts.addresses.clear(); }},
     };
@@ -209,19 +181,11 @@ UsualMistake made_for(RouteClass const& routes, RouteMistake const& mistake) {
         mistake.see(seen, message);
         return routes.contains(seen);
     };
-    return {mistake.rule, fmt::format("{} {}", routes.name, mistake.what),
-            [=](ScenarioParts& parts) {
+    return {mistake.rule, fmt::format("{} {}", routes.name, mistake.what), [=](ScenarioParts& parts) {
                 change_routes(parts, [&](Routes& table) {
                     for (auto& route : table)
                         if (applies(route, parts.message)) mistake.see(route, parts.message);
                 });
-            },
-            nullptr,
-            [=](ScenarioParts const& parts) {
-                for (auto const& database : parts.databases)
-                    for (auto const& route : database.routes)
-                        if (applies(route, parts.message)) return true;
-                return false;
             }};
 }
 

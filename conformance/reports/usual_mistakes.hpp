@@ -19,8 +19,6 @@ struct UsualMistake {
     std::function<void(generation::ScenarioParts&)> see = nullptr;
     /// Changes a correct outcome to the one that the router reports. Optional.
     void (*report)(Outcome&) = nullptr;
-    /// An optional shortcut. Returns false if the mistake cannot affect the scenario.
-    std::function<bool(generation::ScenarioParts const&)> may_affect = nullptr;
 };
 
 std::span<UsualMistake const> usual_mistakes();

@@ -20,17 +20,17 @@ for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"]
     shows_not '^contested derived/'
 }
 
-@test "a bug on one code path passes the golden cases, fails a derived case and is blamed on its rule" {
+@test "a bug on one code path passes the golden cases, fails a derived case and is not blamed on another rule" {
     local name rule
     while read -r name rule; do
         run -0 conform --no-derived --impl "python3 $here/test_implementations/one_path.py --deviate $name --pick first"
         run -1 conform --impl "python3 $here/test_implementations/one_path.py --deviate $name --pick first" --report html=report.html
         printf '%s\n' "$output"
-        [[ ${lines[1]} == "$rule  "* ]]
-        # The id and the next line name the original case and the transformations.
-        [[ ${lines[2]} =~ ^\ +derived/(.*)/[a-z0-9.+-]+$ ]]
-        [[ ${lines[3]} == "    Like ${BASH_REMATCH[1]}, but "* ]]
-        [ "${#lines[@]}" -le 120 ]
+        [[ $output != *'Likely cause'* ]] || shows "^$rule  "
+        [[ ${lines[0]} =~ from\ derived/(.*)/[a-z0-9.+-]+:$ ]]
+        shows "^    Like ${BASH_REMATCH[1]}, but "
+        shows '^    Route .* is not taken: '
+        [ "${#lines[@]}" -le 40 ]
         grep -q 'derived cases are not shown' report.html
     done <<'FAULTS'
 expired-transport-for-targets EXPIRY-1

@@ -26,20 +26,27 @@ smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<
     shows 'as if service names were case-insensitive'
     case_line mine/lower "$(route a stock)" "$delay" >>cases.jsonl
     run -1 conform --impl "$(distorting upper-case-names)" --cases cases.jsonl --report json=report.json
-    shows_not 'as if'
-    shows '^NAME-1  Breaking this rule would explain 1 of 1 failing cases, but other cases obey it'
-    run ! grep -q as_if report.json
+    shows_not 'Likely cause|NAME-1'
+    grep -qF '"likely_causes": []' report.json
 }
 
-@test "a transformation that the failing cases share is named" {
-    local i
-    for i in 1 2 3; do
-        case_line "derived/mine/case-$i/padded+soon" "$(route a Stock 2027-01-01T00:00:00Z)" "$(sent_to a)"
-        case_line "derived/mine/case-$i/padded+late" "$(route a Stock 2040-01-01T00:00:00Z)" "$(sent_to a)"
-    done >cases.jsonl
-    run -1 conform --impl "$(distorting year-2038)" --cases cases.jsonl
-    shows '^    3 of 3 failing cases have the transformation late; 3 of 3 such cases fail\.$'
-    shows_not 'as if|transformation padded'
+@test "a mistake that explains only some failures is not named" {
+    run -1 conform --no-derived --impl "$router --deviate expiry-ignored --deviate send-1-without-mirror"
+    shows_not 'Likely cause'
+}
+
+@test "no rule is blamed if mistakes in two rules explain the answers" {
+    # The router may read msdb's empty table, or treat the route as expired.
+    case_line mine/live "$(route a Stock 2027-01-01T00:00:00Z)" "$(sent_to a)" >cases.jsonl
+    run -1 conform --impl "$(always "{\"outcome\": $delay}")" --cases cases.jsonl
+    shows_not 'Likely cause'
+}
+
+@test "a router that sends to the word TRANSPORT is shown the rule that it lacks" {
+    run -1 conform --no-derived --impl "'$SSBROUTE' serve --sample 1 | sed -u 's|\"TCP://[^\"]*|\"TRANSPORT|'" --filter rules/route-kinds/outgoing-transport
+    shows '^    TRANSPORT-1  TCP://'
+    shows '^ +A chosen TRANSPORT route uses the valid network address'
+    shows_not 'Likely cause'
 }
 
 @test "the smallest scenario keeps only what fails, in its own spelling, and names the value" {

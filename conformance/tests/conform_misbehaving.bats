@@ -61,7 +61,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     judged 1 "python3 text.py '{\"outcome\": {\"outcome\": \"drop\"}}'"
     shows 'with the id "[0-9]+" instead of [0-9]+; return the id unchanged'
     [ "$(grep -c 'with the id' <<<"$output")" -eq 1 ]
-    shows '^19 more replies violate the protocol'
+    shows '^19 more cases do not conform'
     shows_not 'Likely cause'
 }
 
@@ -73,26 +73,26 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     shows 'the process ended with status 3'
     shows 'something went wrong inside'
     shows '^(conforms|violates|contested) | conforms'
-    [ "$(grep -c '^crash ' <<<"$output")" -lt 20 ]
 }
 
 @test "one that crashes at every question is given up, and the other cases are counted on one line" {
     run conform --no-derived --impl "$misbehaving crash 1" --report json=r.json
     [ "$status" -eq 1 ]
-    [ "$(grep -c '^crash ' <<<"$output")" -eq 21 ]
+    shows '^19 more cases do not conform'
+    [ "$(grep -c '^crash ' <<<"$output")" -eq 2 ]
     shows '^crash [0-9]+ cases: the implementation was abandoned after it closed its output .*status 3$'
     [ "$(grep -c '"verdict": "crash"' r.json)" -gt 400 ]
 }
 
 @test "an implementation that breaks the protocol in every reply is abandoned" {
     run -1 conform --no-derived --impl "$(always '{"outcome": "drop"}')"
-    shows '^19 more replies violate the protocol'
+    shows '^19 more cases do not conform'
     shows '^garbage [0-9]+ cases: the implementation was abandoned after it wrote an invalid answer'
 }
 
 @test "one that cannot be started again is given up" {
     judged 1 "[ ! -e gone ] || { echo no licence >&2; exit 4; }; $misbehaving crash || touch gone" --report tap=r.tap
-    [ "$(grep -c '^crash examples/' <<<"$output")" -eq 4 ]
+    shows ', 17 crash$'
     shows '^crash 13 cases: the implementation was abandoned after it .*handshake: the process ended with status 4$'
     [ "$(grep -c '^not ok [0-9]* - examples/' r.tap)" -ge 17 ]
 }

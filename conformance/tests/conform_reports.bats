@@ -42,7 +42,8 @@ failures = [one for one in suite.iter("testcase") if one.find("failure") is not 
 assert int(suite.get("failures")) == len(failures) > 5
 assert int(suite.get("tests")) == len(list(suite.iter("testcase")))
 assert "permitted under no reading" in failures[0].find("failure").get("message")
-assert 0 < float(failures[0].get("time")) <= float(suite.get("time"))
+assert float(failures[0].get("time")) <= float(suite.get("time")) > 0
+assert all(len(one.get("time", "").partition(".")[2]) <= 3 for one in suite.iter())
 PYTHON
     judged 1 "$misbehaving crash" --report junit=r.xml
     grep -q 'something went wrong inside' r.xml
@@ -70,7 +71,8 @@ PYTHON
 
 @test "html: states the blamed rule, and words outcomes and steps as the terminal does" {
     run -1 conform --impl "$router --deviate expiry-ignored" --filter 'rules/expiry/*' --report html=r.html
-    grep -F '<li><strong>EXPIRY-1</strong>' r.html | grep -qF "<blockquote>$("$SSBROUTE" rules EXPIRY-1 | sed -n 2p | cut -c1-20)"
+    grep -F '<p><strong>EXPIRY-1</strong>' r.html | grep -qF "<blockquote>$("$SSBROUTE" rules EXPIRY-1 | sed -n 2p | cut -c1-20)"
+    grep -q '<dt>EXPIRY-1</dt><dd>expired: ' r.html
     grep -q '<li>delay</li>' r.html
     grep -q '<td>no route with this service name and no identifier</td>' r.html
     run ! grep -q '&quot;outcome&quot;' r.html
@@ -106,7 +108,7 @@ HTML
     [ "$(sed -n 's/.*width \([0-9]*\)$/\1/p' dom | tail -1)" -le 360 ]
     grep -q '^cases 20$' dom
     grep -q '^open 0$' dom
-    grep -q '^first Summary by rule$' dom
+    grep -q '^first Smallest failing scenario$' dom
     grep -q "^filter 20 $("$SSBROUTE" cases --filter 'examples/1-*' | grep -c SCOPE-2) 20\$" dom
     grep -q '^tables true$' dom
     grep -q '^title Conformance of always$' dom

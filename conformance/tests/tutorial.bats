@@ -39,6 +39,8 @@ without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
     printf '%s\n' "$output"
     [ "$status" -eq 1 ]
     shows_block 2
+    shows_not 'Likely cause'
+    [ "$(wc -l <<<"$output")" -le 40 ]
 
     # No command is refused.
     local number=1 command count=0

@@ -14,11 +14,11 @@
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/reports/expected_steps.hpp"
 #include "conformance/reports/json_members.hpp"
 #include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/printable.hpp"
 #include "conformance/reports/scenario_text.hpp"
-#include "conformance/reports/shared_traits.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::cli {
@@ -41,98 +41,98 @@ std::string indented(std::string const& text) {
     return result;
 }
 
-// Lists each likely cause with its simplest failing case.
-std::string causes_text(Report const& report, Summary const& summary) {
+std::string causes_text(Summary const& summary) {
     if (summary.causes.empty()) return "";
-    std::string text = "Likely causes, most likely first (`ssbroute rules ID` prints a rule):\n";
+    std::string text = "Likely cause:\n";
     for (auto const& cause : summary.causes) {
-        auto const shown = std::find_if(report.cases.begin(), report.cases.end(),
-                                        [&](CaseReport const& one) { return one.id == cause.simplest; });
-        text += fmt::format("{}  {}\n    {}\n", styled(cause.rule, Style::bold), in_words(cause),
-                            printable(shown->id));
-        if (conformance::is_derived(shown->id)) text += fmt::format("    {}\n", printable(shown->title));
-        text += fmt::format("    {}\n", printable(shown->explanation));
+        text += fmt::format("{}  {}\n    {}\n", styled(cause.rule, Style::bold), cause.evidence,
+                            summary.rule_text(cause.rule));
+        if (!summary.smallest_failure)
+            text += fmt::format("    Simplest case: {}\n", printable(cause.simplest));
     }
     return text + "\n";
 }
 
-std::string shared_text(Summary const& summary) {
-    if (summary.shared.empty()) return "";
-    std::string text = "The failing cases have this in common:\n";
-    for (auto const& trait : summary.shared) text += fmt::format("    {}\n", printable(in_words(trait)));
+std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary const& summary) {
+    if (steps.applied.empty()) return "";
+    auto text = fmt::format("Expected steps to {}:\n", printable(steps.outcome));
+    for (auto const& step : steps.applied)
+        text += fmt::format("    {:<13}{}\n    {:<13}{}\n", step.rule, printable(step.result), "",
+                            styled(summary.rule_text(step.rule), Style::dim));
+    for (auto const& route : steps.not_taken) text += fmt::format("    {}\n", printable(route));
     return text + "\n";
 }
 
-std::string smallest_failure_text(Summary const& summary) {
+std::string smallest_failure_text(Report const& report, Summary const& summary) {
     auto const& example = summary.smallest_failure;
     if (!example) return "";
-    auto text =
-        fmt::format("Smallest failing scenario, {} {}:\n{}\n    {}\n",
-                    example->is_reduced ? "reduced from" : "from", printable(example->case_id),
-                    indented(conformance::scenario_text(example->scenario)), printable(example->explanation));
+    auto text = fmt::format("Smallest failing scenario, {} {}:\n{}\n    {}\n",
+                            example->is_reduced ? "reduced from" : "from", printable(example->case_id),
+                            indented(conformance::scenario_text(example->scenario)),
+                            styled(printable(example->explanation), Style::bold));
     for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));
-    return text + "\n";
+    return text + "\n" + expected_steps_text(expected_steps(*example, report.declared), summary);
 }
 
-std::string unsupported_text(Summary const& summary) {
-    constexpr std::size_t most_shown = 3;
-    std::string text;
-    for (auto const& reason : summary.unsupported) {
-        text += fmt::format("{} {} cases: {}\n   ", styled("unsupported", Style::open), reason.cases.size(),
-                            printable(shortened(reason.why)));
-        for (std::size_t i = 0; i < std::min(reason.cases.size(), most_shown); ++i)
-            text += " " + printable(reason.cases[i]);
-        text += reason.cases.size() > most_shown ? " ...\n" : "\n";
+std::string examples_text(Report const& report) {
+    std::size_t examples = 0;
+    std::size_t failing = 0;
+    for (auto const& one : report.cases) {
+        if (!is_example(one)) continue;
+        ++examples;
+        if (fails(report, one)) ++failing;
     }
+    if (failing == 0 || examples == report.cases.size()) return "";
+    return fmt::format(
+        "Start with Microsoft's examples (--filter 'examples/*'): {} of their {} cases fail.\n", failing,
+        examples);
+}
+
+std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
+    std::span const reasons = summary.unsupported;
+    std::string text;
+    for (auto const& reason : reasons.first(std::min(reasons.size(), most_shown)))
+        text += fmt::format("{} {} cases: {}\n    {}{}\n", styled("unsupported", Style::open),
+                            reason.cases.size(), printable(shortened(reason.why)),
+                            printable(reason.cases.front()), reason.cases.size() > 1 ? " ..." : "");
+    if (reasons.size() > most_shown)
+        text += fmt::format(
+            "{} more reasons for unsupported cases; `--report html=report.html` has the details\n",
+            reasons.size() - most_shown);
     return text;
 }
 
-// One protocol mistake usually spoils many replies.
-void keep_first_garbage(std::vector<CaseReport const*>& cases) {
-    auto const is_garbage = [](CaseReport const* one) { return one->verdict == Verdict::garbage; };
-    auto const first = std::find_if(cases.begin(), cases.end(), is_garbage);
-    if (first == cases.end()) return;
-    std::rotate(cases.begin(), first, first + 1);
-    std::erase_if(
-        cases, [&, kept = cases.front()](CaseReport const* one) { return one != kept && is_garbage(one); });
-}
-
-// Lists the nonconforming cases, starting with those that fail the run. Shows at most one derived case per
-// transformation.
-std::string cases_text(Report const& report) {
-    constexpr std::size_t most_shown = 20;
+// Lists the nonconforming cases, starting with those that fail the run. Each failing verdict gets a case,
+// even beyond `most_shown`. Crashes, timeouts, protocol mistakes and transformations get only one, because
+// they repeat.
+std::string cases_text(Report const& report, std::size_t most_shown) {
     auto const is_listed = [](CaseReport const& one) {
         return one.verdict != Verdict::conforms && one.verdict != Verdict::unsupported &&
                one.verdict != Verdict::differs && one.was_asked;
     };
     auto cases = informative_cases(report);
     std::erase_if(cases, [&](CaseReport const* one) { return !is_listed(*one); });
+    std::stable_partition(cases.begin(), cases.end(), [](CaseReport const* one) { return is_example(*one); });
     std::stable_partition(cases.begin(), cases.end(),
                           [&](CaseReport const* one) { return fails(report, *one); });
-    keep_first_garbage(cases);
-    auto const garbage = static_cast<std::size_t>(std::count_if(
-        report.cases.begin(), report.cases.end(),
-        [&](CaseReport const& one) { return is_listed(one) && one.verdict == Verdict::garbage; }));
-    auto const repeated = garbage > 0 ? garbage - 1 : 0;
     std::string text;
     std::size_t shown = 0;
+    std::set<Verdict> verdicts;
     std::set<std::string_view> transformations;
     for (auto const* one : cases) {
-        if (shown == most_shown) break;
-        if (conformance::is_derived(one->id) &&
-            !transformations.insert(conformance::topic_of(one->id)).second)
+        bool const is_new_verdict = fails(report, *one) && verdicts.insert(one->verdict).second;
+        bool const is_new_topic = !conformance::is_derived(one->id) ||
+                                  transformations.insert(conformance::topic_of(one->id)).second;
+        if (!is_new_verdict && (shown >= most_shown || one->verdict >= Verdict::crash || !is_new_topic))
             continue;
         text += case_text(*one);
         ++shown;
     }
     auto const all =
         static_cast<std::size_t>(std::count_if(report.cases.begin(), report.cases.end(), is_listed));
-    if (all > shown + repeated)
+    if (all > shown)
         text += fmt::format("{} more cases do not conform; `--report html=report.html` has the details\n",
-                            all - shown - repeated);
-    if (repeated > 0)
-        text += fmt::format(
-            "{} more replies violate the protocol; `--report html=report.html` has the details\n", repeated);
+                            all - shown);
     return text;
 }
 
@@ -175,6 +175,19 @@ std::size_t count_known_failures(Report const& report) {
         std::count_if(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
             return one.known == conformance::Known::yes && conformance::is_failure(one.verdict);
         }));
+}
+
+// A recording of SQL Server has no command. Its readings and failures are findings, so they are not abridged.
+bool is_unfinished_router(Report const& report, Summary const& summary) {
+    return report.suite == conformance::Suite::decisions && !report.command.empty() &&
+           summary.new_failures + count_known_failures(report) > 0;
+}
+
+std::string other_answers_text(conformance::ReadingProfile const& profile) {
+    auto const answers = profile.followed({}).answers;
+    if (answers == 0) return "";
+    return fmt::format("Inferred readings that are not preferred: {}\n",
+                       text(conformance::PartialProfile{answers, answers}));
 }
 
 std::string known_failures_text(Report const& report) {
@@ -255,14 +268,18 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
 }
 
 std::string report_text(Report const& report, Summary const& summary) {
-    auto text = causes_text(report, summary) + shared_text(summary) + smallest_failure_text(summary);
+    bool const is_brief = is_unfinished_router(report, summary);
+    std::size_t const most_shown = is_brief ? 3 : 20;
+    auto text = smallest_failure_text(report, summary) + causes_text(summary);
     for (auto const& check : report.checks)
         if (check.held == conformance::Held::no)
             text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
                                 printable(check.text));
-    text += cases_text(report) + not_asked_text(report) + unsupported_text(summary) +
-            frequencies_text(report) + readings_text(readings_of(report), summary.profile) +
-            known_failures_text(report);
+    text += examples_text(report) + cases_text(report, most_shown) + not_asked_text(report) +
+            unsupported_text(summary, most_shown) + frequencies_text(report);
+    text +=
+        is_brief ? other_answers_text(summary.profile) : readings_text(readings_of(report), summary.profile);
+    text += known_failures_text(report);
     text += counts_text(report.implementation, summary.by_verdict, report.selected);
     if (report.suite == conformance::Suite::timelines)
         text += fmt::format("level: {}\n", conformance::level_in_words(report.implementation.level));

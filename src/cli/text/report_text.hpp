@@ -13,7 +13,7 @@
 
 namespace ssbroute::cli {
 
-/// The likely causes, the smallest failing scenario, the nonconforming cases and the overall result.
+/// The smallest failing scenario, its likely cause, the nonconforming cases and the overall result.
 std::string report_text(conformance::Report const& report, conformance::Summary const& summary);
 
 // Sections of `report_text`, for runs that do not produce a Report.

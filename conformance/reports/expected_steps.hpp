@@ -1,0 +1,29 @@
+// The correct decision for a failing scenario, worded for the terminal and the HTML report.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/reports/report.hpp"
+
+namespace ssbroute::conformance {
+
+struct ExpectedStep {
+    std::string_view rule;
+    std::string result;
+};
+
+struct ExpectedSteps {
+    /// One of the permitted outcomes.
+    std::string outcome;
+    /// The rules that decide something, including a failed search for the service. Empty if the scenario is
+    /// invalid.
+    std::vector<ExpectedStep> applied = {};
+    /// A sentence for each of the first few routes that are not taken.
+    std::vector<std::string> not_taken = {};
+};
+
+ExpectedSteps expected_steps(SmallestFailure const& failure, PartialProfile const& declared);
+
+}  // namespace ssbroute::conformance
