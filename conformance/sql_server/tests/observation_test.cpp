@@ -275,7 +275,9 @@ TEST_F(IdealRun, SettlesTheReadingsThatTheReadmeLists) {
             {text(PartialProfile{bit(reading), 0}), text(PartialProfile{bit(reading), bit(reading)})});
     EXPECT_EQ(observable_answers(Reach::own_databases), listed);
     // Only these answers lead to a delivery through the endpoint.
-    listed.insert({"self-address=address-or-mirror", "transport-self-address=outside"});
+    listed.insert({"route-identifier=carried", "route-identifier=not-carried",
+                   "mirrored-self-address=outside", "self-address=address-or-mirror",
+                   "transport-self-address=outside"});
     EXPECT_EQ(observable_answers(Reach::instance_wide), listed);
 }
 
