@@ -55,6 +55,11 @@ std::string without_dynamic_queries(std::string script) {
     return script;
 }
 
+// The importer skips a script that has no Service Broker statement.
+std::string create_database(std::string_view name) {
+    return fmt::format("CREATE DATABASE {0}; ALTER DATABASE {0} SET ENABLE_BROKER;", name);
+}
+
 formats::Import after_running(std::vector<std::string> const& scripts) {
     std::vector<formats::Source> sources{{"instance.json", empty_instance}};
     for (auto const& script : scripts)
@@ -181,9 +186,9 @@ TEST(SuiteScript, InstanceWideCasesRestoreAnEmptyInstance) {
 
 TEST(SuiteScript, ARefusedRunExecutesNothingEvenIfTheClientContinues) {
     for (auto const& [case_id, existing] : std::vector<std::pair<std::string, std::string>>{
-             {local_case, "CREATE DATABASE ssbroute_case_Sales;"},
+             {local_case, create_database("ssbroute_case_Sales")},
              {local_case, "USE model; CREATE ROUTE Hub WITH ADDRESS = 'TCP://hub.test:4022';"},
-             {incoming_case, "CREATE DATABASE Sales;"},
+             {incoming_case, create_database("Sales")},
              {incoming_case, "USE msdb; DROP ROUTE AutoCreatedLocal;"},
              {incoming_case, "USE msdb; CREATE ROUTE Hub WITH ADDRESS = 'TCP://hub.test:4022';"},
              {incoming_case, "CREATE ENDPOINT Broker AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;"}}) {
@@ -218,7 +223,7 @@ TEST(SuiteScript, CleanupUndoesAnInterruptedRun) {
 }
 
 TEST(SuiteScript, CleanupKeepsOtherDatabases) {
-    std::string const namesake = "CREATE DATABASE ssbroute_case_Sales;";
+    std::string const namesake = create_database("ssbroute_case_Sales");
     EXPECT_EQ(objects_of(after_running({production, namesake, cleanup_script(golden_cases())})),
               objects_of(after_running({production, namesake})));
 }
