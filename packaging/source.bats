@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Tests the source archive: building and installing it with Meson, and using the library from other projects.
+# Tests installing from the source archive and from a git URL, and using the library from other projects.
 
 load packages
 
@@ -34,6 +34,21 @@ setup_file() {
     [ -z "$(find "$MOVED" -name '*test*')" ]
 }
 
+@test "a program installed from a git URL works after the clone is deleted" {
+    unset LD_LIBRARY_PATH PKG_CONFIG_PATH
+    export URL=file://$CHECKOUT PREFIX=$PWD/prefix
+    as_documented 'git clone "$URL" ssbroute && cd ssbroute'
+    as_documented './dev build'
+    as_documented 'meson configure build --prefix "$PREFIX" && meson install -C build'
+    as_documented 'export PATH="$PREFIX/bin:$PATH"'
+    cd "$BATS_TEST_TMPDIR"
+    rm -rf ssbroute
+    [ "$(command -v ssbroute)" = "$PREFIX/bin/ssbroute" ]
+    prints examples/ ssbroute decide --case examples/2-network-route-to-a-specific-service/outgoing-order-parts
+    [[ $output == *'send to TCP://host2.Adventure-Works.com:4022/'* ]]
+    conforms ssbroute
+}
+
 @test "the library can be used with pkg-config" {
     as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out
@@ -46,6 +61,8 @@ setup_file() {
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
+find_package(ssbroute 0.4 REQUIRED)
+find_package(ssbroute 0.3 REQUIRED)
 find_package(ssbroute 0.2 REQUIRED)
 find_package(ssbroute 0.1 REQUIRED)
 target_link_libraries(main ssbroute::ssbroute)
