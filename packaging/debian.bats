@@ -5,7 +5,7 @@ load packages
 
 sudo() { as_root "$@"; }
 
-teardown() { as_root dpkg --purge libssbroute-dev libssbroute0 ssbroute; }
+teardown() { purge_debian_packages; }
 
 @test "lintian finds no errors" { lintian --fail-on error "$CHECKOUT"/dist/*.deb; }
 
@@ -18,8 +18,11 @@ teardown() { as_root dpkg --purge libssbroute-dev libssbroute0 ssbroute; }
     dpkg --listfiles ssbroute | grep -q THIRD-PARTY-LICENSES
 }
 
-@test "the library packages build the documented example" {
-    as_documented 'sudo apt install ./libssbroute0_VERSION_amd64.deb ./libssbroute-dev_VERSION_amd64.deb' <<<y
+@test "the library packages build the documented examples" {
+    as_documented 'sudo apt install ./libssbroute*_VERSION_amd64.deb' <<<y
     as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out
+    extract_c_example "$CHECKOUT"
+    as_documented 'cc example.c $(pkg-config --cflags --libs ssbroute-c) -o example'
+    decides_in_c ./example
 }

@@ -36,7 +36,9 @@ windows() {
 }
 
 debian() {
-    local folder=$staging/debian/$name author control
+    local folder=$staging/debian/$name author control prefix
+    prefix=$(meson introspect build --buildoptions |
+        python3 -c 'import json, sys; print(*(one["value"] for one in json.load(sys.stdin) if one["name"] == "prefix"))')
     author=$(git log -1 --format='%an <%ae>')
     control=$(<packaging/debian/control)
     mkdir -p "$folder"
@@ -45,7 +47,7 @@ debian() {
     printf '%s\n' "${control/@MAINTAINER@/"$author"}" >"$folder/debian/control"
     printf 'ssbroute (%s) unstable; urgency=medium\n\n  * Commit %s.\n\n -- %s  %s\n' \
         "$version" "$(git rev-parse --short=8 HEAD)" "$author" "$(git log -1 --format=%aD)" >"$folder/debian/changelog"
-    (cd "$folder" && BUILD=$build dpkg-buildpackage --build=binary --no-sign --no-check-builddeps)
+    (cd "$folder" && BUILD=$build BUILD_PREFIX=$prefix dpkg-buildpackage --build=binary --no-sign --no-check-builddeps)
     cp "$staging"/debian/*.deb "$dist"
 }
 

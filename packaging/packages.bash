@@ -9,12 +9,15 @@ setup() {
 }
 
 as_root() {
-    if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
+    if [ "$(id -u)" -eq 0 ]; then "$@"; else command sudo "$@"; fi
 }
 
-# documented TEXT: asserts that the installation or library page contains the text.
+# purge_debian_packages [PACKAGE...]: purges the packages of this version, and any others that are named.
+purge_debian_packages() { as_root dpkg --purge libssbroute-dev libssbroute-c1 libssbroute1 ssbroute "$@"; }
+
+# documented TEXT: asserts that the installation page or a library page contains the text.
 documented() {
-    grep -qF -- "$1" "$CHECKOUT"/docs/{installation,library}.md || { echo "not documented: $1"; return 1; }
+    grep -qF -- "$1" "$CHECKOUT"/{docs/installation,docs/library,bindings/c/README}.md || { echo "not documented: $1"; return 1; }
 }
 
 as_documented() {
@@ -56,6 +59,12 @@ conforms() {
 
 # decides PROGRAM: asserts that the program prints the output of docs/library/decide_one.cpp.
 decides() { prints 'send to TCP://host2.Adventure-Works.com:4022/' "$@"; }
+
+# extract_c_example CHECKOUT: saves the program in that checkout's bindings/c/README.md as example.c.
+extract_c_example() { sed -n '/^#include <ssbroute.h>/,/^}/p' "$1/bindings/c/README.md" >example.c; }
+
+# decides_in_c PROGRAM: asserts that the program prints the output of example.c.
+decides_in_c() { prints '{"permitted":[{"outcome":"delay"}]' "$@"; }
 
 has_manual() {
     local page
