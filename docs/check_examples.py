@@ -58,23 +58,23 @@ def run(program, command):
     return subprocess.run([program, *command], cwd=ROOT, text=True, capture_output=True)
 
 
-def draws_another(program, command):
-    """What is wrong, if the picture in the project is not the one that the command draws."""
+def run_with_diagram(program: str, command: list[str]) -> tuple[subprocess.CompletedProcess[str], str | None]:
+    """Draws into a temporary file. Returns the run, and an error if the picture in the project is different."""
     place = command.index("--diagram") + 1
     picture = ROOT / command[place]
     with tempfile.TemporaryDirectory() as folder:
         drawn = pathlib.Path(folder) / picture.name
-        run(program, [*command[:place], str(drawn), *command[place + 1 :]])
+        done = run(program, [*command[:place], str(drawn), *command[place + 1 :]])
         same = drawn.exists() and picture.exists() and drawn.read_bytes() == picture.read_bytes()
-    return None if same else f"{command[place]} is another picture"
+    return done, None if same else f"{command[place]} is out of date"
 
 
 def differs(program, command, shown):
     """What is wrong, if the command does not print or draw what is shown."""
     words = shlex.split(command)
-    if "--diagram" in words:
-        return draws_another(program, words)
-    done = run(program, words)
+    done, picture_error = run_with_diagram(program, words) if "--diagram" in words else (run(program, words), None)
+    if picture_error or not shown:
+        return picture_error
     printed = (done.stdout + done.stderr).rstrip("\n")
     pattern = "(?:.*\n)+".join(map(re.escape, re.split(r"^\.\.\.\n", shown, flags=re.M)))
     return None if re.fullmatch(pattern, printed) else printed or "(nothing)"

@@ -32,6 +32,7 @@ test(
     protocol: 'tap',
     suite: 'docs',
 )
+test('example checker', bats, args: files('check_examples.bats'), env: command_environment, depends: program, protocol: 'tap', suite: 'docs')
 test('reference pages', python, args: [files('reference.py'), program.full_path(), '--check'], depends: program, suite: 'docs')
 test(
     'diagnostic examples',
