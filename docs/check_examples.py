@@ -76,8 +76,8 @@ def differs(program, command, shown):
     if picture_error or not shown:
         return picture_error
     printed = (done.stdout + done.stderr).rstrip("\n")
-    pattern = "(?:.*\n)+".join(map(re.escape, re.split(r"^\.\.\.\n", shown, flags=re.M)))
-    return None if re.fullmatch(pattern, printed) else printed or "(nothing)"
+    pattern = "(?:.*\n)+".join(map(re.escape, re.split(r"^\.\.\.\n", shown + "\n", flags=re.M)))
+    return None if re.fullmatch(pattern, printed + "\n") else printed or "(nothing)"
 
 
 def fault_of(validator_of, name, text):

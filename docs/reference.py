@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Generates the reference pages and the ids in the findings schema from the program's output: reference.py PROGRAM [--check]
+"""Generates the reference pages and the ids in the findings schema from the program and the schemas: reference.py PROGRAM [--check]
 
 Each page keeps its introduction; everything below the marker is replaced. --check writes nothing and fails if a file is out of date.
 """
@@ -60,6 +60,16 @@ def diagnostics(kinds: list[Kind]) -> Iterator[str]:
             yield from diagnostic(kind)
 
 
+def timeline_events() -> Iterator[str]:
+    schema = json.loads((ROOT / "spec/schema/timeline.schema.json").read_text(encoding="utf-8"))
+    table = "| Event | Members | Effect |\n|---|---|---|\n"
+    for event in (branch["then"] for branch in schema["$defs"]["event"]["allOf"]):
+        names = [name for name in event["properties"] if name not in ("at", "event")]
+        members = ", ".join(f"`{name}`" if name in event["required"] else f"(`{name}`)" for name in names)
+        table += f"| `{event['title']}` | {members} | {event['description']} |\n"
+    yield table
+
+
 def page(old: str, sections: Iterator[str]) -> str:
     return "\n".join([old[: old.index(MARKER)] + MARKER, *sections])
 
@@ -84,6 +94,7 @@ def main(program: str, *options: str) -> None:
     generators: dict[str, Callable[[str], str]] = {
         "docs/commands.md": lambda old: page(old, commands(program)),
         "docs/diagnostics.md": lambda old: page(old, diagnostics(kinds)),
+        "docs/guide/over-time.md": lambda old: page(old, timeline_events()),
         "spec/schema/findings.schema.json": lambda old: findings_schema(old, kinds),
     }
     for name, generate in generators.items():

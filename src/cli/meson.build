@@ -102,6 +102,7 @@ cli_library = static_library(
         'options/timeline_input.cpp',
         'text/decision_text.cpp',
         'text/history_text.cpp',
+        'text/message_summary.cpp',
         'text/output.cpp',
         'text/progress.cpp',
         'text/report_text.cpp',
@@ -128,6 +129,7 @@ command_tests = files(
     'tests/rules.bats',
     'tests/serve.bats',
     'tests/simulate.bats',
+    'tests/simulate_summary.bats',
 )
 
 if not with_diagnosis

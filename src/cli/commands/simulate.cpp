@@ -67,14 +67,17 @@ private:
 };
 
 // What is left of the histories when only some of what happens is looked at, each once.
-std::vector<delivery::History> filtered(std::vector<delivery::History> const& histories,
-                                        Filter const& filter) {
-    std::vector<delivery::History> result;
-    for (auto const& history : histories) {
+delivery::Histories filtered(delivery::Histories const& all, Filter const& filter) {
+    delivery::Histories result;
+    for (std::size_t i = 0; i < all.histories.size(); ++i) {
+        auto const& history = all.histories[i];
         delivery::History rest;
         std::copy_if(history.begin(), history.end(), std::back_inserter(rest),
                      [&](delivery::Observation const& one) { return filter.passes(one); });
-        if (std::find(result.begin(), result.end(), rest) == result.end()) result.push_back(std::move(rest));
+        if (std::find(result.histories.begin(), result.histories.end(), rest) != result.histories.end())
+            continue;
+        result.histories.push_back(std::move(rest));
+        result.backlogs.push_back(all.backlogs[i]);
     }
     return result;
 }
@@ -87,8 +90,9 @@ Simulate::Simulate(CLI::App& program, std::unique_ptr<TimelineInput> input)
     input_->add_to(*command_, "A timeline or a group of golden timelines");
     command_->add_option("--case", case_, "Simulate only this case of a golden group")->type_name("ID");
     command_->add_option("--conversation", conversation_, "Show only this conversation")->type_name("ID");
-    auto* all = command_->add_flag("--all", all_,
-                                   "Show every permitted history, separately for independent conversations");
+    auto* all = command_->add_flag(
+        "--all", all_,
+        "Show the history of every routing choice, without optional discards or other timings");
     add_whole_number(*command_, "--sample", "Show one permitted history, drawn from SEED (default 0)",
                      [this](std::uint64_t number) { seed_ = number; })
         ->type_name("SEED")
@@ -186,7 +190,8 @@ ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const
     auto const found = explore(named.timeline, profile, bounds_, delivery::Statuses::explained);
     if (found.end == delivery::Histories::End::too_many_states)
         return complain_of_bound(named, found, bounds_);
-    auto const histories = filtered(found.histories, {named.timeline, only});
+    auto const shown = filtered(found, {named.timeline, only});
+    auto const& histories = shown.histories;
     if (!histories.empty())
         if (auto const drawn = draw(named.timeline, histories.front());
             drawn != ExitStatus::done || diagram_.name() == "-")
@@ -205,7 +210,7 @@ ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const
         output.line(styled(fmt::format("History {} of {}{}", ++number, histories.size(), of), Style::bold));
         HistoryPrinter printer(named.timeline, output, only);
         for (auto const& one : history) printer.hear(one);
-        printer.finish();
+        printer.finish(shown.backlogs[number - 1]);
         output.write("\n");
     }
     if (found.end == delivery::Histories::End::complete) return ExitStatus::done;
@@ -229,7 +234,7 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
             printer.hear(one);
     };
     if (!json_ && !keep) output.write(heading(named));
-    sample(
+    auto const backlog = sample(
         named.timeline, seed_.value_or(0), profile,
         [&](delivery::Observation const& one) {
             if (!filter.passes(one)) return;
@@ -247,7 +252,7 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
         for (auto const& one : history) print(one);
     }
     if (json_ && !is_a_line_each) output.line(line_of(named, conversations, history));
-    if (!json_) printer.finish();
+    if (!json_) printer.finish(backlog);
     if (!json_ && !named.id.empty()) output.write("\n");
     return ExitStatus::done;
 }

@@ -40,7 +40,10 @@ std::string leg_text(std::string_view name, Leg const& leg) {
     auto text = fmt::format("{}: {}", name, styled(word(leg.arrival), style));
     if (leg.to_blame) text += fmt::format(", because of {}", visible(leg.hops[*leg.to_blame].instance));
     text += "\n";
-    for (auto const& hop : leg.hops) text += observation_line(hop);
+    for (auto const& hop : leg.hops) {
+        text += observation_line(hop);
+        if (!hop.reason.empty()) text += fmt::format("      cause: {}\n", visible(hop.reason));
+    }
     return text;
 }
 
@@ -136,7 +139,8 @@ TraceRoute::TraceRoute(CLI::App& program)
         ->type_name("FAILURE")
         ->check(CLI::IsMember({link_down}))
         ->excludes(conversation)
-        ->excludes(from);
+        ->excludes(from)
+        ->excludes("--to");
     command_->add_flag("--json", json_, "Print JSON: a line for each permitted path, or for each link");
     options_.add_to(*command_);
 }
@@ -181,11 +185,22 @@ Expected<delivery::Conversation> TraceRoute::conversation(delivery::Timeline con
 
 ExitStatus TraceRoute::print_failures(delivery::Timeline const& timeline, UtcTime at,
                                       delivery::ProfileOverTime const& profile) const {
+    if (timeline.conversations().empty())
+        return complain(
+            {"--what-if",
+             "the input has no conversation; add one to the timeline, or give a script with BEGIN DIALOG"});
+    auto const [links, unchecked] = link_failures(timeline, at, profile);
     Output output;
-    for (auto const& failure : link_failures(timeline, at, profile))
+    for (auto const& failure : links)
         output.write(json_ ? formats::to_line(failure_json(timeline, failure)) + "\n"
                            : failure_text(timeline, failure));
-    return output.finish();
+    if (!json_ && links.empty() && unchecked.empty())
+        output.line("no conversation uses a link between instances");
+    auto const status = output.finish();
+    for (auto const& [index, reason] : unchecked)
+        complain({"conversation " + timeline.conversations()[index].id,
+                  fmt::format("not checked: {}; trace it with --conversation instead of --what-if", reason)});
+    return status == ExitStatus::done && !unchecked.empty() ? ExitStatus::failure : status;
 }
 
 ExitStatus TraceRoute::run() const {

@@ -33,6 +33,17 @@ bool is_timeline(formats::Source const& source) {
            format != OwnFormat::server_export;
 }
 
+// The first option that was given and has no effect on a timeline.
+std::optional<std::string> import_only_option(EstateOptions const& options) {
+    if (!options.aliases.empty()) return "--alias";
+    if (!options.import.variables.empty()) return "-v";
+    if (options.import.database) return "--database";
+    if (!options.import.scoped_databases.empty()) return "--database-for";
+    if (options.import.now) return "--now";
+    if (options.import.lenient) return "--lenient";
+    return std::nullopt;
+}
+
 }  // namespace
 
 void NetworkInput::add_to(CLI::App& command, std::string const& what) {
@@ -61,8 +72,13 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::str
     auto const all = import.sources();
     if (!all) return tl::unexpected(all.error());
     auto const& sources = all->front().sources;
-    if (sources.size() == 1 && import.files_of_instances.empty() && is_timeline(sources.front()))
+    if (sources.size() == 1 && import.files_of_instances.empty() && is_timeline(sources.front())) {
+        if (auto const option = import_only_option(estate_))
+            return tl::unexpected(Error{
+                *option,
+                "this option applies only to scripts and exports; remove it and edit the timeline instead"});
         return timelines_in(sources.front(), part);
+    }
     return network(*all, origin).map([](delivery::Timeline timeline) {
         return std::vector{NamedTimeline{"", "", std::move(timeline)}};
     });

@@ -54,8 +54,9 @@ PYTHON
     timeline "$send, {\"at\": \"2026-01-01T00:00:50Z\", \"event\": \"send\", \"message\": \"reply\", \"conversation\": \"c1\", \"sent_by\": \"target\"}" |
         sed 's/"resend_after": \[\]/"resend_after": [20]/' >timeline.json
     run ssbroute simulate timeline.json
-    contains "m1: delivered immediately, arrived again 2 times: its acknowledgement does not arrive: its return route is missing at middle" \
-        "reply: still waiting: its return route is missing at middle"
+    contains "m1: delivered immediately, arrived again 2 times, but not acknowledged" \
+        "middle  acknowledgement: dropped, because no route in msdb matches service Orders" \
+        "reply: still waiting" "middle  delayed, because no route in msdb matches service Orders"
 }
 
 @test "what happens to the network stands among the rest, and in the picture" {

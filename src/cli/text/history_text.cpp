@@ -67,7 +67,7 @@ std::string message_line(Observation const& one) {
 void HistoryPrinter::hear(Observation const& one) {
     print_changes(one.events);
     output_.write(message_line(one));
-    verdicts_.hear(one);
+    summary_.record(one);
 }
 
 void HistoryPrinter::print_changes(std::size_t until) {
@@ -77,13 +77,9 @@ void HistoryPrinter::print_changes(std::size_t until) {
             output_.write(fmt::format("  {}  {}\n", events[printed_].at.text(), visible(words)));
 }
 
-void HistoryPrinter::finish() {
+void HistoryPrinter::finish(Backlog const& backlog) {
     print_changes(timeline_.events().size());
-    auto const verdicts = verdicts_.all();
-    if (verdicts.empty()) output_.write("nothing is sent\n");
-    for (auto const& one : verdicts)
-        output_.write(fmt::format("{}: {}\n", styled(visible(one.message), Style::bold),
-                                  styled(visible(one.words), one.is_delivered ? Style::good : Style::bad)));
+    summary_.print(backlog, output_);
 }
 
 }  // namespace ssbroute::cli

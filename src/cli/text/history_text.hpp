@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "cli/text/message_summary.hpp"
 #include "cli/text/output.hpp"
-#include "delivery/simulation/message_verdicts.hpp"
 #include "delivery/simulation/observation.hpp"
 #include "delivery/simulation/timeline.hpp"
 
@@ -17,23 +17,23 @@ std::string observation_line(delivery::Observation const& one);
 /// The same with the name of the message.
 std::string message_line(delivery::Observation const& one);
 
-/// Prints what happens as it happens, to messages and to the network, and in the end a line for each message.
+/// Prints what happens as it happens, to messages and to the network, and in the end a summary.
 class HistoryPrinter {
 public:
     /// With `only` in the end just the messages of this conversation.
     HistoryPrinter(delivery::Timeline const& timeline, Output& output,
                    std::optional<std::size_t> only = std::nullopt)
-        : timeline_(timeline), output_(output), verdicts_(timeline, only) {}
+        : timeline_(timeline), output_(output), summary_(timeline, only) {}
 
     void hear(delivery::Observation const& one);
-    void finish();
+    void finish(delivery::Backlog const& backlog);
 
 private:
     void print_changes(std::size_t until);
 
     delivery::Timeline const& timeline_;
     Output& output_;
-    delivery::MessageVerdicts verdicts_;
+    MessageSummary summary_;
     std::size_t printed_ = 0;
 };
 

@@ -59,7 +59,10 @@ public:
         for (std::size_t i = 0; i < edges_.size(); ++i) {
             auto const state = std::exchange(states_[i], {});
             for (auto& way : ways_from(network_, profile_, *state)) {
-                if (!way.goes_on) continue;
+                if (!way.goes_on) {
+                    backlogs_.emplace(i, network_.backlog(way.after));
+                    continue;
+                }
                 auto const to = place_of(std::move(way.after));
                 edges_[i].push_back({std::move(way.happened), to});
             }
@@ -70,6 +73,7 @@ public:
 
     [[nodiscard]] std::size_t size() const { return edges_.size(); }
     [[nodiscard]] std::vector<Edge> const& from(std::size_t state) const { return edges_[state]; }
+    [[nodiscard]] Backlog const& backlog(std::size_t final_state) const { return backlogs_.at(final_state); }
 
 private:
     std::size_t place_of(NetworkState state) {
@@ -86,6 +90,7 @@ private:
     std::size_t most_;
     std::unordered_map<std::string, std::size_t> places_;
     std::vector<std::vector<Edge>> edges_;
+    std::unordered_map<std::size_t, Backlog> backlogs_;
     std::vector<std::optional<NetworkState>> states_;  // until its ways were found
 };
 
@@ -111,7 +116,7 @@ public:
             state = edge.to;
         }
         bool goes_on = true;
-        if (graph_.from(state).empty()) goes_on = keep();
+        if (graph_.from(state).empty()) goes_on = keep(graph_.backlog(state));
         for (auto const& edge : graph_.from(state)) {
             if (!goes_on) break;
             auto const here = history_.size();
@@ -123,12 +128,14 @@ public:
     }
 
     std::vector<History> found;
+    std::vector<Backlog> backlogs;
 
 private:
-    bool keep() {
+    bool keep(Backlog const& backlog) {
         if (!seen_.insert(text_of(history_)).second) return true;
         if (found.size() == most_) return false;
         found.push_back(history_);
+        backlogs.push_back(backlog);
         return true;
     }
 
@@ -154,16 +161,18 @@ Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Boun
     Listing listing(graph, bounds.histories);
     if (!listing.list(0)) result.end = Histories::End::too_many_histories;
     result.histories = std::move(listing.found);
+    result.backlogs = std::move(listing.backlogs);
     return result;
 }
 
-void sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile,
-            Listener const& listener, Statuses statuses) {
+Backlog sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile,
+               Listener const& listener, Statuses statuses) {
     Network const network(timeline, profile, statuses);
     auto state = network.start();
     SamplingArbiter arbiter(seed, profile.decision);
     while (network.step(state, arbiter, listener)) {
     }
+    return network.backlog(state);
 }
 
 }  // namespace ssbroute::delivery

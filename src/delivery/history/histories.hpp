@@ -26,6 +26,8 @@ struct Histories {
     std::size_t states = 0;
     enum class End : std::uint8_t { complete, too_many_states, too_many_histories };
     End end = End::complete;
+    /// One for each history.
+    std::vector<Backlog> backlogs = {};
 };
 
 /// Every permitted history, in the order of the choices that lead there.
@@ -33,7 +35,7 @@ Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Boun
                   Statuses statuses = Statuses::left_out);
 
 /// One permitted history, drawn from a seed; `listener` hears it as it happens, and nothing of it is kept.
-void sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile,
-            Listener const& listener, Statuses statuses = Statuses::left_out);
+Backlog sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile,
+               Listener const& listener, Statuses statuses = Statuses::left_out);
 
 }  // namespace ssbroute::delivery

@@ -110,20 +110,23 @@ void Configuration::number_databases() {
 }
 
 std::optional<InstanceNumber> Configuration::reached(InstanceNumber from, Address const& address) const {
-    auto const if_up = [&](InstanceNumber to) {
-        bool const is_up = instances_[to]->reach == Reach::up && !links_down_.contains(link(from, to));
-        return is_up ? std::optional(to) : std::nullopt;
-    };
+    auto const to = resolve(from, address);
+    if (is_loopback(address) && !instances_[from]->links) return to;
+    return to && instances_[*to]->reach == Reach::up && !links_down_.contains(link(from, *to)) ? to
+                                                                                               : std::nullopt;
+}
+
+std::optional<InstanceNumber> Configuration::resolve(InstanceNumber from, Address const& address) const {
     if (auto const& links = instances_[from]->links) {
         auto const found = links->find(address);
-        return found == links->end() ? std::nullopt : if_up(found->second);
+        return found == links->end() ? std::nullopt : std::optional(found->second);
     }
     if (is_loopback(address))
         return instances_[from]->instance.is_own_address(address) ? std::optional(from) : std::nullopt;
     auto const there = std::find_if(instances_.begin(), instances_.end(),
                                     [&](auto const& one) { return one->instance.is_own_address(address); });
     if (there == instances_.end()) return std::nullopt;
-    return if_up(static_cast<InstanceNumber>(there - instances_.begin()));
+    return static_cast<InstanceNumber>(there - instances_.begin());
 }
 
 std::optional<DatabaseNumber> Configuration::database(Endpoint const& place) const {

@@ -42,6 +42,8 @@ public:
     explicit Configuration(std::vector<InstanceSetup> const& setups);
 
     [[nodiscard]] InstanceState const& instance(InstanceNumber number) const { return *instances_[number]; }
+    /// The instance that `address` means at `from`, even if that instance or the link is down.
+    [[nodiscard]] std::optional<InstanceNumber> resolve(InstanceNumber from, Address const& address) const;
     /// The instance that `from` reaches at `address`, or nothing if the address is unreachable.
     [[nodiscard]] std::optional<InstanceNumber> reached(InstanceNumber from, Address const& address) const;
 

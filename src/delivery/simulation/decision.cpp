@@ -6,6 +6,7 @@
 
 #include "delivery/simulation/arrival.hpp"
 #include "delivery/simulation/passing_on.hpp"
+#include "delivery/simulation/reasons.hpp"
 #include "model/match.hpp"
 #include "oracle/trace.hpp"
 #include "routing/observer.hpp"
@@ -172,12 +173,13 @@ void decide(Moment& now, Flight flight) {
     auto const scenario =
         Scenario::create(instance_with_requests(now, flight.at), message_of(now, flight), now.state.now);
     assert(scenario);
-    // Only the transmission status needs a trace. An empty trace gives no status.
+    // Only the transmission status and the reason need a trace. An empty trace gives neither.
     Observer untraced;
     TraceRecorder trace;
     auto routed = route_copy(*scenario, flight.part == Part::message, now.profile, now.arbiter,
                              now.statuses == Statuses::explained ? trace : untraced);
     now.decided = std::move(routed.decided);
+    now.reason = routing_reason(scenario->instance(), now.decided, trace.steps());
     apply_outcome(now, std::move(flight), routed.outcome,
                   expected_status(*scenario, routed.outcome, trace.steps()));
 }

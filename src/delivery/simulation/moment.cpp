@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <set>
 
+#include "delivery/simulation/reasons.hpp"
+
 namespace ssbroute::delivery {
 
 std::optional<BrokerIdentifier> const& Moment::identifier_of(Participant const& one) const {
@@ -109,7 +111,13 @@ Observation& Moment::tell(Flight const& flight, ObservationKind kind, std::strin
     steps_.push_back({state.now, timeline.instances()[flight.at].name, message(flight).id, flight.part, kind,
                       std::move(object), std::move(spelled), decided.table, decided.rules, rules_over_time_});
     steps_.back().events = state.events;
+    steps_.back().reason = reason;
     return steps_.back();
+}
+
+Observation& Moment::tell(Flight const& flight, ObservationKind kind, Address const& address) {
+    if (statuses == Statuses::explained) reason = unreachable_reason(*this, flight.at, address);
+    return tell(flight, kind, address.canonical(), address.text());
 }
 
 Observation& Moment::tell(Flight const& flight, ObservationKind kind,
@@ -121,7 +129,10 @@ void Moment::omit_repeated_steps(Flight& flight) {
     std::string summary;
     for (auto const& observation : steps_)
         summary += fmt::format("{} {};", entry(observation.kind).word, observation.object);
-    if (summary == flight.previous_attempt) steps_.clear();
+    if (summary == flight.previous_attempt) {
+        if (statuses == Statuses::explained) flight.omitted_steps = steps_;
+        steps_.clear();
+    }
     flight.previous_attempt = std::move(summary);
 }
 

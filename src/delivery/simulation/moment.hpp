@@ -18,7 +18,7 @@ namespace ssbroute::delivery {
 /// Receives each step of the history.
 using Listener = std::function<void(Observation const&)>;
 
-/// Whether delays are explained by the status that the transmission queue shows.
+/// Whether failed attempts get a reason, and delays the status that the transmission queue shows.
 enum class Statuses : std::uint8_t { left_out, explained };
 
 class Moment {
@@ -52,9 +52,7 @@ public:
     // Recording the history. `tell` adds a step, and `passes` notes a rule that was applied.
     Observation& tell(Flight const& flight, ObservationKind kind, std::string object = {},
                       std::string spelled = {});
-    Observation& tell(Flight const& flight, ObservationKind kind, Address const& address) {
-        return tell(flight, kind, address.canonical(), address.text());
-    }
+    Observation& tell(Flight const& flight, ObservationKind kind, Address const& address);
     Observation& tell(Flight const& flight, ObservationKind kind,
                       std::optional<BrokerIdentifier> const& identifier);
     void passes(RuleOverTime rule) { rules_over_time_.insert(rule); }
@@ -69,6 +67,8 @@ public:
     Arbiter& arbiter;
     Statuses statuses = Statuses::left_out;
     Decided decided = {};
+    /// The reason for the steps that are recorded next.
+    std::string reason = {};
 
 private:
     void forget_if_done(MessageNumber number);

@@ -8,6 +8,7 @@
 
 #include "delivery/simulation/arrival.hpp"
 #include "delivery/simulation/decision.hpp"
+#include "delivery/simulation/path_arbiter.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::delivery {
@@ -238,6 +239,26 @@ bool Network::step(NetworkState& state, Arbiter& arbiter, Listener const& listen
     }
     for (auto const& observation : now.take()) listener(observation);
     return true;
+}
+
+Backlog Network::backlog(NetworkState& state) const {
+    PathArbiter arbiter(profile_);
+    Moment now(timeline_, profile_, state, arbiter);
+    Backlog result;
+    for (auto& [due, waiting] : state.waiting) {
+        auto& flight = waiting.flight;
+        auto const expiry = now.lives_until(waiting.conversation).value_or(never());
+        if (waiting.what == WaitingFor::lifetime || expiry <= state.now) continue;
+        if (is_outgoing_message(flight) && now.is_over(now.message(flight))) continue;
+        auto& queued = result[now.message(flight).id];
+        if (!queued.next_retry && due.first < expiry) queued.next_retry = due.first;
+        now.follow_database(flight);
+        if (now.configuration().instance(flight.at).reach == Reach::down)
+            queued.stopped_sender = timeline_.instances()[flight.at].name;
+        queued.omitted_steps.insert(queued.omitted_steps.end(), flight.omitted_steps.begin(),
+                                    flight.omitted_steps.end());
+    }
+    return result;
 }
 
 }  // namespace ssbroute::delivery

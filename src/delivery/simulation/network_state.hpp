@@ -50,6 +50,8 @@ struct Flight {
     std::size_t tries = 0;
     /// A summary of the previous attempt's steps.
     std::string previous_attempt = {};
+    /// The latest attempt that was omitted as a repetition. It does not affect the simulation.
+    History omitted_steps = {};
 };
 
 /// The purpose of a timer.

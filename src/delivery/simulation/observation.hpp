@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -105,6 +106,8 @@ struct Observation {
     std::optional<TransmissionStatus> status = std::nullopt;
     /// How many events of the timeline had happened before.
     std::size_t events = 0;
+    /// Why the attempt failed, in words. Set only with Statuses::explained.
+    std::string reason = {};
 
     friend bool operator==(Observation const& a, Observation const& b) {
         return a.at == b.at && a.kind == b.kind && a.part == b.part && a.message == b.message &&
@@ -119,5 +122,17 @@ inline std::string const& shown_object(Observation const& one) {
 
 /// What happened, in order.
 using History = std::vector<Observation>;
+
+/// A message that its sender or a forwarder still has to pass on when the timeline ends.
+struct QueuedMessage {
+    /// Nothing if it waits for a route request, or if its lifetime ends first.
+    std::optional<UtcTime> next_retry = std::nullopt;
+    /// The sender's instance, if it is down.
+    std::optional<std::string> stopped_sender = std::nullopt;
+    /// The latest attempts that the history omits as repetitions. Their reasons can be new.
+    History omitted_steps = {};
+};
+/// By message id.
+using Backlog = std::map<std::string, QueuedMessage>;
 
 }  // namespace ssbroute::delivery

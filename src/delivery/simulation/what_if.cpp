@@ -19,9 +19,22 @@ bool arrives(RouteTrace const& trace) {
            trace.acknowledgement.arrival == Arrival::delivered && trace.reply.arrival == Arrival::delivered;
 }
 
+// Empty if the conversation works on every path.
+std::string why_unchecked(Expected<RouteTraces> const& found) {
+    if (!found) return found.error().message;
+    if (!std::all_of(found->traces.begin(), found->traces.end(), arrives)) return "it already fails";
+    return found->end == Histories::End::complete ? "" : "it has too many paths";
+}
+
+Configuration const& configuration_at(Timeline const& timeline, UtcTime at) {
+    auto const& events = timeline.events();
+    return timeline.after(static_cast<std::size_t>(
+        std::count_if(events.begin(), events.end(), [&](Event const& event) { return event.at <= at; })));
+}
+
 class Links {
 public:
-    explicit Links(Timeline const& timeline) : configuration_(timeline.after(timeline.events().size())) {
+    Links(Timeline const& timeline, UtcTime at) : configuration_(configuration_at(timeline, at)) {
         for (InstanceNumber i = 0; i < timeline.instances().size(); ++i)
             instance_numbers_.emplace(timeline.instances()[i].name, i);
     }
@@ -71,13 +84,17 @@ std::vector<std::vector<std::size_t>> equivalent_conversations(Timeline const& t
 
 }  // namespace
 
-std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile) {
-    Links const links(timeline);
+LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile) {
+    Links const links(timeline, at);
+    LinkFailures result;
     std::map<Link, std::vector<StoppedConversation>> stopped;
     for (auto const& group : equivalent_conversations(timeline)) {
         auto const& conversation = timeline.conversations()[group.front()];
         auto const now = trace_route(timeline, conversation, at, profile);
-        if (!now || !std::all_of(now->traces.begin(), now->traces.end(), arrives)) continue;
+        if (auto const reason = why_unchecked(now); !reason.empty()) {
+            for (auto const one : group) result.unchecked.emplace(one, reason);
+            continue;
+        }
         std::set<Link> used;
         for (auto const& trace : now->traces) used.merge(links.of(trace));
         for (auto const& link : used) {
@@ -90,12 +107,10 @@ std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, Pro
             for (auto const one : group) list.push_back({one, links.holder(*lost)});
         }
     }
-    std::vector<LinkFailure> result;
-    result.reserve(stopped.size());
     for (auto& [link, list] : stopped) {
         std::sort(list.begin(), list.end(),
                   [](auto const& a, auto const& b) { return a.conversation < b.conversation; });
-        result.push_back({link.first, link.second, std::move(list)});
+        result.links.push_back({link.first, link.second, std::move(list)});
     }
     return result;
 }

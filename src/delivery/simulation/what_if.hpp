@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -24,7 +25,13 @@ struct LinkFailure {
     std::vector<StoppedConversation> stopped = {};
 };
 
-/// One entry for each link that a conversation uses at time `at`.
-std::vector<LinkFailure> link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile);
+struct LinkFailures {
+    /// One entry for each link that a working conversation uses.
+    std::vector<LinkFailure> links;
+    /// Why each of the other conversations could not be checked, by its index.
+    std::map<std::size_t, std::string> unchecked;
+};
+
+LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile);
 
 }  // namespace ssbroute::delivery

@@ -39,7 +39,7 @@ TimelineParts network() {
 std::vector<std::string> failures(TimelineParts parts) {
     auto const timeline = Timeline::create(std::move(parts)).value();
     std::vector<std::string> lines;
-    for (auto const& failure : link_failures(timeline, timeline.end(), {})) {
+    for (auto const& failure : link_failures(timeline, timeline.end(), {}).links) {
         auto line = fmt::format("{}-{}:", failure.one, failure.other);
         for (auto const& one : failure.stopped)
             line +=
