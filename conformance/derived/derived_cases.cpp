@@ -233,8 +233,8 @@ std::vector<Probe> make_probes() {
         {{harmless_own_addresses()}, in_each_direction({deciding_route})},
     };
     for (auto const side : {Respelled::message, Respelled::instance})
-        probes.push_back(
-            with_fallback(without_braces(respelled_identifiers(side)), in_each_direction(winner)));
+        probes.push_back(with_fallback(without_braces(respelled_identifiers(side)), in_each_direction(winner),
+                                       side == Respelled::message ? Placement::last : Placement::first));
     // Code for routes with a lifetime, and for a message that has looped, must apply the other rules too.
     for (auto const& decoys :
          {similar_routes, routes_with_other_identifiers, later_routes, outranked_routes, routes_out_of_scope})

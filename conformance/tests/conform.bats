@@ -158,7 +158,7 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
     [ "$status" -eq 0 ]
     run conform --errors --impl "'$SSBROUTE' serve" --report json=r.json
     [ "$status" -eq 0 ]
-    shows ': 30 cases, 30 conforms$'
+    shows ': 31 cases, 31 conforms$'
     run conform --errors --impl "$drops"
     [ "$status" -eq 1 ]
     shows '^violates errors/no-msdb$'

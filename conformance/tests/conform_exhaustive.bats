@@ -12,7 +12,7 @@ slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
 }
 
 @test "exhaustive: a failure prints a scenario that decide accepts" {
-    run -1 slice --impl "$router --deviate choose-1-left-out" --max-failures 1
+    run -1 slice --optional --impl "$router --deviate choose-1-left-out" --max-failures 1
     shows '^violates pairs/[0-9]+$'
     shows '^ended after [0-9]+ of 200 cases$'
     run -0 "$SSBROUTE" decide --explain - <<<"${lines[2]}"

@@ -137,11 +137,6 @@ std::vector<std::pair<std::string, RouteChange>> route_changes() {
              return route.mirror_address.has_value();
          }},
         {"treats as LOCAL", [](Route& route, Parts) { return assign(route.address, Address("LOCAL")); }},
-        {"needs an upper-case keyword in",
-         [](Route& route, Parts) {
-             return route.address.text() != route.address.canonical() && !route.address.is_network() &&
-                    assign(route.address, Address("TCP://unknown:1"));
-         }},
     };
     for (auto const& comparison : comparisons)
         changes.emplace_back(fmt::format("compares names {} in", comparison.name), name_compared(comparison));

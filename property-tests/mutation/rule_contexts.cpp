@@ -110,6 +110,7 @@ public:
 
     void start_path() {
         is_outgoing_ = parts_.is_outgoing();
+        has_identifier_ = parts_.message.to_broker_instance.has_value();
         current_ = parts_.searched().routes;
     }
 
@@ -131,6 +132,7 @@ public:
         if (step.rule == Rule::reply_1) current_.clear();
         if (step.rule == Rule::loop_1) {
             is_outgoing_ = false;
+            has_identifier_ = has_identifier_ || current_.front().broker_instance.has_value();
             current_ = parts_.database("msdb").routes;
         }
     }
@@ -142,7 +144,7 @@ private:
         auto const& message = parts_.message;
         std::vector const contexts = {is_outgoing_ ? outgoing : incoming,
                                       message.sent_by == SentBy::target ? target : initiator,
-                                      message.to_broker_instance ? with_id : without_id};
+                                      has_identifier_ ? with_id : without_id};
         combinations_.emplace(rule, contexts);
         for (std::size_t i = 0; i < conformance::route_classes.size(); ++i) {
             if (std::ranges::none_of(routes, conformance::route_classes[i].contains)) continue;
@@ -175,6 +177,7 @@ private:
 
     generation::ScenarioParts const& parts_;
     bool is_outgoing_ = false;
+    bool has_identifier_ = false;
     std::vector<Route> current_;
     std::set<Combination> combinations_;
 };

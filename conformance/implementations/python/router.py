@@ -14,6 +14,7 @@ leave a question open it calls `way.ask(reading)`; every_way() then runs it once
 """
 
 import argparse
+import functools
 import json
 import random
 import re
@@ -217,6 +218,7 @@ def ascii_lower(value):
     return value.encode().lower()  # of bytes only the ASCII letters are lowered
 
 
+@functools.lru_cache(4096)
 def identifier_key(value):
     found = GUID.fullmatch(value)
     return ("guid", found[2].lower()) if found else ("text", value)
@@ -229,6 +231,7 @@ def network_address(value):
     return (found[1], found[2], int(port)) if port and len(port) <= 5 and int(port) <= 65535 else None
 
 
+@functools.lru_cache(4096)
 def address_key(value):
     parts = network_address(value)
     return (ascii_lower(parts[1]), parts[2]) if parts else (ascii_lower(value),)
@@ -457,7 +460,9 @@ class Decision:
         for step in self.choose_steps():
             candidates = step(routes)
             if candidates:
-                self.chosen = self.way.pick(self.way.pick(self.counting_as_one(candidates)))
+                members = self.way.pick(self.counting_as_one(candidates))
+                # Exact copies lead to the same outcomes, and trying each of them takes minutes on a long table.
+                self.chosen = self.way.pick(list({(route.address, route.mirror_address): route for route in members}.values()))
                 return self.follow()
         if len(self.counting_as_one(routes)) == 1 and self.way.ask("only-route") == "taken":
             self.chosen = routes[0]
