@@ -14,11 +14,8 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 RULES = [path for path in sorted(ROOT.glob("src/routing/*.cpp")) if not path.stem.endswith("_test")] + [
     ROOT / f"src/delivery/rules/{name}.cpp" for name in ("acknowledgement", "delay", "dynamic_routing", "forwarding_count", "mirroring")]
-# Blocks that no timeline reaches, by their first line. Links take no time there, so a principal is never lost before the first delivery,
-# and no delivery is reported after it was lost; and a timeline begins without pending requests. The delivery tests, the properties and
-# the comparison with spec/model/mirroring.pml run these blocks.
+# Blocks that no golden timeline reaches, by their first line. None begins with pending requests, so the delivery tests run this one.
 EXEMPT = {
-    "mirroring.cpp": ["    if (!delivered_) {", "    if (event.kind == MirrorEventKind::delivered) {"],
     "dynamic_routing.cpp": ["RouteRequests::RouteRequests(std::vector<ServiceName> pending) : pending_(std::move(pending)) {"],
 }
 

@@ -79,7 +79,7 @@ PROPERTY(NothingIsSentToAnAddressThatHasNotClaimedToBeThePrincipal, "MIRROR-2, M
 PROPERTY(WhenAPrincipalCanBeReachedAMessageIsSentSoon, "MIRROR-2, MIRROR-4, MIRROR-6", at_least(30)) {
     MirroredPair pair;
     pair.run(script());
-    interest.when(pair.sender.phase() != Mirroring::Phase::asking);
+    interest.when(pair.sender.principal().has_value());
     auto const side = *rc::gen::inRange<std::size_t>(0, 2);
     pair.up[side] = true;
     pair.principal = {side == 0, side == 1};
@@ -92,7 +92,7 @@ PROPERTY(WhenAPrincipalCanBeReachedAMessageIsSentSoon, "MIRROR-2, MIRROR-4, MIRR
 PROPERTY(TheMirrorIsNotContactedWhileThePrincipalTakesMessages, "MIRROR-3", at_least(30)) {
     MirroredPair pair;
     pair.run(script());
-    if (pair.sender.phase() != Mirroring::Phase::known) return;
+    if (!mirror_3(pair.sender.facts())) return;
     interest.when(true);
     auto const principal = *pair.sender.principal();
     for (int i = 0; i < 3; ++i) {

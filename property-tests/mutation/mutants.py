@@ -266,7 +266,7 @@ def find(root, folders, arguments):
     files, number = [], 0
     for folder in folders:
         for path in sorted((root / folder).rglob("*.[ch]pp")):
-            if path.name.endswith("_test.cpp") or not re.search(r"// [A-Z]+-\d+\. ", path.read_text()):
+            if path.name.endswith("_test.cpp") or not re.search(r"// (Part of )?[A-Z]+-\d+\. ", path.read_text()):
                 continue
             file = File(root, str(path.relative_to(root)), ids, arguments)
             for mutant in file.mutants:

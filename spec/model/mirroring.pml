@@ -4,7 +4,7 @@
  *
  * spin -a mirroring.pml && gcc -o pan pan.c && ./pan -a -N PROPERTY
  * With -DLISTED (for spin) each step of the sender is printed as it is explored: state, event and side, state after it.
- * The numbers are those of src/delivery/rules/mirroring.hpp.
+ * The numbers are those of src/delivery/rules/machine_steps.cpp.
  */
 
 #define OTHER(side) (1 - (side))

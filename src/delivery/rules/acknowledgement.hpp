@@ -21,6 +21,9 @@ enum class Acknowledged : std::uint8_t {
     ignores,
 };
 
+std::optional<BrokerIdentifier> ack_1(std::optional<BrokerIdentifier> const& specified,
+                                      std::optional<BrokerIdentifier> const& from_first_acknowledgement);
+
 /// The identifier that the initiator's messages carry.
 class ConversationIdentifier {
 public:
@@ -29,13 +32,10 @@ public:
     explicit ConversationIdentifier(std::optional<BrokerIdentifier> given) : given_(std::move(given)) {}
 
     /// What the next message carries; nothing: the conversation gives no identifier.
-    [[nodiscard]] std::optional<BrokerIdentifier> const& carried() const {
-        return pinned_ ? pinned_ : given_;
-    }
+    [[nodiscard]] std::optional<BrokerIdentifier> carried() const { return ack_1(given_, pinned_); }
     /// That of the first acknowledgement.
     [[nodiscard]] std::optional<BrokerIdentifier> const& pinned() const { return pinned_; }
 
-    /// ACK-1.
     Acknowledged acknowledge(std::optional<BrokerIdentifier> const& by, SecondAcknowledgement second);
     /// The reading picked-identifier: what MATCH-3 picked stays with the conversation until it is pinned.
     void keep_picked(BrokerIdentifier const& picked);

@@ -3,14 +3,13 @@
 namespace ssbroute::delivery {
 
 // DELAY-1. A delayed conversation is matched again after a timeout.
-UtcTime ConversationDelay::delay(UtcTime now, Parameters const& parameters) {
-    until_ = now.after_seconds(parameters.match_again_after);
-    return *until_;
+UtcTime delay_1(UtcTime delayed_at, Parameters const& parameters) {
+    return delayed_at.after_seconds(parameters.match_again_after);
 }
 
-std::optional<UtcTime> ConversationDelay::waits_until(UtcTime now, DelayedConversation reading) const {
-    bool const waits = reading == DelayedConversation::waits && until_ && now < *until_;
-    return waits ? until_ : std::nullopt;
+// Part of DELAY-1. Under delayed-conversation=waits, a message that is sent before the timeout waits for it.
+bool joins_delay(UtcTime sent_at, UtcTime timeout, ProfileOverTime const& profile) {
+    return sent_at < timeout && profile.answer<DelayedConversation>() == DelayedConversation::waits;
 }
 
 }  // namespace ssbroute::delivery

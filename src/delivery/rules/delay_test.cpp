@@ -5,32 +5,21 @@
 namespace {
 
 using ssbroute::UtcTime;
-using ssbroute::delivery::ConversationDelay;
-using ssbroute::delivery::DelayedConversation;
+using namespace ssbroute::delivery;
 
 UtcTime const now = UtcTime::from_unix_seconds(0);
-constexpr auto waits = DelayedConversation::waits;
 
 TEST(DelayTest, AConversationIsMatchedAgainAfterTheTimeOut) {
-    ConversationDelay delay;
-    EXPECT_EQ(delay.waits_until(now, waits), std::nullopt);
-    auto const until = delay.delay(now, {.match_again_after = 30});
+    auto const until = delay_1(now, {.match_again_after = 30});
     EXPECT_EQ(until, now.after_seconds(30));
-    EXPECT_EQ(delay.waits_until(now.after_seconds(29), waits), until);
-    EXPECT_EQ(delay.waits_until(now.after_seconds(30), waits), std::nullopt);
-}
-
-TEST(DelayTest, OnceItIsMatchedNothingWaits) {
-    ConversationDelay delay;
-    delay.delay(now, {});
-    delay.resume();
-    EXPECT_EQ(delay.waits_until(now, waits), std::nullopt);
+    EXPECT_TRUE(joins_delay(now.after_seconds(29), until, {}));
+    EXPECT_FALSE(joins_delay(now.after_seconds(30), until, {}));
 }
 
 TEST(DelayTest, ByTheOtherReadingOnlyTheMessageWaits) {
-    ConversationDelay delay;
-    delay.delay(now, {});
-    EXPECT_EQ(delay.waits_until(now, DelayedConversation::matched_at_once), std::nullopt);
+    ProfileOverTime matched_at_once;
+    matched_at_once.prefer(ReadingOverTime::delayed_conversation, 1);
+    EXPECT_FALSE(joins_delay(now, delay_1(now, {}), matched_at_once));
 }
 
 }  // namespace

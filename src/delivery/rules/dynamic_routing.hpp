@@ -29,6 +29,11 @@ enum class Asking : std::uint8_t {
     asks_after_time_out,
 };
 
+enum class RequestEvent : std::uint8_t { route_needed, dialog_ended };
+enum class RequestAction : std::uint8_t { none, request, match_again };
+
+RequestAction dynamic_1(RequestEvent event, bool is_pending_for_service);
+
 /// The requests of one instance: at most one for a service.
 class RouteRequests {
 public:
@@ -39,10 +44,9 @@ public:
     [[nodiscard]] std::vector<ServiceName> const& pending() const { return pending_; }
     [[nodiscard]] bool is_pending(ServiceName const& service) const;
 
-    /// DYNAMIC-1, first half: MATCH-4 asks for a route to `service`.
+    /// MATCH-4 asks for a route to `service`.
     Asking ask(ServiceName const& service, Occasion occasion, FruitlessRequest reading);
-    /// DYNAMIC-1, second half: the dialog of the request has ended; whether there was one. Who waits for it
-    /// is matched again.
+    /// The request's dialog has ended. Returns whether matching is retried.
     bool end(ServiceName const& service);
 
 private:

@@ -21,18 +21,10 @@ enum class PassingOn : std::uint8_t {
     goes_round,
 };
 
-/// What a message takes along from instance to instance.
-class ForwardingCount {
-public:
-    [[nodiscard]] std::uint32_t count() const { return count_; }
+/// How often a copy has been forwarded.
+using ForwardingCount = std::uint32_t;
 
-    /// LOOP-2, at a forwarder. `lives_until`: when the message's lifetime is over; nothing:
-    /// never.
-    PassingOn forward(UtcTime now, std::optional<UtcTime> const& lives_until, Parameters const& parameters,
-                      ForwardLimit reading);
-
-private:
-    std::uint32_t count_ = 0;
-};
+PassingOn loop_2(ForwardingCount& count, bool is_expired, Parameters const& parameters, ForwardLimit reading);
+bool is_past_lifetime(UtcTime now, std::optional<UtcTime> const& lives_until);
 
 }  // namespace ssbroute::delivery

@@ -27,12 +27,16 @@ using ssbroute::ServiceName;
 
 using Steps = std::set<std::string>;
 
+// The state as mirroring.pml represents it: a phase, and answers only while no principal is known.
 std::string text_of(Mirroring const& pair) {
     auto const number = [](auto value) { return static_cast<int>(value); };
-    return fmt::format("{}{}{}{}{}{}", number(pair.phase()), number(pair.heard(Side::address)),
-                       number(pair.heard(Side::mirror_address)),
-                       number(pair.principal().value_or(Side::address)), number(pair.has_delivered()),
-                       number(pair.next()));
+    if (!pair.principal())
+        return fmt::format("0{}{}000", number(pair.heard(Side::address)),
+                           number(pair.heard(Side::mirror_address)));
+    auto const route = pair.facts();
+    int const without_principal = mirror_6(route) ? 3 : 2;
+    return fmt::format("{}00{}{:d}{}", mirror_3(route) ? 1 : without_principal, number(*pair.principal()),
+                       route.has_delivered, number(pair.next().value_or(Side::address)));
 }
 
 // What may happen to a sender that does what it is permitted.
@@ -202,12 +206,12 @@ struct Looping {
     ForwardLimit reading = ForwardLimit::discards;
     bool has_lifetime = false;
     int age = 0;
-    ForwardingCount count = {};
+    ForwardingCount count = 0;
 
     PassingOn forward() {
         auto const at = [](int seconds) { return ssbroute::UtcTime::from_unix_seconds(seconds); };
         auto const lives_until = has_lifetime ? std::optional(at(lifetime)) : std::nullopt;
-        return count.forward(at(age), lives_until, {.forward_limit = limit}, reading);
+        return loop_2(count, is_past_lifetime(at(age), lives_until), {.forward_limit = limit}, reading);
     }
 };
 
@@ -231,8 +235,7 @@ void step_on(Looping const& message, int left, Steps& steps) {
     auto next = message;
     auto const effect = next.forward();
     steps.insert(fmt::format("step {:d}{:d}{}{} {} {}", message.reading == ForwardLimit::discards,
-                             message.has_lifetime, message.age, message.count.count(), next.count.count(),
-                             word_of(effect)));
+                             message.has_lifetime, message.age, message.count, next.count, word_of(effect)));
     if (effect == PassingOn::passed_on || effect == PassingOn::goes_round) step_on(next, left - 1, steps);
 }
 

@@ -42,60 +42,54 @@ struct MirrorAction {
     friend bool operator==(MirrorAction const&, MirrorAction const&) = default;
 };
 
-/// What the sender knows about the pair of one route.
+/// A partner's latest answer. Accepting a message counts as a claim.
+enum class Heard : std::uint8_t { nothing, claims, denies, unreachable };
+
+/// The facts about a mirrored route on which MIRROR-2 to MIRROR-6 depend.
+struct MirrorFacts {
+    bool has_delivered = false;
+    /// The partner that was last identified as the principal, or `nothing` if there is none.
+    Heard principal = Heard::nothing;
+    Heard other_partner = Heard::nothing;
+    /// MIRROR-5 has applied since the principal was identified.
+    bool has_withheld = false;
+};
+
+// Whether each rule applies.
+bool mirror_2(MirrorFacts const& route);
+bool mirror_3(MirrorFacts const& route);
+bool mirror_4(MirrorFacts const& route);
+bool mirror_5(MirrorFacts const& route);
+bool mirror_6(MirrorFacts const& route);
+bool keeps_last_principal(MirrorFacts const& route, ProfileOverTime const& profile);
+
+/// A sender's record of the facts about one route.
 class Mirroring {
 public:
-    enum class Phase : std::uint8_t {
-        /// No principal is known, and none was used.
-        asking,
-        /// The principal is known.
-        known,
-        /// The principal was lost, and the other has not been heard.
-        lost,
-        /// Neither can be sent to.
-        retrying,
-    };
-    enum class Heard : std::uint8_t { nothing, claims, denies, unreachable };
-
     /// What the sender may do; where there are several, any of them. Never empty.
     [[nodiscard]] std::vector<MirrorAction> permitted(ProfileOverTime const& profile) const;
-    /// What the sender then knows. An event that no permitted action brings about changes nothing. The rule
-    /// that decided, if one did.
-    std::optional<RuleOverTime> happens(MirrorEvent event, ProfileOverTime const& profile);
+    /// Records the result of a permitted action, and returns the rule that applies to it.
+    RuleOverTime happens(MirrorEvent event, ProfileOverTime const& profile);
 
-    [[nodiscard]] Phase phase() const { return phase_; }
+    [[nodiscard]] MirrorFacts facts() const;
     /// The principal that is known, or was last known.
-    [[nodiscard]] std::optional<Side> principal() const {
-        return phase_ == Phase::asking ? std::nullopt : std::optional(principal_);
-    }
-    /// While asking: what was heard of a side.
+    [[nodiscard]] std::optional<Side> principal() const { return principal_; }
     [[nodiscard]] Heard heard(Side side) const { return heard_[static_cast<std::size_t>(side)]; }
-    /// Once a principal is or was known: whether something was delivered by the route.
-    [[nodiscard]] bool has_delivered() const { return delivered_; }
-    /// While retrying: whom to ask.
-    [[nodiscard]] Side next() const { return next_; }
+    /// The partner that MIRROR-6 queries next.
+    [[nodiscard]] std::optional<Side> next() const { return next_; }
     /// All that is known, as a number.
     [[nodiscard]] unsigned number() const;
 
     friend bool operator==(Mirroring const&, Mirroring const&) = default;
 
 private:
-    [[nodiscard]] Heard& heard(Side side) { return heard_[static_cast<std::size_t>(side)]; }
-
-    std::optional<RuleOverTime> happens_while_asking(MirrorEvent event, ProfileOverTime const& profile);
-    std::optional<RuleOverTime> happens_while_known(MirrorEvent event);
-    std::optional<RuleOverTime> happens_while_lost(MirrorEvent event);
-    std::optional<RuleOverTime> happens_while_retrying(MirrorEvent event);
+    void find_principal(ProfileOverTime const& profile);
     void know(Side principal);
-    void retry(Side first);
 
-    // Members that do not belong to the phase have their first value, so that equal knowledge is equal.
-    Phase phase_ = Phase::asking;
-    std::array<Heard, 2> heard_{};    // asking
-    Side principal_ = Side::address;  // known, lost, retrying
-    bool delivered_ = false;          // known, lost, retrying: something was delivered by this route
-    bool gave_up_ = false;            // lost, retrying: it was reached and said so
-    Side next_ = Side::address;       // retrying
+    bool has_delivered_ = false;
+    std::array<Heard, 2> heard_{};
+    std::optional<Side> principal_;
+    std::optional<Side> next_;
 };
 
 }  // namespace ssbroute::delivery

@@ -117,13 +117,12 @@ TEST(MirroringTest, BeforeAnythingIsDeliveredALostPrincipalIsOnlyOneOfTwoToAsk) 
                 ElementsAre(ask(other_side, RuleOverTime::mirror_2)));
 }
 
-Mirroring::Heard heard(std::vector<MirrorEvent> const& events, Side side) {
+Heard heard(std::vector<MirrorEvent> const& events, Side side) {
     auto const pair = after(events);
     return pair.heard(side);
 }
 
 TEST(MirroringTest, WhatWasHeardIsKept) {
-    using Heard = Mirroring::Heard;
     EXPECT_EQ(heard({{denies, one_side}}, one_side), Heard::denies);
     EXPECT_EQ(heard({{out_of_reach, one_side}}, one_side), Heard::unreachable);
     EXPECT_EQ(heard({{claims, one_side}, {denies, other_side}, {denies, one_side}}, one_side), Heard::denies);
@@ -146,7 +145,7 @@ TEST(MirroringTest, WhatThePrincipalSaidLastCountsWhileBothAreRetried) {
         permitted(and_then(lost, {{denies, one_side}, {out_of_reach, other_side}}), last_principal),
         UnorderedElementsAre(ask(one_side, RuleOverTime::mirror_6), send(one_side, RuleOverTime::mirror_3)));
     EXPECT_EQ(after(and_then(given_up, {{delivered, one_side}})), after(used));
-    EXPECT_EQ(after(and_then(given_up, {{delivered, other_side}})), after(given_up));
+
     // That it takes a message says that it is the principal.
     EXPECT_EQ(after(and_then(lost, {{delivered, one_side}})), after(used));
     EXPECT_EQ(after(and_then(given_up, {{claims, one_side}})), after(used));
@@ -156,7 +155,7 @@ TEST(MirroringTest, WhatThePrincipalSaidLastCountsWhileBothAreRetried) {
 
 TEST(MirroringTest, TheFirstDeliveryCountsWhereBothClaim) {
     auto pair = after({{claims, one_side}, {claims, other_side}, {delivered, other_side}});
-    EXPECT_TRUE(pair.has_delivered());
+    EXPECT_TRUE(pair.facts().has_delivered);
     EXPECT_EQ(pair.happens({out_of_reach, other_side}, {}), RuleOverTime::mirror_4);
 }
 
@@ -181,11 +180,18 @@ TEST(MirroringTest, DifferentKnowledgeHasDifferentNumbers) {
     EXPECT_EQ(numbers.size(), all.size());
 }
 
-TEST(MirroringTest, WhatNobodyAskedForChangesNothing) {
-    EXPECT_EQ(after(used_and({{claims, one_side}})), after(used));
-    EXPECT_EQ(after(used_and({{out_of_reach, other_side}})), after(used));
-    EXPECT_EQ(after({{delivered, one_side}}), Mirroring());
-    EXPECT_EQ(after(used_and({{claims, other_side}})), after(used));
+TEST(MirroringTest, ReportsTheRuleForEachAnswerOfAFailover) {
+    auto pair = after(used);
+    EXPECT_EQ(pair.happens({delivered, one_side}, {}), RuleOverTime::mirror_3);
+    EXPECT_EQ(pair.happens({out_of_reach, one_side}, {}), RuleOverTime::mirror_4);
+    EXPECT_EQ(pair.happens({denies, other_side}, {}), RuleOverTime::mirror_5);
+    EXPECT_EQ(pair.happens({out_of_reach, one_side}, {}), RuleOverTime::mirror_6);
+    EXPECT_EQ(pair.happens({claims, other_side}, {}), RuleOverTime::mirror_4);
+}
+
+TEST(MirroringTest, ForgetsAPrincipalThatIsLostBeforeTheFirstDelivery) {
+    EXPECT_EQ(after({{claims, one_side}, {denies, other_side}, {denies, one_side}}),
+              after({{denies, one_side}}));
 }
 
 TEST(MirroringTest, WhoClaimsIsKnownWhoeverWasToBeAskedNext) {

@@ -15,10 +15,11 @@ enum class Received : std::uint8_t {
     again,
 };
 
+Received order_1(bool is_repeated, bool is_earlier_missing);
+
 /// The messages that one side of a conversation has received from the other. Sequence numbers start at 0.
 class ReceivedMessages {
 public:
-    /// ORDER-1.
     Received receive(std::uint64_t number);
     /// Delivers the next message if it is being held. Returns whether it was.
     bool deliver_next();

@@ -27,7 +27,7 @@ bool waits_for_request_end(Moment& now, Flight const& flight, ServiceName const&
            now.profile.answer<WaitingForARequest>() == WaitingForARequest::request_end;
 }
 
-// DELAY-1. A delayed conversation is matched again after a timeout.
+// Part of DELAY-1. Queues the message until its timeout.
 void delay(Moment& now, Flight flight, RouteRequest request, std::optional<TransmissionStatus> status) {
     if (flight.part != Part::message) {
         // Acknowledgements and errors are not queued. The sender resends the message instead.
@@ -43,11 +43,9 @@ void delay(Moment& now, Flight flight, RouteRequest request, std::optional<Trans
         now.passes(RuleOverTime::dynamic_1);
         asking = requests.ask(service, flight.occasion, now.profile.answer<FruitlessRequest>());
     }
-    auto const& message = now.message(flight);
-    auto const time_out =
-        is_outgoing_message(flight)
-            ? now.conversation(flight).delays[sender_of(message)].delay(now.state.now, now.parameters())
-            : now.state.now.after_seconds(now.parameters().match_again_after);
+    auto const time_out = delay_1(now.state.now, now.parameters());
+    if (is_outgoing_message(flight))
+        now.conversation(flight).delays.insert_or_assign(sender_of(now.message(flight)), time_out);
     bool const waits_for_request = waits_for_request_end(now, flight, service);
     auto const until = waits_for_request ? never() : time_out;
     auto& observation = now.tell(flight, ObservationKind::delay);
@@ -83,7 +81,7 @@ void apply_outcome(Moment& now, Flight flight, Outcome const& outcome,
     auto& conversation = now.conversation(flight);
     bool const is_delay = std::holds_alternative<Delay>(outcome);
     if (!is_delay) flight.occasion = Occasion::due;
-    if (is_outgoing_message(flight) && !is_delay) conversation.delays[sender_of(message)].resume();
+    if (is_outgoing_message(flight) && !is_delay) conversation.delays.erase(sender_of(message));
 
     auto const& picked = now.decided.picked;
     if (picked && is_outgoing_message(flight) && message.sent_by == SentBy::initiator &&
@@ -107,10 +105,10 @@ void apply_outcome(Moment& now, Flight flight, Outcome const& outcome,
 bool waits_with_its_conversation(Moment& now, Flight& flight) {
     if (!is_outgoing_message(flight) || flight.occasion != Occasion::sent) return false;
     flight.occasion = Occasion::due;
-    auto const& delay = now.conversation(flight).delays[sender_of(now.message(flight))];
-    if (!delay.until()) return false;
-    auto const until = delay.waits_until(now.state.now, now.profile.answer<DelayedConversation>());
-    if (!until) return false;
+    auto const& delays = now.conversation(flight).delays;
+    auto const delay = delays.find(sender_of(now.message(flight)));
+    if (delay == delays.end() || !joins_delay(now.state.now, delay->second, now.profile)) return false;
+    std::optional const until = delay->second;
     now.passes(RuleOverTime::delay_1);
     bool const waits_for_request =
         waits_for_request_end(now, flight, message_of(now, flight).to_service_name);
@@ -122,12 +120,7 @@ bool waits_with_its_conversation(Moment& now, Flight& flight) {
 
 // A forwarder discards an expired message before it looks for a route (LOOP-2).
 bool discard_if_expired(Moment& now, Flight const& flight) {
-    if (flight.origin || flight.part != Part::message) return false;
-    auto const until = now.lives_until(now.message(flight).conversation);
-    auto count = flight.forwarded;
-    if (count.forward(now.state.now, until, now.parameters(), ForwardLimit::discards) !=
-        PassingOn::discarded_for_its_age)
-        return false;
+    if (flight.origin || flight.part != Part::message || !now.is_expired(now.message(flight))) return false;
     now.passes(RuleOverTime::loop_2);
     now.tell(flight, ObservationKind::discard, "lifetime");
     now.release(flight.message);

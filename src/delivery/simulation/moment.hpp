@@ -37,6 +37,9 @@ public:
         return conversation(message(flight).conversation);
     }
     [[nodiscard]] std::optional<UtcTime> lives_until(std::size_t number);
+    [[nodiscard]] bool is_expired(MessageState const& message) {
+        return is_past_lifetime(state.now, lives_until(message.conversation));
+    }
     /// Whether the message is acknowledged, or the conversation has ended for its sender.
     [[nodiscard]] bool is_over(MessageState const& message);
 

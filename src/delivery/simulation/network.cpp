@@ -31,8 +31,7 @@ void acknowledge(Moment& now, Acknowledge const& event) {
     }
 }
 
-// DYNAMIC-1. At most one request to the dynamic routing service is pending for each target service. The
-// request ends when its dialog ends, and matching is then retried.
+// Part of DYNAMIC-1. Matches the instance's delayed messages for the service again.
 void end_request(Moment& now, RequestEnded const& event) {
     auto& state = now.state;
     if (!state.requests[event.instance].end(event.service)) return;

@@ -18,10 +18,9 @@ std::string key_of(Sender const& sender) {
 
 std::string key_of(Flight const& flight) {
     return fmt::format("{},{},{},{},{},{},{},{},{},{},{}\n", flight.message, static_cast<int>(flight.part),
-                       flight.at, key_of(flight.origin), key_of(flight.to_broker_instance),
-                       flight.forwarded.count(), key_of(flight.acknowledged_by),
-                       key_of(flight.acknowledged_as), static_cast<int>(flight.occasion), flight.tries,
-                       flight.previous_attempt);
+                       flight.at, key_of(flight.origin), key_of(flight.to_broker_instance), flight.forwarded,
+                       key_of(flight.acknowledged_by), key_of(flight.acknowledged_as),
+                       static_cast<int>(flight.occasion), flight.tries, flight.previous_attempt);
 }
 
 std::string key_of(ConversationState const& one) {
@@ -31,8 +30,8 @@ std::string key_of(ConversationState const& one) {
     for (auto const& target : one.targets) text += key_of(target) + ",";
     text += ";";
     for (auto const& target : one.refused) text += std::to_string(target) + ",";
-    for (auto const& [sender, delay] : one.delays)
-        if (delay.until()) text += fmt::format("{} {};", key_of(sender), delay.until()->text());
+    for (auto const& [sender, until] : one.delays)
+        text += fmt::format("{} {};", key_of(sender), until.text());
     for (auto const& [sender, number] : one.sent) text += fmt::format("{} {};", key_of(sender), number);
     for (auto const& [stream, received] : one.received) {
         text += fmt::format("{}<{} {}{}", stream.first, key_of(stream.second), received.next(),

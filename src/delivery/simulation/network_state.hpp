@@ -90,7 +90,8 @@ struct ConversationState {
     std::vector<Participant> targets = {};
     /// Targets that were refused. They cannot rejoin the conversation.
     std::vector<DatabaseNumber> refused = {};
-    std::map<Sender, ConversationDelay> delays = {};
+    /// The timeout of each side that is delayed.
+    std::map<Sender, UtcTime> delays = {};
     std::map<Sender, std::uint64_t> sent = {};
     /// Keyed by stream: the receiving database and the sender.
     std::map<std::pair<DatabaseNumber, Sender>, ReceivedMessages> received = {};

@@ -14,9 +14,8 @@ namespace {
 // Increments the forward count. Returns false if the copy goes no further.
 bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded) {
     now.passes(RuleOverTime::forward_2);
-    auto const until = now.lives_until(now.message(flight).conversation);
-    auto const passing =
-        forwarded.forward(now.state.now, until, now.parameters(), now.profile.answer<ForwardLimit>());
+    auto const passing = loop_2(forwarded, now.is_expired(now.message(flight)), now.parameters(),
+                                now.profile.answer<ForwardLimit>());
     if (passing == PassingOn::passed_on) return true;
 
     now.passes(RuleOverTime::loop_2);
@@ -33,7 +32,7 @@ struct Departure {
     ObservationKind kind{};
     Address const& address;
     InstanceNumber to{};
-    ForwardingCount forwarded;
+    ForwardingCount forwarded = 0;
 };
 
 void depart(Moment& now, Flight const& flight, Departure const& departure) {
@@ -57,7 +56,7 @@ struct MirroredAttempt {
     Mirroring& pair;
     ObservationKind kind = {};
     std::array<Address, 2> addresses;
-    ForwardingCount forwarded;
+    ForwardingCount forwarded = 0;
     std::array<bool, 2> tried = {false, false};
 };
 
@@ -78,7 +77,7 @@ std::optional<MirrorAction> next_action(Moment& now, MirroredAttempt const& atte
 bool try_partner(Moment& now, Flight const& flight, MirroredAttempt& attempt, MirrorAction const& action) {
     auto& pair = attempt.pair;
     auto const update_pair = [&](MirrorEventKind event) {
-        if (auto const rule = pair.happens({event, action.side}, now.profile)) now.passes(*rule);
+        now.passes(pair.happens({event, action.side}, now.profile));
     };
     auto const place = static_cast<std::size_t>(action.side);
     auto const& address = attempt.addresses[place];
@@ -91,11 +90,9 @@ bool try_partner(Moment& now, Flight const& flight, MirroredAttempt& attempt, Mi
         response = now.configuration().claims(*there, now.decided.identifier, now.decided.service)
                        ? MirrorEventKind::claims
                        : MirrorEventKind::denies;
-    // Under role-given-up=last-principal, the last principal gets the message even if it denies the role.
-    bool const ignores_denial = pair.phase() == Mirroring::Phase::retrying &&
-                                now.profile.answer<RoleGivenUp>() == RoleGivenUp::last_principal;
-    bool const is_accepted = action.kind == MirrorActionKind::send && there &&
-                             (response == MirrorEventKind::claims || ignores_denial);
+    bool const is_accepted =
+        action.kind == MirrorActionKind::send && there &&
+        (response == MirrorEventKind::claims || keeps_last_principal(pair.facts(), now.profile));
     if (is_accepted) {
         update_pair(MirrorEventKind::delivered);
         depart(now, flight, {attempt.kind, address, *there, attempt.forwarded});

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <variant>
 
+#include "delivery/rules/delay.hpp"
+
 namespace ssbroute::delivery::validation {
 namespace {
 
@@ -89,7 +91,7 @@ private:
             --side.delayed_messages;
             // A broker with a shorter timeout may match again at any time, even when the next message is
             // sent.
-            auto const due = copies_.retry->since.after_seconds(ledger_.parameters().match_again_after);
+            auto const due = delay_1(copies_.retry->since, ledger_.parameters());
             bool const is_early = ledger_.chronology.latest(copies_.retry->since) < step_.at &&
                                   ledger_.chronology.latest(step_.at) < due;
             if (is_early && is_delay()) side.may_resume_silently = true;
@@ -339,7 +341,7 @@ private:
         }
         if (move_.step.kind == ObservationKind::pin) {
             conversation.pin.acknowledge(move_.header.acknowledged_as, SecondAcknowledgement::ignored);
-            identify({move_.header.acknowledged_as});
+            identify({conversation.pin.carried()});
         }
         message_.is_acknowledged = true;
         for (auto& one : message_.copies) {

@@ -13,8 +13,8 @@ void Copies::add(Header const& header) {
         headers.push_back(header);
         return;
     }
-    if (header.fewest.count() < same->fewest.count()) same->fewest = header.fewest;
-    if (header.most.count() > same->most.count()) same->most = header.most;
+    same->fewest = std::min(same->fewest, header.fewest);
+    same->most = std::max(same->most, header.most);
 }
 
 void Copies::start_waiting(UtcTime now) {

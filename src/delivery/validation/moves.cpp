@@ -4,6 +4,9 @@
 #include <utility>
 #include <variant>
 
+#include "delivery/rules/delay.hpp"
+#include "delivery/rules/order.hpp"
+
 namespace ssbroute::delivery::validation {
 namespace {
 
@@ -157,11 +160,10 @@ private:
     // Counts the forward in `leaving`, and adds the step that stops a copy at the limit (LOOP-2).
     std::optional<Objection> count_forward(Header& leaving) {
         auto const& parameters = ledger_.parameters();
-        auto const reading = leaving.most.count() < parameters.forward_limit
-                                 ? ForwardLimit::discards
-                                 : ledger_.profile.answer<ForwardLimit>();
-        auto const at_fewest = leaving.fewest.forward(at_, std::nullopt, parameters, reading);
-        auto const at_most = leaving.most.forward(at_, std::nullopt, parameters, reading);
+        auto const reading = leaving.most < parameters.forward_limit ? ForwardLimit::discards
+                                                                     : ledger_.profile.answer<ForwardLimit>();
+        auto const at_fewest = loop_2(leaving.fewest, false, parameters, reading);
+        auto const at_most = loop_2(leaving.most, false, parameters, reading);
         if (at_most != PassingOn::passed_on) {
             auto& move = at_most == PassingOn::goes_round
                              ? add(Kind::go_round, Effect::discard)
@@ -225,8 +227,7 @@ private:
         return found == refused.end() ? never() : found->second;
     }
 
-    // ORDER-1. The application receives each message of a conversation exactly once, and the messages from
-    // each side in the order they were sent.
+    // Part of ORDER-1. The steps of a message that reaches its database.
     void add_receipt(std::string const& name, Incarnation database) {
         auto const* receipt = message_.receipt(database);
         bool const is_delivered = receipt != nullptr && receipt->delivered && !receipt->is_delivery_in_doubt;
@@ -243,12 +244,13 @@ private:
             if (!is_permitted) move.objection = {RuleOverTime::order_1, reason};
         };
         std::string_view const again = "the message has already been delivered in this database";
-        add_step(Kind::deliver, !is_delivered && (!is_early || ledger_.may_start_new_sequence(message_)),
+        add_step(Kind::deliver, order_1(is_delivered, is_early) == Received::delivered,
                  is_delivered ? again : "an earlier message has not been delivered in this database");
         add_step(Kind::duplicate, receipt != nullptr, "the message has not arrived in this database before");
-        add_step(Kind::hold, !is_delivered && may_be_held,
+        bool const is_held = order_1(is_delivered, may_be_held) == Received::held;
+        add_step(Kind::hold, is_held,
                  is_delivered ? again : "no earlier message is missing in this database");
-        if (!copies_.origin && !is_delivered && may_be_held) add_discard(Effect::discard);
+        if (!copies_.origin && is_held) add_discard(Effect::discard);
     }
 
     // Under ACK-1, once the conversation is pinned, the initiator need not accept another target's reply.
@@ -263,8 +265,7 @@ private:
         move.is_alternative = true;
     }
 
-    // ACK-1. After the first acknowledgement from the target, the initiator's messages carry the broker
-    // identifier from that acknowledgement.
+    // Part of ACK-1. The steps of an acknowledgement that reaches the sender.
     void add_acknowledgement() {
         auto const first = moves_.size();
         auto const& by = header_.acknowledged_as;
@@ -293,7 +294,7 @@ private:
     // ---- rules that apply whatever the decision is
 
     void add_moves_without_a_decision(ServiceName const& service) {
-        if (!copies_.is_senders() && may_have_ended(ledger_.dialog(message_).expires)) {
+        if (!copies_.is_senders() && is_past_lifetime(time_.latest(at_), ledger_.dialog(message_).expires)) {
             auto& move = add(Kind::discard, Effect::discard, "lifetime");
             move.synonyms = {Kind::drop, Kind::expire};
             move.is_optional = true;
@@ -345,13 +346,12 @@ private:
         if (!copies_.is_senders() || !is_fresh()) return false;
         auto const& side = ledger_.side(message_);
         if (!side.delayed_at || side.may_resume_silently) return false;
-        if (may_have_ended(side.delayed_at->after_seconds(ledger_.parameters().match_again_after)))
-            return false;
         auto const* request = ledger_.requests.latest(instance_, service);
         bool const is_released = request != nullptr &&
                                  !ledger_.requests.is_certainly_pending(*request, at_) &&
                                  *side.delayed_at <= ledger_.requests.time_of(request->last_end);
-        return !is_released && reads(DelayedConversation::waits);
+        return !is_released && joins_delay(time_.latest(at_), delay_1(*side.delayed_at, ledger_.parameters()),
+                                           ledger_.profile);
     }
 
     // DYNAMIC-1, waiting-for-a-request.

@@ -2,7 +2,21 @@
 
 #include <algorithm>
 
+#include "delivery/rules/mirroring.hpp"
+
 namespace ssbroute::delivery::validation {
+namespace {
+
+// The facts that queries would reveal to a sender that takes one of the partners for the principal.
+MirrorFacts facts_for(std::size_t principal, std::vector<NextInstance> const& pair, bool has_delivered) {
+    auto const answer = [](NextInstance const& one) {
+        if (!one.instance) return Heard::unreachable;
+        return one.accepts ? Heard::claims : Heard::denies;
+    };
+    return {has_delivered, answer(pair[principal]), answer(pair[1 - principal])};
+}
+
+}  // namespace
 
 PartnerLog::Knowledge PartnerLog::knowledge(Partner const& partner) const {
     auto const found = routes_.find(partner.route);
@@ -14,22 +28,20 @@ std::optional<Objection> PartnerLog::may_send(Partner const& partner,
     auto const known = knowledge(partner);
     auto const side = partner.side;
     auto const other = 1 - side;
-    if (known.in_use == other && pair[other].accepts)
+    auto const as_principal = facts_for(side, pair, known.has_delivered);
+    auto const as_mirror = facts_for(other, pair, known.has_delivered);
+    if (known.in_use == other && mirror_3(as_mirror))
         return Objection{RuleOverTime::mirror_3, "the route's known principal is still available"};
     if (!known.has_claimed[side]) {
-        if (!known.has_delivered)
+        if (mirror_2(as_mirror))
             return Objection{RuleOverTime::mirror_2,
                              "the partner has not claimed the role since the route was created or altered"};
-        return Objection{pair[side].accepts ? RuleOverTime::mirror_4 : RuleOverTime::mirror_5,
+        return Objection{mirror_4(as_mirror) ? RuleOverTime::mirror_4 : RuleOverTime::mirror_5,
                          "the partner has not claimed the role"};
     }
-    if (!pair[side].accepts) {
-        bool const is_last_principal = pair[side].instance && known.has_delivered && !pair[other].accepts &&
-                                       profile_.answer<RoleGivenUp>() == RoleGivenUp::last_principal;
-        if (is_last_principal) return std::nullopt;
+    if (!mirror_3(as_principal) && !keeps_last_principal(as_principal, profile_))
         return Objection{RuleOverTime::mirror_4, "the partner is unreachable or no longer the principal"};
-    }
-    if (!known.has_delivered && known.has_claimed[other] && pair[other].accepts &&
+    if (mirror_2(as_principal) && known.has_claimed[other] && pair[other].accepts &&
         profile_.answer<BothClaim>() == BothClaim::neither)
         return Objection{RuleOverTime::mirror_2, "both partners claim the role (both-claim=neither)"};
     return std::nullopt;
@@ -39,7 +51,7 @@ std::optional<Objection> PartnerLog::may_query(Partner const& partner, std::vect
                                                UtcTime at) const {
     auto const known = knowledge(partner);
     auto const other = 1 - partner.side;
-    if (known.in_use != other || !pair[other].accepts) return std::nullopt;
+    if (known.in_use != other || !mirror_3(facts_for(other, pair, known.has_delivered))) return std::nullopt;
     if (chronology_.may_be_down(std::get<0>(partner.route), known.used_at, at)) return std::nullopt;
     return Objection{RuleOverTime::mirror_3,
                      "the mirror is not contacted while the principal accepts messages"};

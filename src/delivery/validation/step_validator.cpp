@@ -177,7 +177,7 @@ private:
     }
     [[nodiscard]] bool gives_up_expired() const {
         return (gives_up() || (step_.part == Part::message && step_.kind == ObservationKind::expire)) &&
-               ledger_.dialog(message_).expires <= time_.latest(step_.at);
+               is_past_lifetime(time_.latest(step_.at), ledger_.dialog(message_).expires);
     }
 
     bool needs_no_copy() {
