@@ -27,6 +27,11 @@ exits() {
     shows '300 timelines asked, 0 answers wrong'
 }
 
+@test "the judge accepts combinations of the permitted variations" {
+    exits 0 fuzz --timelines --strict --seed 5 --cases 200 --impl "python3 $root/conformance/implementations/python/broker.py --vary-randomly"
+    shows '200 timelines asked, 0 answers wrong'
+}
+
 @test "the judge accepts the deliveries of both implementations" {
     exits 0 fuzz --timelines --strict --seed 3 --cases 100 --impl "$(edited deliveries none)"
     shows '^level: deliveries'

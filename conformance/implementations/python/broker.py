@@ -15,7 +15,7 @@ import sys
 import conversations
 import router
 from broker_deviations import DEVIATIONS
-from broker_variations import VARIATIONS
+from broker_variations import VARIATIONS, random_variations
 from network import Json
 
 IMPLEMENTATION, VERSION = "python broker", "1.0"
@@ -24,7 +24,9 @@ READINGS = router.READINGS | conversations.READINGS
 
 def play(timeline: Json, options: argparse.Namespace) -> list[Json]:
     broker = conversations.Broker
-    for change in [*(VARIATIONS[name] for name in options.vary), *(DEVIATIONS[name].change for name in options.deviate)]:
+    names = options.vary + (random_variations(options.seed, timeline) if options.vary_randomly else [])
+    variations = [change for name, change in VARIATIONS.items() if name in names]
+    for change in [*variations, *(DEVIATIONS[name].change for name in options.deviate)]:
         broker = change.applied_to(broker)
     history = broker(timeline, options.profile, router.picker(options.pick, options.seed, timeline)).run()
     return [step for step in history if step["what"] == "deliver"] if options.deliveries_only else history
@@ -49,8 +51,9 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--deliveries-only", action="store_true", help="report only the steps that applications see")
     parser.add_argument("--reading", action="append", default=[], metavar="ID=ANSWER", help="follow this answer to a reading")
     parser.add_argument("--pick", choices=("first", "last", "random"), default="first", help="the option to take in a granted choice")
-    parser.add_argument("--seed", type=int, default=0, metavar="N", help="the seed for --pick random")
+    parser.add_argument("--seed", type=int, default=0, metavar="N", help="the seed for --pick random and --vary-randomly")
     parser.add_argument("--vary", action="append", default=[], choices=VARIATIONS, metavar="NAME", help="apply a permitted variation")
+    parser.add_argument("--vary-randomly", action="store_true", help="apply one or more random variations to each timeline")
     parser.add_argument("--deviate", action="append", default=[], choices=DEVIATIONS, metavar="NAME", help="plant a bug")
     parser.add_argument("--list-variations", action="store_true", help="print the permitted variations and exit")
     parser.add_argument("--list-deviations", action="store_true", help="print the bugs and exit")

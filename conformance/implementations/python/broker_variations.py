@@ -1,13 +1,16 @@
 """Permitted variations of the example broker (`broker.py --vary NAME`). The suite must accept each of them.
 
-spec/histories.md says why they are permitted.
+spec/histories.md says why they are permitted. They can be combined, and are applied in the order of VARIATIONS.
 """
 
+import json
+import random
+from dataclasses import replace
 from typing import Any, Callable
 
 from broker_change import Change, Replacement, count, then, when
-from conversations import Broker, Copy, Side
-from network import SECOND, Json, Route, read_instant, same_identifier, write_instant
+from conversations import Broker, Copy, Inbox, Message, Side
+from network import SECOND, Instant, Json, Route, read_instant, same_identifier, write_instant
 
 FAILED_ATTEMPTS = ("delay", "unreachable", "no-answer", "denies")
 
@@ -24,7 +27,9 @@ def omitted(*steps: str) -> Replacement:
 
 def log_each_failure_once(broker: Broker, log: Callable[..., None], copy: Copy, what: str, **members: str) -> None:
     logged = vars(copy).setdefault("logged_failures", [])
-    if what not in FAILED_ATTEMPTS:
+    # Only a logged attempt postpones a deadline, so a broker that retries late has to log them all.
+    is_slow = max(broker.match_interval(copy), broker.resend_interval(copy) or 0) > 90 * SECOND
+    if what not in FAILED_ATTEMPTS or is_slow:
         logged.clear()
     elif (what, members) in logged:
         return
@@ -32,8 +37,15 @@ def log_each_failure_once(broker: Broker, log: Callable[..., None], copy: Copy, 
     log(copy, what, **members)
 
 
-def request_before_delay(broker: Broker, copy: Copy) -> None:
-    broker.history[-2:] = reversed(broker.history[-2:])
+def move_delay(is_kept: bool) -> Replacement:
+    """Removes the delay that was logged for a route request, or moves it behind the request."""
+    def request_route(broker: Broker, request: Callable[[Copy], None], copy: Copy) -> None:
+        delay = {"at": write_instant(broker.now), "instance": copy.instance.name, "message": copy.message.name, "what": "delay"}
+        removed = [broker.history.pop()] if broker.history[-1:] == [delay] else []
+        request(copy)
+        if is_kept:
+            broker.history += removed
+    return request_route
 
 
 def query_until_a_claim(broker: Broker, query: Callable[..., list[str]], copy: Copy, route: Route, addresses: list[str]) -> list[str]:
@@ -45,8 +57,13 @@ def forget_mirrors(broker: Broker, event: Json) -> None:
 
 
 def holds_another_copy(broker: Broker, copy: Copy, *_: Any) -> bool:
-    return not copy.is_queued and any(other.message is copy.message and other.relay is copy.relay and other.part == copy.part
-                                      and other.identifier == copy.identifier for other in broker.waiting)
+    def key(one: Copy) -> tuple[object, ...]:
+        return one.message, one.relay, one.part, one.identifier, one.recipient
+    return copy.origin is None and any(key(other) == key(copy) for other in broker.waiting if other is not copy)
+
+
+def is_second_arrival(broker: Broker, copy: Copy, *_: Any) -> bool:
+    return copy.part == "message" and copy not in broker.waiting and holds_another_copy(broker, copy)
 
 
 def discarded(because: str) -> Replacement:
@@ -88,7 +105,7 @@ def acknowledge_with_message(broker: Broker, transmit: Callable[..., bool], copy
     if has_left and copy.is_queued and broker.history[-1]["what"] == "send" and broker.parameters.acknowledgements == "at-once":
         received = [one for one in broker.messages.values() if copy.message.sender in one.recipients]
         if received:
-            broker.acknowledge(received[-1], copy.message.sender)
+            Broker.acknowledge(broker, received[-1], copy.message.sender)
     return has_left
 
 
@@ -107,6 +124,45 @@ def late(broker: Broker, interval: Callable[[Copy], int | None], copy: Copy) -> 
     return due and due + 80 * SECOND
 
 
+def after_20_seconds(broker: Broker) -> Instant:
+    """A step that is owed must still come before the history ends."""
+    return min(broker.now + 20 * SECOND, read_instant(broker.events[-1]["at"]))
+
+
+def acknowledge_late(broker: Broker, acknowledge: Callable[[Message, Side], None], message: Message, recipient: Side) -> None:
+    before = len(broker.in_transit)
+    acknowledge(message, recipient)
+    if len(broker.in_transit) > before:
+        broker.wait(broker.in_transit.pop(), after_20_seconds(broker))
+
+
+def release_late(broker: Broker, _: Any, copy: Copy, side: Side, inbox: Inbox) -> None:
+    """Delivers one message. A copy with the part "held" is the timer for the next one."""
+    if copy.message.sequence != inbox.next_sequence:
+        return
+    broker.log(replace(copy, part="message"), "deliver", database=side.database.name)
+    del inbox.held[inbox.next_sequence]
+    inbox.next_sequence += 1
+    if message := inbox.held.get(inbox.next_sequence):
+        broker.wait(Copy(message, "held", side.database, recipient=side), after_20_seconds(broker))
+
+
+def is_held(broker: Broker, copy: Copy, *_: Any) -> bool:
+    return copy.part == "held"
+
+
+def release_held(broker: Broker, _: Any, copy: Copy) -> None:
+    del broker.waiting[copy]
+    if copy.recipient and not copy.recipient.has_ended and not broker.is_expired(copy):
+        broker.release(copy, copy.recipient, broker.inbox(copy.recipient, copy.message.sender))
+
+
+def random_variations(seed: int, timeline: Json) -> list[str]:
+    """One variation for a quarter of the timelines, and a combination for the others."""
+    dice = random.Random(f"{seed} {json.dumps(timeline, sort_keys=True)}")
+    return dice.sample(list(VARIATIONS), dice.choice([1, 4, 10, 20]))
+
+
 VARIATIONS = {
     # Timing
     "retries-early": Change("Every wait lasts at most seven seconds.",
@@ -118,10 +174,14 @@ VARIATIONS = {
     "retries-on-reconnect": Change("Failed attempts are retried as soon as a link or an instance is up.",
                                    retry_later=then(lambda broker, copy: setattr(copy, "retry_at", broker.waiting.get(copy))),
                                    on_link_up=then(retry_failed_attempts_now), on_instance_up=then(retry_failed_attempts_now)),
+    "acknowledges-late": Change("An acknowledgement leaves after 20 seconds.", acknowledge=acknowledge_late),
+    "releases-late": Change("A held message is delivered 20 seconds after its predecessor.", release=release_late,
+                            attempt=when(is_held, release_held), is_stored=when(is_held, lambda *_: True)),
     "latency": Change("Every step is logged 200 ms late.", run=add_latency),
 
     # Forwarders and acknowledgements
     "merges-copies": Change("A forwarder keeps only one copy of a message.", wait=when(holds_another_copy)),
+    "merges-copies-silently": Change("An instance that holds a copy does not log the arrival of another.", attempt=when(is_second_arrival)),
     "retries-acknowledgements": Change("An acknowledgement that could not be passed on is retried.",
                                        retry_later=when(lambda broker, copy: copy.part == "acknowledgement" and not copy.origin,
                                                         lambda broker, _, copy: broker.wait(copy, broker.now + 30 * SECOND))),
@@ -160,12 +220,12 @@ VARIATIONS = {
                                               log=when(lambda broker, copy, what: what == "acknowledge"
                                                        and copy.message not in copy.message.sender.unacknowledged)),
     "omits-error": Change("A send on an ended conversation is not logged.",
-                          log=when(lambda broker, copy, what: what == "error" and copy.part == "message")),
+                          log=when(lambda broker, copy, what: what == "error" and copy.part == "message"
+                                   and copy.message not in copy.message.sender.unacknowledged)),
     "acknowledges-after-pinning": Change("The first acknowledgement is logged as both pin and acknowledge.",
                                          pin=then(lambda broker, copy, identifier: broker.log(copy, "acknowledge"))),
-    "requests-before-delay": Change("A route request is logged before its delay.", request_route=then(request_before_delay)),
-    "request-replaces-delay": Change("A route request is logged in place of its delay.",
-                                     request_route=then(lambda broker, copy: broker.history.pop(-2))),
+    "requests-before-delay": Change("A route request is logged before its delay.", request_route=move_delay(is_kept=True)),
+    "request-replaces-delay": Change("A route request is logged in place of its delay.", request_route=move_delay(is_kept=False)),
     "no-answer-for-unreachable": Change("A failed attempt is logged as no-answer.", log=renamed("unreachable", "no-answer")),
     "unreachable-for-no-answer": Change("An unanswered query is logged as unreachable.", log=renamed("no-answer", "unreachable")),
     "discard-for-drop": Change("A dropped copy is logged as discard.", log=renamed("drop", "discard", because="no route")),

@@ -217,7 +217,7 @@ class Broker:
     def select_side(self, sides: list[Side], place: Json | None) -> Side | None:
         if place is None:
             return next((side for side in sides if not side.has_ended), None)
-        return next((side for side in sides if side.database is self.network.database(place)), None)
+        return next((side for side in reversed(sides) if side.database is self.network.database(place)), None)
 
     def begin(self, name: str) -> Conversation:
         dialog, database = self.dialogs[name]
@@ -318,6 +318,8 @@ class Broker:
         if copy.part == "message" and self.is_expired(copy):
             self.expire(copy)
             return
+        if copy.origin and copy.recipient and (copy.recipient.has_ended or self.is_expired(copy)):
+            return  # A side that has ended does not acknowledge.
         copy.is_delayed = False
         if copy.is_queued:
             copy.identifier = self.target_identifier(copy)
@@ -496,7 +498,7 @@ class Broker:
             copy.conversation.to_identifier = decision.picked
 
     def acknowledge(self, message: Message, recipient: Side) -> None:
-        if recipient.database.host.is_up and not recipient.has_ended:
+        if recipient.database.host.is_up:
             self.in_transit.append(Copy(message, "acknowledgement", recipient.database, message.sender.identifier, recipient=recipient))
 
     def receive_acknowledgement(self, copy: Copy) -> None:

@@ -5,12 +5,6 @@
 namespace ssbroute::delivery {
 namespace {
 
-template <typename Participants>
-auto with_database(Participants& participants, DatabaseNumber database) {
-    return std::find_if(participants.begin(), participants.end(),
-                        [&](Participant const& one) { return one.database == database; });
-}
-
 // Delivers the held messages whose predecessors have now been delivered.
 void deliver_held(Moment& now, Flight const& flight, std::string const& database,
                   std::pair<DatabaseNumber, Sender> const& stream) {
@@ -31,12 +25,6 @@ void arrive_as_message(Moment& now, Flight const& flight, Participant const& pla
                        std::string const& database) {
     auto& message = now.message(flight);
     auto& conversation = now.conversation(flight);
-    bool const is_stray =
-        message.sent_by == SentBy::target && place.database != conversation.initiator.database;
-    if (is_stray) {
-        now.tell(flight, ObservationKind::stray, database);
-        return;
-    }
     std::pair const stream(place.database, sender_of(message));
     if (conversation.received.try_emplace(stream).second && message.number > 0)
         now.end_stream_if_blocked(message.conversation, stream);
@@ -53,12 +41,10 @@ void arrive_as_message(Moment& now, Flight const& flight, Participant const& pla
         case Received::delivered: now.tell(flight, ObservationKind::deliver, database); break;
     }
     if (received != Received::again) message.received_by.push_back(place);
-    auto const& refused = conversation.refused;
-    bool const is_new_target =
-        message.sent_by == SentBy::initiator &&
-        with_database(conversation.targets, place.database) == conversation.targets.end() &&
-        std::find(refused.begin(), refused.end(), place.database) == refused.end();
-    if (is_new_target) conversation.targets.push_back(place);
+    auto& targets = conversation.targets;
+    if (message.sent_by == SentBy::initiator && !conversation.refused.contains(place.database) &&
+        std::find(targets.begin(), targets.end(), place) == targets.end())
+        targets.push_back(place);
     if (received == Received::delivered) deliver_held(now, flight, database, stream);
     if (now.parameters().acknowledgements == Acknowledgements::at_once)
         acknowledge(now, flight.message, place);
@@ -66,10 +52,8 @@ void arrive_as_message(Moment& now, Flight const& flight, Participant const& pla
 
 // ACK-1, second-acknowledgement: refused.
 void refuse(ConversationState& conversation, DatabaseNumber target) {
-    auto const found = with_database(conversation.targets, target);
-    if (found != conversation.targets.end()) conversation.targets.erase(found);
-    auto& refused = conversation.refused;
-    if (std::find(refused.begin(), refused.end(), target) == refused.end()) refused.push_back(target);
+    std::erase_if(conversation.targets, [&](Participant const& one) { return one.database == target; });
+    conversation.refused.insert(target);
 }
 
 void arrive_as_acknowledgement(Moment& now, Flight const& flight) {
@@ -101,11 +85,17 @@ void arrive_as_acknowledgement(Moment& now, Flight const& flight) {
 }  // namespace
 
 void arrive(Moment& now, Flight const& flight, std::string const& database) {
-    Participant const place{now.configuration().database({flight.at, database}).value_or(0), flight.at};
-    if (flight.part == Part::message) {
-        arrive_as_message(now, flight, place, database);
-    } else if (place.database != now.message(flight).from.database) {
+    auto const& network = now.configuration();
+    Participant const place{network.incarnation(network.database({flight.at, database}).value_or(0)),
+                            flight.at};
+    // Any database can become a target. Everything else is meant for one existing side.
+    bool const is_message = flight.part == Part::message;
+    bool const is_to_target = is_message && now.message(flight).sent_by == SentBy::initiator;
+    if (!is_to_target &&
+        place != (is_message ? now.conversation(flight).initiator : now.message(flight).from)) {
         now.tell(flight, ObservationKind::stray, database);
+    } else if (is_message) {
+        arrive_as_message(now, flight, place, database);
     } else if (flight.part == Part::acknowledgement) {
         arrive_as_acknowledgement(now, flight);
     } else {
@@ -117,10 +107,7 @@ void arrive(Moment& now, Flight const& flight, std::string const& database) {
 
 void acknowledge(Moment& now, MessageNumber number, Participant const& by) {
     auto const& message = now.state.messages.at(number);
-    Flight flight{number, Part::acknowledgement, by.at, by.database};
-    flight.to_broker_instance = message.sent_by == SentBy::initiator
-                                    ? now.conversation(message.conversation).initiator_identifier
-                                    : now.identifier_of(message.from);
+    Flight flight{number, Part::acknowledgement, by.at, by.database, message.from_identifier};
     flight.acknowledged_by = by.database;
     flight.acknowledged_as = now.identifier_of(by);
     now.launch(std::move(flight));

@@ -151,6 +151,11 @@ std::optional<BrokerIdentifier> const& Configuration::identifier(DatabaseNumber 
     return instances_[found.instance]->configured.database(found.database)->service_broker_guid;
 }
 
+Incarnation Configuration::incarnation(DatabaseNumber number) const {
+    auto const found = restores_.find(number);
+    return {number, found == restores_.end() ? 0 : found->second};
+}
+
 bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
                            ServiceName const& service) const {
     auto const& now = *instances_[number];
@@ -365,6 +370,7 @@ Expected<void> Configuration::apply(EventKind const& event) {
                                 });
                             },
                             [&](IdentifierChanged const& one) {
+                                if (auto const number = database(one.database)) ++restores_[*number];
                                 return change(one.database, [&](Database& database) -> Expected<void> {
                                     database.service_broker_guid = one.identifier;
                                     return {};

@@ -1,6 +1,7 @@
 // The state of a timeline's instances, databases and links between two events.
 #pragma once
 
+#include <compare>
 #include <map>
 #include <memory>
 #include <optional>
@@ -17,6 +18,14 @@ namespace ssbroute::delivery {
 
 /// Identifies a database across moves and failovers. All copies of a mirrored database share one number.
 using DatabaseNumber = std::size_t;
+
+/// A database between two changes of its broker identifier. Each change removes its conversations.
+struct Incarnation {
+    DatabaseNumber database = 0;
+    std::size_t restores = 0;
+
+    friend auto operator<=>(Incarnation const&, Incarnation const&) = default;
+};
 
 struct InstanceState {
     /// The instance as configured, without the effects of mirroring roles.
@@ -54,6 +63,7 @@ public:
     /// The broker identifier of the database that `place` finds.
     [[nodiscard]] std::optional<BrokerIdentifier> const& identifier(DatabaseNumber number,
                                                                     InstanceNumber last) const;
+    [[nodiscard]] Incarnation incarnation(DatabaseNumber number) const;
     /// Whether the instance claims to be the principal for a route with this identifier and service.
     [[nodiscard]] bool claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
                               ServiceName const& service) const;
@@ -83,6 +93,7 @@ private:
     std::vector<std::shared_ptr<InstanceState const>> instances_;
     std::shared_ptr<Databases const> databases_;
     std::set<std::pair<InstanceNumber, InstanceNumber>> links_down_;
+    std::map<DatabaseNumber, std::size_t> restores_;
 };
 
 }  // namespace ssbroute::delivery

@@ -2,6 +2,7 @@
 
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "routing/routing_process.hpp"
 #include "routing/sending_on.hpp"
@@ -18,6 +19,7 @@ public:
         decided_.service = scenario.message().to_service_name;
         decided_.carried = scenario.message().to_broker_instance;
         auto outcome = RoutingProcess(scenario).run(*this, *this);
+        if (identical_.size() > 1) decided_.route = identical_[pick(Rule::choose_0, identical_.size())].name;
         return {std::move(outcome), std::move(decided_)};
     }
 
@@ -34,6 +36,7 @@ public:
     void passed(Step const& step) override {
         observer_.passed(step);
         decided_.rules.insert(step.rule);
+        track_identical_routes(step);
         if (auto const* found = std::get_if<TableFound>(&step.finding)) decided_.table = found->database.name;
         if (auto const* chosen = std::get_if<RouteChosen>(&step.finding)) record(chosen->route);
         if (step.rule == Rule::send_1 || step.rule == Rule::loop_1)
@@ -45,6 +48,20 @@ public:
     void handed_on(Step const& step) override { observer_.handed_on(step); }
 
 private:
+    // Any of several identical routes may represent them. The pick matters only for mirrored routes, which
+    // each have their own state.
+    void track_identical_routes(Step const& step) {
+        if (step.rule == Rule::loop_1) identical_.clear();
+        auto const* matched = std::get_if<RoutesFound>(&step.finding);
+        if (matched != nullptr && step.rule == Rule::choose_0)
+            identical_.assign(matched->routes.begin(), matched->routes.end());
+        if (auto const* chosen = std::get_if<RouteChosen>(&step.finding))
+            std::erase_if(identical_, [&route = chosen->route](Route const& one) {
+                return !one.mirror_address || one.mirror_address != route.mirror_address ||
+                       one.address != route.address || one.broker_instance != route.broker_instance;
+            });
+    }
+
     void record(Route const& chosen) {
         decided_.route = chosen.name;
         decided_.identifier = chosen.broker_instance;
@@ -61,6 +78,7 @@ private:
     ProfileOverTime const& profile_;
     Arbiter& arbiter_;
     Observer& observer_;
+    std::vector<Route> identical_;
     Decided decided_;
 };
 

@@ -57,21 +57,12 @@ void delay(Moment& now, Flight flight, RouteRequest request, std::optional<Trans
     now.wait(until, WaitingFor::matching, std::move(flight));
 }
 
-// The error goes to the side that sent the message, by the routes of msdb.
-void return_error(Moment& now, Flight const& flight) {
-    Flight error{flight.message, Part::error, flight.at, now.configuration().database({flight.at, "msdb"})};
-    auto const& message = now.message(flight);
-    error.to_broker_instance = message.sent_by == SentBy::initiator
-                                   ? now.conversation(flight).initiator_identifier
-                                   : now.identifier_of(message.from);
-    now.launch(std::move(error));
-}
-
 void drop(Moment& now, Flight const& flight) {
     now.tell(flight, ObservationKind::drop);
     bool const is_from_outside = !flight.origin && flight.part == Part::message;
     if (is_from_outside && now.profile.answer<UnroutableForward>() == UnroutableForward::error)
-        return_error(now, flight);
+        now.launch({flight.message, Part::error, flight.at, now.configuration().database({flight.at, "msdb"}),
+                    now.message(flight).from_identifier});
     now.release(flight.message);
 }
 

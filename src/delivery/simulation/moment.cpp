@@ -17,7 +17,7 @@ ConversationState& Moment::conversation(std::size_t number) {
     if (found != state.conversations.end()) return found->second;
     auto const& one = timeline.conversations()[number];
     auto const database = timeline.after(0).database(one.initiator).value_or(0);
-    ConversationState begun{{database, one.initiator.instance}};
+    ConversationState begun{{{database}, one.initiator.instance}};
     begun.identifier = ConversationIdentifier(one.to_broker_instance);
     return state.conversations.emplace(number, std::move(begun)).first->second;
 }
@@ -31,11 +31,8 @@ std::optional<UtcTime> Moment::lives_until(std::size_t number) {
 
 bool Moment::is_over(MessageState const& message) {
     auto const& one = conversation(message.conversation);
-    bool const has_ended =
-        message.sent_by == SentBy::target &&
-        std::none_of(one.targets.begin(), one.targets.end(),
-                     [&](Participant const& target) { return target.database == message.from.database; });
-    return message.acknowledged || one.ended || has_ended;
+    bool const is_refused = message.sent_by == SentBy::target && one.refused.contains(message.from.database);
+    return message.acknowledged || one.ended || is_refused || is_removed(message.from);
 }
 
 void Moment::launch(Flight flight) {

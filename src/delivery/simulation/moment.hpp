@@ -40,6 +40,10 @@ public:
     [[nodiscard]] bool is_expired(MessageState const& message) {
         return is_past_lifetime(state.now, lives_until(message.conversation));
     }
+    /// Whether a new broker identifier has ended the side.
+    [[nodiscard]] bool is_removed(Participant const& side) const {
+        return configuration().incarnation(side.database) != side;
+    }
     /// Whether the message is acknowledged, or the conversation has ended for its sender.
     [[nodiscard]] bool is_over(MessageState const& message);
 
@@ -87,6 +91,6 @@ inline bool is_outgoing_message(Flight const& flight) {
     return flight.origin && flight.part == Part::message;
 }
 
-inline Sender sender_of(MessageState const& message) { return {message.sent_by, message.from.database}; }
+inline Sender sender_of(MessageState const& message) { return {message.sent_by, message.from}; }
 
 }  // namespace ssbroute::delivery

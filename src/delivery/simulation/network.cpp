@@ -18,15 +18,17 @@ std::optional<Participant> find(std::vector<Participant> const& participants, Mo
                                 std::optional<Endpoint> const& wanted) {
     if (!wanted) return participants.empty() ? std::nullopt : std::optional(participants.front());
     auto const database = now.configuration().database(*wanted);
-    auto const found = std::find_if(participants.begin(), participants.end(),
-                                    [&](Participant const& one) { return one.database == database; });
+    auto const found = std::find_if(participants.begin(), participants.end(), [&](Participant const& one) {
+        return one.database == database && !now.is_removed(one);
+    });
     return found == participants.end() ? std::nullopt : std::optional(*found);
 }
 
 void acknowledge(Moment& now, Acknowledge const& event) {
     for (auto const& [number, message] : now.state.messages) {
         if (message.id != event.message) continue;
-        if (auto const by = find(message.received_by, now, event.by)) acknowledge(now, number, *by);
+        auto const by = find(message.received_by, now, event.by);
+        if (by && !now.is_removed(*by) && !now.is_expired(message)) acknowledge(now, number, *by);
         return;
     }
 }
@@ -54,16 +56,6 @@ void end_request(Moment& now, RequestEnded const& event) {
 
 // What a forwarder holds is in its memory, and is gone with it. The sender still has it.
 void go_down(Moment& now, InstanceNumber instance) {
-    auto& flights = now.state.flights;
-    for (auto place = flights.begin(); place != flights.end();) {
-        if (place->at != instance || place->origin) {
-            ++place;
-            continue;
-        }
-        auto const number = place->message;
-        place = flights.erase(place);
-        now.release(number);
-    }
     auto& waiting = now.state.waiting;
     for (auto place = waiting.begin(); place != waiting.end();) {
         auto const& flight = place->second.flight;
@@ -85,7 +77,7 @@ void restore(Moment& now, IdentifierChanged const& event) {
     for (auto& [number, conversation] : now.state.conversations) {
         if (conversation.begun_at && conversation.initiator.database == database) conversation.ended = true;
         std::erase_if(conversation.targets, [&](Participant const& one) { return one.database == database; });
-        std::erase(conversation.refused, database);
+        conversation.refused.erase(database);
         std::erase_if(conversation.received, [&](auto const& one) { return one.first.first == database; });
         for (auto place = conversation.held.begin(); place != conversation.held.end();) {
             if (place->first.first.first != database) {
@@ -114,16 +106,19 @@ bool leaves_together(Event const& event) {
 
 void send(Moment& now, SendMessage const& event, std::string id) {
     auto& conversation = now.conversation(event.conversation);
+    if (!conversation.begun_at)
+        conversation.initiator.restores =
+            now.configuration().incarnation(conversation.initiator.database).restores;
     auto const from = event.sent_by == SentBy::initiator ? std::optional(conversation.initiator)
                                                          : find(conversation.targets, now, event.from);
     if (!from) return;
     auto const number = now.state.sent++;
     Flight flight{number, Part::message, from->at, from->database};
     now.follow_database(flight);
-    auto const place =
-        now.state.messages
-            .emplace(number, MessageState{std::move(id), event.conversation, event.sent_by, *from})
-            .first;
+    auto const place = now.state.messages
+                           .emplace(number, MessageState{std::move(id), event.conversation, event.sent_by,
+                                                         *from, now.identifier_of(*from)})
+                           .first;
     if (conversation.ended) {
         now.tell(flight, ObservationKind::error);
         now.state.messages.erase(place);

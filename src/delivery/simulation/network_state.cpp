@@ -11,9 +11,12 @@ std::string key_of(std::optional<BrokerIdentifier> const& identifier) {
 std::string key_of(std::optional<DatabaseNumber> const& database) {
     return database ? std::to_string(*database) : "-";
 }
-std::string key_of(Participant const& one) { return fmt::format("{}@{}", one.database, one.at); }
+std::string key_of(Participant const& one) {
+    return fmt::format("{}.{}@{}", one.database, one.restores, one.at);
+}
 std::string key_of(Sender const& sender) {
-    return fmt::format("{}/{}", static_cast<int>(sender.first), sender.second);
+    return fmt::format("{}/{}.{}", static_cast<int>(sender.first), sender.second.database,
+                       sender.second.restores);
 }
 
 std::string key_of(Flight const& flight) {

@@ -6,6 +6,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -26,9 +27,9 @@ namespace ssbroute::delivery {
 
 using MessageNumber = std::uint64_t;
 
-/// One side of a conversation: its database, and the instance that last hosted it.
-struct Participant {
-    DatabaseNumber database = 0;
+/// One side of a conversation: its database, and the instance that last hosted it. Comparisons ignore the
+/// instance.
+struct Participant : Incarnation {
     InstanceNumber at = 0;
 };
 
@@ -70,6 +71,7 @@ struct MessageState {
     std::size_t conversation = 0;
     SentBy sent_by = SentBy::initiator;
     Participant from = {};
+    std::optional<BrokerIdentifier> from_identifier = std::nullopt;
     /// Its sequence number among this side's messages in the conversation.
     std::uint64_t number = 0;
     std::vector<Participant> received_by = {};
@@ -80,7 +82,7 @@ struct MessageState {
 };
 
 /// A sending side: the initiator, or the target in this database.
-using Sender = std::pair<SentBy, DatabaseNumber>;
+using Sender = std::pair<SentBy, Incarnation>;
 
 struct ConversationState {
     Participant initiator;
@@ -89,7 +91,7 @@ struct ConversationState {
     ConversationIdentifier identifier = {};
     std::vector<Participant> targets = {};
     /// Targets that were refused. They cannot rejoin the conversation.
-    std::vector<DatabaseNumber> refused = {};
+    std::set<DatabaseNumber> refused = {};
     /// The timeout of each side that is delayed.
     std::map<Sender, UtcTime> delays = {};
     std::map<Sender, std::uint64_t> sent = {};

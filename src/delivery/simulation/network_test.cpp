@@ -358,15 +358,13 @@ TEST(NetworkTest, OnlyWhatIsNotOverExpires) {
     EXPECT_THAT(expired, ElementsAre("n"));
 }
 
-TEST(NetworkTest, AForwarderDiscardsAnAcknowledgementAfterTheLifetime) {
-    auto parts = conversation_by({to_order_parts("one")});
-    parts.instances[places::one] =
-        instance("one", {test::target(parts_of_one).routing_by({back_to("middle")})});
-    parts.instances.push_back(forwarder("middle", {back_to("here")}));
-    parts.parameters.acknowledgements = Acknowledgements::by_event;
+TEST(NetworkTest, AMessageThatLoopsIsNotForwardedAtTheEndOfItsLifetime) {
+    auto parts = conversation_by({});
+    parts.instances[places::here] =
+        forwarder("here", {to_order_parts("one")}, {database("Shop").routing_by({to_order_parts("here")})});
     parts.conversations.front().lifetime = 30;
-    auto const done = run(std::move(parts), {sends(0, "m"), {at(40), Acknowledge{"m"}}});
-    EXPECT_THAT(texts(done.history), Contains("40 middle m discard lifetime"));
+    auto const done = run(std::move(parts), {sends(0, "m"), sends(30, "n")});
+    EXPECT_THAT(texts(done.history), Contains("30 here n discard lifetime"));
 }
 
 // ---- nothing is kept that nobody has to do with
@@ -433,7 +431,7 @@ TEST(NetworkTest, StatesThatDifferInOnePlaceHaveKeysOfTheirOwn) {
     NetworkState first{at(0)};
     first.conversations[0] = {};
     std::vector<NetworkState> states(10, first);
-    states[1].conversations[0].targets = {{1}};
+    states[1].conversations[0].targets = {{{1}}};
     states[2].conversations[0].refused = {1};
     RouteRequests const pending({ServiceName("OrderParts")});
     states[3].requests[0] = pending;
@@ -442,7 +440,7 @@ TEST(NetworkTest, StatesThatDifferInOnePlaceHaveKeysOfTheirOwn) {
     states[6].mirrored[{places::one, 0, "A"}] = {};
     states[7].mirrored[{places::here, 1, "A"}] = {};
     states[8].mirrored[{places::here, 0, "B"}] = {};
-    states[9].conversations[0].received[{1, {SentBy::initiator, 0}}].receive(1);
+    states[9].conversations[0].received[{1, {SentBy::initiator, {0}}}].receive(1);
     std::set<std::string> keys;
     for (auto const& state : states) keys.insert(key_of(state));
     EXPECT_THAT(keys, SizeIs(states.size()));

@@ -168,8 +168,16 @@ std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, View view) c
     return result;
 }
 
-Incarnation Chronology::incarnation(DatabaseNumber database, View view) const {
-    return {database, count_before(events_under(restores_, database), view.version)};
+UtcTime Chronology::after_grace(DatabaseNumber database, UtcTime from) const {
+    auto result = from.after_seconds(grace);
+    auto phase = std::partition_point(phases_.begin(), phases_.end(),
+                                      [&](Phase const& one) { return one.begin < earliest(from); });
+    for (; phase != phases_.end() && phase->begin <= result; ++phase) {
+        if (result == never()) result = std::max(from, phase->begin).after_seconds(grace);
+        for (auto const host : hosts(database, phase->view))
+            if (network(phase->view).instance(host).reach == Reach::down) result = never();
+    }
+    return result;
 }
 
 UtcTime Chronology::end_of(Incarnation incarnation) const {

@@ -47,14 +47,6 @@ struct MessageKey {
     friend auto operator<=>(MessageKey const&, MessageKey const&) = default;
 };
 
-/// A database between two changes of its broker identifier.
-struct Incarnation {
-    DatabaseNumber database = 0;
-    std::size_t restores = 0;
-
-    friend auto operator<=>(Incarnation const&, Incarnation const&) = default;
-};
-
 /// The facts about a conversation that follow from the timeline alone.
 struct Dialog {
     Incarnation initiator = {};
@@ -103,9 +95,13 @@ public:
     [[nodiscard]] bool may_be_down(InstanceNumber instance, UtcTime from, UtcTime to) const {
         return next_outage(instance, earliest(from)).down <= latest(to);
     }
+    /// When the database has first been up for `grace` seconds in a row since `from`.
+    [[nodiscard]] UtcTime after_grace(DatabaseNumber database, UtcTime from) const;
     /// The instances that host the database. There are two if both partners are the principal.
     [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber database, View view) const;
-    [[nodiscard]] Incarnation incarnation(DatabaseNumber database, View view) const;
+    [[nodiscard]] Incarnation incarnation(DatabaseNumber database, View view) const {
+        return network(view).incarnation(database);
+    }
     [[nodiscard]] UtcTime end_of(Incarnation incarnation) const;
     /// Whether a mirrored database has the identifier throughout the timeline.
     [[nodiscard]] bool is_mirrored(BrokerIdentifier const& identifier) const {
@@ -124,6 +120,10 @@ public:
         return {event, messages_.send(event).count.value_or(1)};
     }
     [[nodiscard]] Dialog const& dialog(std::size_t conversation) const { return dialogs_[conversation]; }
+    /// Whether a step at that time is after the conversation's lifetime, even with the tolerance.
+    [[nodiscard]] bool has_expired(MessageKey message, UtcTime at) const {
+        return dialog(send(message).conversation).expires < earliest(at);
+    }
     [[nodiscard]] std::span<std::size_t const> acknowledge_events(std::string const& message) const;
 
 private:

@@ -23,7 +23,7 @@ public:
         auto const key = time_.message(step.message);
         auto const instance = time_.instance(step.instance);
         if (auto violation = check_names(time_, step, key, instance)) return violation;
-        if (time_.dialog(time_.send(*key).conversation).expires < time_.earliest(step.at))
+        if (time_.has_expired(*key, step.at))
             return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
 
         // The step is accepted if any network state that it may have seen permits it.
@@ -37,7 +37,7 @@ public:
                 network.instance(*instance).reach == Reach::down)
                 continue;
             auto const database = time_.incarnation(*number, view);
-            violation = check_route(*key, *number, step.at);
+            violation = check_route(*key, database, step.at);
             if (!violation) violation = check_order(*key, database);
             if (!violation) receivers.insert(database);
         }
@@ -56,9 +56,8 @@ public:
     }
 
 private:
-    struct Target {
-        DatabaseNumber database;
-        InstanceNumber instance;
+    struct Target : Incarnation {
+        InstanceNumber instance = 0;
     };
 
     // ---- paths
@@ -80,9 +79,9 @@ private:
         return phase_of(time_.dialog(conversation).initiator_sends.front());
     }
 
-    Paths const& paths(Question const& sender, std::optional<DatabaseNumber> initiator) {
-        auto const [known, is_new] = paths_.try_emplace({sender, initiator});
-        if (is_new) known->second = find_paths(time_, decisions_, profile_, sender, initiator);
+    Paths const& paths(Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
+        auto const [known, is_new] = paths_.try_emplace({sender, side, initiator});
+        if (is_new) known->second = find_paths(time_, decisions_, profile_, sender, side, initiator);
         return known->second;
     }
 
@@ -92,14 +91,14 @@ private:
             decisions_.question(conversation, SentBy::initiator,
                                 time_.dialog(conversation).initiator.database, given.initiator.instance);
         sender.identifier = given.to_broker_instance;
-        return paths(sender, std::nullopt);
+        return paths(sender, time_.dialog(conversation).initiator, std::nullopt);
     }
 
     Paths const& return_paths(std::size_t conversation, Target target) {
         auto const& dialog = time_.dialog(conversation);
         auto sender = decisions_.question(conversation, SentBy::target, target.database, target.instance);
         sender.identifier = dialog.initiator_identifier;
-        return paths(sender, dialog.initiator.database);
+        return paths(sender, target, dialog.initiator.database);
     }
 
     // The databases that the initiator's messages can reach by that time.
@@ -127,9 +126,10 @@ private:
         bool const may_hold = time_.last_message_of(sends.front()).number > 1 ||
                               (sends.size() > 1 && time_.time_of(sends[1]) <= latest);
         std::erase_if(result, [&](Target const& one) {
-            auto const first = first_deliveries_.find({send.conversation, one.database});
+            auto const first = first_deliveries_.find({send.conversation, one});
             bool const has_received = first != first_deliveries_.end() && first->second <= latest;
-            return !(has_received || may_hold) || !is_named(reply, one);
+            return !(has_received || may_hold) || !is_named(reply, one) ||
+                   one < time_.timeline().after(reply.event).incarnation(one.database);
         });
         return result;
     }
@@ -142,14 +142,8 @@ private:
     // The conversation's only possible target, unless it is restored during the conversation.
     std::optional<Target> only_target(std::size_t conversation) {
         auto const all = targets(conversation);
-        if (all.size() != 1 || is_restored(conversation, all.front())) return std::nullopt;
+        if (all.size() != 1 || time_.end_of(all.front()) != never()) return std::nullopt;
         return all.front();
-    }
-
-    [[nodiscard]] bool is_restored(std::size_t conversation, Target target) const {
-        auto const& dialog = time_.dialog(conversation);
-        View const begin{dialog.initiator_sends.front(), dialog.begun};
-        return time_.end_of(time_.incarnation(target.database, begin)) != never();
     }
 
     bool is_certainly_sent(MessageKey key) {
@@ -157,7 +151,7 @@ private:
         if (send.sent_by == SentBy::initiator) return true;
         auto const target = only_target(send.conversation);
         if (!target || !is_named(key, *target)) return false;
-        auto const first = first_deliveries_.find({send.conversation, target->database});
+        auto const first = first_deliveries_.find({send.conversation, *target});
         if (first == first_deliveries_.end()) return false;
         auto const& dialog = time_.dialog(send.conversation);
         auto const at = time_.time_of(key.event);
@@ -167,7 +161,7 @@ private:
 
     // ---- permitted deliveries
 
-    std::optional<Violation> check_route(MessageKey key, DatabaseNumber database, UtcTime at) {
+    std::optional<Violation> check_route(MessageKey key, Incarnation database, UtcTime at) {
         auto const& send = time_.send(key);
         auto const can_reach = [&](Paths const& from) {
             return from.can_reach(database, phase_of(key.event), phase_at(time_.latest(at)));
@@ -178,7 +172,7 @@ private:
             auto const from = senders(key);
             if (from.empty())
                 return Violation{{id(RuleOverTime::ack_1)}, "no target can have sent the message"};
-            if (database != time_.dialog(send.conversation).initiator.database)
+            if (database != time_.dialog(send.conversation).initiator)
                 return Violation{{id(Rule::reply_1)}, "the database is not the conversation's initiator"};
             for (auto const target : from)
                 if (can_reach(return_paths(send.conversation, target))) return std::nullopt;
@@ -224,7 +218,7 @@ private:
         for (auto const database : receivers) {
             last_delivered_[{send.conversation, send.sent_by, database}] = key;
             if (send.sent_by == SentBy::initiator)
-                first_deliveries_.try_emplace({send.conversation, database.database}, at);
+                first_deliveries_.try_emplace({send.conversation, database}, at);
         }
     }
 
@@ -247,8 +241,7 @@ private:
 
         auto receiver = all.front();
         if (side == SentBy::target)
-            receiver = {dialog.initiator.database,
-                        time_.timeline().conversations()[conversation].initiator.instance};
+            receiver = {dialog.initiator, time_.timeline().conversations()[conversation].initiator.instance};
         auto const& place = time_.network(time_.view_at(due)).place(receiver.database, receiver.instance);
         return Violation{{id(RuleOverTime::ack_1)},
                          fmt::format("the path works, so the delivery was due by {}", due.text()),
@@ -299,7 +292,7 @@ private:
         auto const begin = first_phase(conversation);
         bool may_be_dropped = outward_paths(conversation).may_drop(begin);
         for (auto const target : all) {
-            if (is_restored(conversation, target)) return true;
+            if (time_.end_of(target) != never()) return true;
             may_be_dropped = may_be_dropped || (!dialog.target_sends.empty() &&
                                                 return_paths(conversation, target).may_drop(begin));
         }
@@ -309,12 +302,12 @@ private:
     ProfileOverTime profile_;
     Chronology time_;
     Decisions decisions_;
-    std::map<std::pair<Question, std::optional<DatabaseNumber>>, Paths> paths_;
+    std::map<std::tuple<Question, Incarnation, std::optional<DatabaseNumber>>, Paths> paths_;
     std::set<std::pair<MessageKey, Incarnation>> delivered_;
     // By conversation, side and receiving database.
     std::map<std::tuple<std::size_t, SentBy, Incarnation>, MessageKey> last_delivered_;
     // By conversation and target.
-    std::map<std::pair<std::size_t, DatabaseNumber>, UtcTime> first_deliveries_;
+    std::map<std::pair<std::size_t, Incarnation>, UtcTime> first_deliveries_;
 };
 
 }  // namespace

@@ -9,16 +9,19 @@ namespace ssbroute::delivery::validation {
 namespace {
 
 // Creates an acknowledgement or error that leaves the database for the message's sender.
-void create_answer(Ledger& ledger, MessageRecord& message, Part part, DatabaseNumber from, InstanceNumber at,
+void create_answer(Ledger& ledger, MessageRecord& message, Part part, Incarnation side, InstanceNumber at,
                    std::vector<View> const& views, bool is_required) {
     auto const& chronology = ledger.chronology;
+    auto const from = side.database;
     auto const now = views.front().now;
     auto& copies = message.copies_at(part, from, chronology.network(views.front()).place(from, at).instance);
     if (copies.is_empty()) copies.headers.clear();
     for (auto const view : views) {
+        if (views.size() > 1 && part == Part::acknowledgement && chronology.incarnation(from, view) != side)
+            continue;
         Header header;
         if (part == Part::acknowledgement) {
-            header.acknowledger = from;
+            header.acknowledger = side;
             header.acknowledged_as = chronology.network(view).identifier(from, at);
         }
         // A target that was restored after it sent the message may be addressed by its new or old identifier.
@@ -36,6 +39,13 @@ void create_answer(Ledger& ledger, MessageRecord& message, Part part, DatabaseNu
     }
     ++copies.waiting;
     copies.last_seen = now;
+}
+
+// Whether a side that received the message has just sent one of its own.
+bool may_carry_acknowledgement(Ledger& ledger, MessageRecord const& message, Incarnation side, UtcTime at) {
+    auto const role = message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator;
+    return ledger.parameters().acknowledgements == Acknowledgements::at_once &&
+           ledger.chronology.earliest(at) <= ledger.conversation(message).sides[{role, side}].last_departure;
 }
 
 class StepRecorder {
@@ -156,6 +166,7 @@ private:
         if (is_open && move_.partner && must_finish) copies_.unfinished = step_.at;
         if (copies_.part != Part::message) return;
 
+        copies_.may_be_held = true;
         // An attempt that could have moved the copy on does not postpone the deadline.
         bool const keeps_deadline = is_open && copies_.retry && !ends_fruitless_request(service);
         auto const since = keeps_deadline ? copies_.retry->since : step_.at;
@@ -214,6 +225,7 @@ private:
     }
 
     void consume() {
+        copies_.may_be_held = false;
         copies_.retry.reset();
         copies_.unfinished.reset();
         copies_.awaited_request.reset();
@@ -225,7 +237,11 @@ private:
                 copies_.retry = {Retry::After::sending, step_.at};
             return;
         }
-        --copies_.waiting;
+        // If a message may have carried this acknowledgement, the separate one can still follow.
+        bool const may_be_carried =
+            copies_.origin && copies_.part == Part::acknowledgement &&
+            may_carry_acknowledgement(ledger_, message_, move_.header.acknowledger, step_.at);
+        if (!may_be_carried) --copies_.waiting;
         if (copies_.headers.size() == 1) merge_fresh_copies(copies_);
     }
 
@@ -268,7 +284,7 @@ private:
         bool const is_required =
             all([](Move const& one) { return one.effect == Effect::drop && !one.copies->origin; });
         auto const msdb = ledger_.chronology.network(move_.view).database({move_.at, "msdb"}).value_or(0);
-        create_answer(ledger_, message_, Part::error, msdb, move_.at, views(), is_required);
+        create_answer(ledger_, message_, Part::error, {msdb}, move_.at, views(), is_required);
     }
 
     void receive() {
@@ -303,7 +319,7 @@ private:
 
         auto const end = ledger_.end_of_receiver(message_, database);
         bool const may_be_answered = logged_ == Logged::no && step_.at <= message_.acknowledgement_left;
-        create_answer(ledger_, message_, Part::acknowledgement, database.database, move_.at, views(),
+        create_answer(ledger_, message_, Part::acknowledgement, database, move_.at, views(),
                       is_certain && !may_be_answered && ledger_.chronology.latest(step_.at) < end);
     }
 
@@ -331,12 +347,9 @@ private:
 
     void acknowledge() {
         auto& conversation = ledger_.conversation(message_);
-        auto const& chronology = ledger_.chronology;
         if (move_.step.kind == ObservationKind::ignore) return;
         if (move_.step.kind == ObservationKind::refuse) {
-            conversation.refused.emplace(
-                chronology.incarnation(move_.header.acknowledger.value_or(0), chronology.view_at(step_.at)),
-                step_.at);
+            conversation.refused.emplace(move_.header.acknowledger, step_.at);
             return;
         }
         if (move_.step.kind == ObservationKind::pin) {
@@ -384,21 +397,15 @@ void record_release(Ledger& ledger, MessageRecord& message, Incarnation database
         if (receipt.database != database) continue;
         receipt.delivered = view.now;
         if (ledger.parameters().acknowledgements == Acknowledgements::at_once)
-            create_answer(ledger, message, Part::acknowledgement, database.database, receipt.at, {view},
-                          false);
+            create_answer(ledger, message, Part::acknowledgement, database, receipt.at, {view}, false);
     }
 }
 
 void record_carried_acknowledgements(Ledger& ledger, MessageRecord& message, UtcTime at) {
-    if (ledger.parameters().acknowledgements != Acknowledgements::at_once) return;
-    auto const receiver = message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator;
-    for (auto const& receipt : message.receipts) {
-        auto const database = receipt.database.database;
-        if (ledger.chronology.earliest(at) <=
-            ledger.conversation(message).sides[{receiver, database}].last_departure)
-            create_answer(ledger, message, Part::acknowledgement, database, receipt.at,
-                          {ledger.chronology.view_at(at)}, false);
-    }
+    for (auto const& receipt : message.receipts)
+        if (may_carry_acknowledgement(ledger, message, receipt.database, at))
+            create_answer(ledger, message, Part::acknowledgement, receipt.database, receipt.at,
+                          ledger.chronology.views(at, 0), false);
 }
 
 void record_acknowledge_events(Ledger& ledger, MessageRecord& message, UtcTime until) {
@@ -414,9 +421,11 @@ void record_acknowledge_events(Ledger& ledger, MessageRecord& message, UtcTime u
             auto const database = receipt.database.database;
             if (receipt.is_stray || chronology.latest(view.now) < receipt.arrived) continue;
             if (by && chronology.network(view).database(*by) != database) continue;
-            bool const is_certain = ledger.precedes(receipt, message.key.event, event);
+            bool const is_removed = receipt.database < chronology.incarnation(database, view);
+            if (by && is_removed) continue;
+            bool const is_certain = !is_removed && ledger.precedes(receipt, message.key.event, event);
             create_answer(
-                ledger, message, Part::acknowledgement, database, receipt.at, {view},
+                ledger, message, Part::acknowledgement, receipt.database, receipt.at, {view},
                 is_certain && candidates == 0 &&
                     chronology.latest(view.now) < ledger.end_of_receiver(message, receipt.database));
             ++candidates;

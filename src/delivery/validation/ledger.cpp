@@ -69,6 +69,7 @@ Senders Ledger::senders(MessageKey key) const {
         if (send.from &&
             chronology.timeline().after(key.event).database(*send.from) != receipt.database.database)
             continue;
+        if (receipt.database < chronology.incarnation(receipt.database.database, {key.event, at})) continue;
         auto const end = end_of_target(send.conversation, receipt.database);
         if (chronology.latest(at) < receipt.arrived || end < chronology.earliest(at)) continue;
         result.possible.emplace_back(receipt.database, receipt.at);
@@ -93,22 +94,14 @@ std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) cons
          event != sends.begin();) {
         auto const key = chronology.last_message_of(*--event);
         if (auto const found = messages.find(key); found != messages.end()) {
-            if (found->second.sender.database == message.sender.database) return key;
+            if (found->second.sender == message.sender) return key;
             continue;
         }
         auto const from = senders(key);
-        if (from.is_certain && from.possible.size() == 1 &&
-            from.possible.front().first.database == message.sender.database)
+        if (from.is_certain && from.possible.size() == 1 && from.possible.front().first == message.sender)
             return key;
     }
     return std::nullopt;
-}
-
-bool Ledger::may_start_new_sequence(MessageRecord const& message) const {
-    auto const key = predecessor(message);
-    if (!key) return false;
-    auto const found = messages.find(*key);
-    return found != messages.end() && found->second.sender != message.sender;
 }
 
 std::optional<UtcTime> Ledger::predecessor_delivered(MessageRecord const& message,

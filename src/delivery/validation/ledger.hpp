@@ -23,7 +23,7 @@ namespace ssbroute::delivery::validation {
 struct Header {
     std::optional<BrokerIdentifier> identifier = std::nullopt;
     /// For an acknowledgement, the database that sent it and its identifier.
-    std::optional<DatabaseNumber> acknowledger = std::nullopt;
+    Incarnation acknowledger = {};
     std::optional<BrokerIdentifier> acknowledged_as = std::nullopt;
     /// The range of its forward count.
     ForwardingCount fewest = {};
@@ -56,6 +56,8 @@ struct Copies {
     UtcTime last_seen = never();
     std::optional<UtcTime> last_arrival = std::nullopt;
 
+    /// A message may still be waiting for a retry, even if none is required.
+    bool may_be_held = false;
     std::optional<Retry> retry = std::nullopt;
     std::size_t attempts = 0;
     /// The start of an attempt on a mirrored route that must end with a send.
@@ -141,7 +143,7 @@ struct ConversationRecord {
     std::map<Incarnation, UtcTime> refused = {};
     /// When an error reached either side.
     UtcTime failed_at = never();
-    std::map<std::pair<SentBy, DatabaseNumber>, SideRecord> sides = {};
+    std::map<std::pair<SentBy, Incarnation>, SideRecord> sides = {};
 };
 
 /// The possible senders of a message.
@@ -161,7 +163,7 @@ public:
         return conversations_[message.conversation];
     }
     SideRecord& side(MessageRecord const& message) {
-        return conversation(message).sides[{message.sent_by, message.sender.database}];
+        return conversation(message).sides[{message.sent_by, message.sender}];
     }
     [[nodiscard]] Dialog const& dialog(MessageRecord const& message) const {
         return chronology.dialog(message.conversation);
@@ -172,10 +174,8 @@ public:
     [[nodiscard]] Senders senders(MessageKey key) const;
     /// Records the message, with the sender's fresh copy.
     MessageRecord& add_message(MessageKey key, Incarnation sender, InstanceNumber at);
-    /// The message that the same database sent before this one in the conversation.
+    /// The message that the same side sent before this one in the conversation.
     [[nodiscard]] std::optional<MessageKey> predecessor(MessageRecord const& message) const;
-    /// Whether the predecessor was sent before the sender got a new identifier.
-    [[nodiscard]] bool may_start_new_sequence(MessageRecord const& message) const;
     /// When the predecessor was delivered in the database: `never` if it was not, nothing if there is none.
     [[nodiscard]] std::optional<UtcTime> predecessor_delivered(MessageRecord const& message,
                                                                Incarnation database) const;

@@ -207,7 +207,7 @@ private:
         auto end = is_message() ? ledger_.end_of(message_.conversation) : ledger_.end_of_sender(message_);
         if (is_to_target) end = std::min(end, refusal_of(database));
 
-        if (!is_stray && is_message()) add_receipt(name, database);
+        if (is_to_target || (is_message() && database == party)) add_receipt(name, database);
         if (!is_stray && is_message() && !is_to_target) add_rejected_reply();
         if (!is_stray && copies_.part == Part::acknowledgement) add_acknowledgement();
         if (!is_stray && copies_.part == Part::error)
@@ -261,7 +261,7 @@ private:
         if (!pinned || !from || pinned == from) return;
         add_discard(Effect::discard).synonyms.push_back(Kind::stray);
         auto& move = add(Kind::refuse, Effect::acknowledge, *from);
-        move.header.acknowledger = message_.sender.database;
+        move.header.acknowledger = message_.sender;
         move.is_alternative = true;
     }
 
@@ -300,6 +300,7 @@ private:
             move.is_optional = true;
             move.step.rules_over_time.insert(RuleOverTime::loop_2);
         }
+        if (is_acknowledger_removed()) add_discard(Effect::discard);
         auto const* request = ledger_.requests.latest(instance_, service);
         bool const has_just_requested = request != nullptr && copies_.awaited_request == request->serial &&
                                         at_ <= time_.latest(request->made);
@@ -309,8 +310,12 @@ private:
 
     [[nodiscard]] std::optional<Objection> object_to(Move const& move, ServiceName const& service) const {
         auto const kind = move.step.kind;
-        bool const advances = move.effect == Effect::depart || kind == Kind::deliver || kind == Kind::hold;
-        if (is_message() && advances && ledger_.dialog(message_).expires < time_.earliest(at_))
+        bool const advances = move.effect == Effect::depart || move.effect == Effect::acknowledge ||
+                              kind == Kind::deliver || kind == Kind::hold;
+        if (advances && is_acknowledger_removed())
+            return Objection{RuleOverTime::ack_1,
+                             "a new broker identifier has ended the side that would acknowledge"};
+        if (advances && (is_message() || is_unsent_acknowledgement()) && time_.has_expired(message_.key, at_))
             return Objection{RuleOverTime::loop_2, "the conversation's lifetime is over"};
         if (copies_.is_senders() && has_sender_ended())
             return Objection{RuleOverTime::ack_1, "the conversation has ended for the sender"};
@@ -326,13 +331,17 @@ private:
     }
 
     [[nodiscard]] bool has_sender_ended() const {
-        if (ledger_.side(message_).has_error) return true;
-        auto const current = time_.incarnation(message_.sender.database, view_);
-        if (message_.sent_by == SentBy::initiator) return current != message_.sender;
-        auto const& targets = ledger_.conversation(message_).targets;
-        return refusal_of(current) < time_.earliest(at_) ||
-               std::none_of(targets.begin(), targets.end(),
-                            [&](Target const& one) { return one.receipt.database == current; });
+        return ledger_.side(message_).has_error || is_removed(message_.sender) ||
+               (message_.sent_by == SentBy::target && refusal_of(message_.sender) < time_.earliest(at_));
+    }
+    [[nodiscard]] bool is_removed(Incarnation side) const {
+        return side < time_.incarnation(side.database, view_);
+    }
+    [[nodiscard]] bool is_unsent_acknowledgement() const {
+        return copies_.origin && copies_.part == Part::acknowledgement;
+    }
+    [[nodiscard]] bool is_acknowledger_removed() const {
+        return is_unsent_acknowledgement() && is_removed(header_.acknowledger);
     }
 
     // DELAY-1, delayed-conversation.

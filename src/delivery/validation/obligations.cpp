@@ -41,11 +41,14 @@ public:
         : ledger_(ledger), time_(ledger.chronology), message_(message), copies_(copies), now_(now) {}
 
     std::optional<Violation> settle() {
-        if (auto violation = settle_waiting()) return violation;
-        bool const had_retry = copies_.retry.has_value();
-        while (!copies_.fresh.empty() && (!now_ || first_step_deadline() < *now_))
+        while (!copies_.fresh.empty() && (!now_ || first_step_deadline() < *now_)) {
+            // Each copy is judged by the state at its arrival.
+            Settlement at_arrival(ledger_, message_, copies_,
+                                  std::min(copies_.fresh.begin()->first, horizon()));
+            if (auto violation = at_arrival.settle_waiting()) return violation;
             if (auto violation = settle_oldest_fresh()) return violation;
-        return had_retry ? std::nullopt : settle_waiting();
+        }
+        return settle_waiting();
     }
 
 private:
@@ -87,12 +90,12 @@ private:
 
     std::optional<Violation> settle_oldest_fresh() {
         auto const arrival = copies_.fresh.begin()->first;
-        // Another copy that is still being retried absorbs this one.
-        if (copies_.retry) {
+        // Another copy that the instance holds absorbs this one.
+        if (copies_.may_be_held) {
             copies_.start_waiting(arrival);
             return std::nullopt;
         }
-        if (may_be_down(arrival) || (copies_.is_senders() && end() <= time_.latest(arrival))) {
+        if (may_be_down(arrival) || is_cut_short(arrival)) {
             copies_.start_waiting(arrival);
             if (copies_.is_senders()) copies_.retry = {Retry::After::failure, arrival};
             return std::nullopt;
@@ -109,6 +112,15 @@ private:
         }
         record_step(ledger_, message_, moves, moves.front().step, Logged::no);
         return std::nullopt;
+    }
+
+    // Whether the side ends, or an outage may lose its answer, before the first step is due.
+    [[nodiscard]] bool is_cut_short(UtcTime arrival) const {
+        if (!copies_.origin) return false;
+        if (copies_.is_senders()) return end() <= first_step_deadline();
+        auto const side = time_.incarnation(*copies_.origin, time_.view_at(arrival));
+        return ledger_.end_of_receiver(message_, side) <= first_step_deadline() ||
+               arrival.after_seconds(grace) < time_.after_grace(side.database, arrival);
     }
 
     [[nodiscard]] bool may_be_down(UtcTime arrival) const {
@@ -161,7 +173,9 @@ private:
         copies_.unfinished.reset();
         copies_.awaited_request.reset();
         auto const outage = time_.next_outage(copies_.at, time_.latest(copies_.last_seen).after_seconds(1));
-        if (outage.down < time_.earliest(now)) copies_.waiting = 0;
+        if (time_.earliest(now) <= outage.down) return;
+        copies_.waiting = 0;
+        copies_.may_be_held = false;
     }
 
     // The first attempt that ends at MATCH-4 requests a route (DYNAMIC-1).
@@ -356,7 +370,8 @@ std::optional<Violation> missing_release(Ledger& ledger, MessageRecord const& me
     for (auto const& receipt : message.receipts) {
         if (receipt.delivered || receipt.is_stray || !receipt.is_certain) continue;
         auto const due = ledger.predecessor_delivered(message, receipt.database).value_or(never());
-        if (ledger.end_of_receiver(message, receipt.database) <= chronology.latest(due)) continue;
+        auto const deadline = chronology.after_grace(receipt.database.database, due);
+        if (ledger.end_of_receiver(message, receipt.database) <= chronology.latest(deadline)) continue;
         auto const& place =
             chronology.network(chronology.view_at(due)).place(receipt.database.database, receipt.at);
         Observation const step{due, {}, {}, Part::message, ObservationKind::deliver, place.database};

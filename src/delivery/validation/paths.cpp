@@ -10,11 +10,12 @@ namespace {
 class PathFinder {
 public:
     PathFinder(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-               Question const& sender, std::optional<DatabaseNumber> initiator)
+               Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator)
         : chronology_(chronology),
           decisions_(decisions),
           profile_(profile),
           sender_(sender),
+          side_(side),
           initiator_(initiator),
           identifiers_{sender.identifier},
           view_(chronology.phases().front().view) {}
@@ -34,7 +35,7 @@ private:
     [[nodiscard]] Configuration const& network() const { return chronology_.network(view_); }
 
     [[nodiscard]] std::vector<Question> at_sender() const {
-        auto const hosts = chronology_.hosts(sender_.origin.value_or(0), view_);
+        auto const hosts = chronology_.hosts(side_.database, view_);
         std::vector<Question> questions;
         for (auto const host : hosts)
             for (auto const& identifier : identifiers_) {
@@ -90,6 +91,7 @@ private:
         std::erase_if(in_transit_,
                       [&](auto const& one) { return network().instance(one.first.at).reach == Reach::down; });
         for (auto const& [question, sent] : std::map(in_transit_)) follow(question, sent);
+        if (side_ < network().incarnation(side_.database)) return;
         for (std::size_t known = 0; known != identifiers_.size();) {
             known = identifiers_.size();
             for (auto const& question : at_sender()) follow(question, phase_);
@@ -99,8 +101,9 @@ private:
 
     // Any target that has been reached may have pinned the conversation (ACK-1).
     void add_pins() {
-        for (auto const& [database, destination] : paths_.destinations)
-            if (auto const& identifier = network().identifier(database, destination.instance))
+        for (auto const& [target, destination] : paths_.destinations)
+            if (auto const& identifier = network().identifier(target.database, destination.instance);
+                identifier && target == network().incarnation(target.database))
                 identifiers_.insert(identifier);
     }
 
@@ -125,7 +128,7 @@ private:
     }
 
     void arrive(DatabaseNumber database, InstanceNumber instance, std::size_t sent) {
-        auto& destination = paths_.destinations[database];
+        auto& destination = paths_.destinations[network().incarnation(database)];
         destination.instance = instance;
         auto& arrivals = destination.arrivals;
         if (!arrivals.empty() && sent <= arrivals.back().second) return;
@@ -197,6 +200,7 @@ private:
     Decisions& decisions_;
     ProfileOverTime const& profile_;
     Question const& sender_;
+    Incarnation side_;
     std::optional<DatabaseNumber> initiator_;
     std::set<std::optional<BrokerIdentifier>> identifiers_;
     // The instances that have been a principal so far.
@@ -212,7 +216,7 @@ private:
 
 }  // namespace
 
-bool Paths::can_reach(DatabaseNumber database, std::size_t sent, std::size_t by) const {
+bool Paths::can_reach(Incarnation database, std::size_t sent, std::size_t by) const {
     auto const found = destinations.find(database);
     if (found == destinations.end()) return false;
     auto const& arrivals = found->second.arrivals;
@@ -226,8 +230,8 @@ bool Paths::may_drop(std::size_t from) const {
 }
 
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-                 Question const& sender, std::optional<DatabaseNumber> initiator) {
-    return PathFinder(chronology, decisions, profile, sender, initiator).find();
+                 Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
+    return PathFinder(chronology, decisions, profile, sender, side, initiator).find();
 }
 
 }  // namespace ssbroute::delivery::validation

@@ -22,11 +22,11 @@ struct Paths {
     };
 
     /// Whether a message that is at its sender from phase `sent` on can be in the database by phase `by`.
-    [[nodiscard]] bool can_reach(DatabaseNumber database, std::size_t sent, std::size_t by) const;
+    [[nodiscard]] bool can_reach(Incarnation database, std::size_t sent, std::size_t by) const;
     /// Whether the sender or a later instance may drop a message in phase `from` or later.
     [[nodiscard]] bool may_drop(std::size_t from) const;
 
-    std::map<DatabaseNumber, Destination> destinations;
+    std::map<Incarnation, Destination> destinations;
     // Each member below is the phase from which its condition stays false until the timeline ends.
     /// An attempt may fail to deliver the message.
     std::size_t works_from = 0;
@@ -40,8 +40,9 @@ struct Paths {
     std::size_t never_local_from = 0;
 };
 
-/// Follows the messages of `sender` through every phase. A reply counts as delivered only in `initiator`.
+/// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply counts
+/// as delivered only in `initiator`.
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-                 Question const& sender, std::optional<DatabaseNumber> initiator);
+                 Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator);
 
 }  // namespace ssbroute::delivery::validation

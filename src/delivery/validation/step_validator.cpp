@@ -82,7 +82,9 @@ public:
                 if (!is_here(copies)) assume_arrival(ledger_, message_, copies, instance_, step_.at);
             if (auto const held = held_here()) return release(held->first, held->second);
         }
-        return explain();
+        auto violation = explain();
+        if (repeats_unlogged_hold()) return std::nullopt;
+        return violation;
     }
 
 private:
@@ -140,6 +142,13 @@ private:
         return true;
     }
 
+    // Of two copies that arrive together, the first may have been held without a step.
+    bool repeats_unlogged_hold() {
+        if (step_.kind != ObservationKind::duplicate) return false;
+        for (auto& copies : message_.copies) assume_arrival(ledger_, message_, copies, instance_, step_.at);
+        return take_move();
+    }
+
     // ---- steps that use no copy
 
     // If the step delivers a held message, returns the database that holds it.
@@ -159,11 +168,13 @@ private:
     }
 
     std::optional<Violation> release(Incarnation database, View view) {
+        if (time_.has_expired(message_.key, step_.at))
+            return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
         auto const due = ledger_.predecessor_delivered(message_, database).value_or(step_.at);
         auto const order = id(RuleOverTime::order_1);
         if (due == never())
             return Violation{{order}, "an earlier message has not been delivered in this database"};
-        if (message_.receipt(database)->is_certain && due.after_seconds(grace) < step_.at)
+        if (message_.receipt(database)->is_certain && time_.after_grace(database.database, due) < step_.at)
             return Violation{{order},
                              fmt::format("the delivery of the held message was due at {}", due.text())};
         record_release(ledger_, message_, database, view);

@@ -886,7 +886,7 @@ TEST_F(ValidatorTest, HoldsAMessageWhosePredecessorCoincidedWithARestore) {
     EXPECT_EQ(verdict(joined({held, {delivery(4, "n")}})), "4 ORDER-1");
 }
 
-TEST_F(ValidatorTest, LetsARestoredTargetStartANewSequence) {
+TEST_F(ValidatorTest, RequiresARestoredTargetToStartANewSequence) {
     auto const reply = [](Seconds when, std::string name) {
         return event(when, SendMessage{std::move(name), 0, SentBy::target});
     };
@@ -905,7 +905,97 @@ TEST_F(ValidatorTest, LetsARestoredTargetStartANewSequence) {
     events.insert(events.begin() + 3, restore(15));
     set_up({route_to("store")}, events);
     EXPECT_EQ(arrives(Kind::hold, Kind::deliver), "permitted");
-    EXPECT_EQ(arrives(Kind::hold, Kind::hold), "permitted");
+    EXPECT_EQ(arrives(Kind::hold, Kind::hold), "6 ORDER-1");
+}
+
+TEST_F(ValidatorTest, NeitherRequiresNorAcceptsTheAcknowledgementOfAnEndedSide) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const late = joined({direct(0), {answer(20, "store", Kind::send, "shop")}});
+    set_up({route_to("store")}, {send(0, "m"), restore(10), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), {answer(10, "store", Kind::drop)}})), "permitted");
+    EXPECT_EQ(verdict(late), "2 ACK-1");
+
+    set_up({route_to("store")}, {send(0, "m"), restore(100), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
+    parts.conversations[0].lifetime = 10;
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    EXPECT_EQ(verdict(late), "2 LOOP-2");
+}
+
+// Message n is held until m is delivered at second 10.
+class HeldMessageTest : public ValidatorTest {
+public:
+    HeldMessageTest() {
+        set_up({route_to("store")}, {down(0, at_store), send(0, "m"), up(3, at_store), send(5, "n")});
+    }
+
+    History held =
+        joined({{step(0, "shop", "m", Kind::unreachable, "store")}, direct(5, "n", Kind::hold), direct(10)});
+};
+
+TEST_F(HeldMessageTest, IsNotReleasedAfterTheLifetime) {
+    parts.conversations[0].lifetime = 20;
+    EXPECT_EQ(verdict(held), "permitted");
+    EXPECT_EQ(verdict(joined({held, {delivery(19, "n")}})), "permitted");
+    EXPECT_EQ(verdict(joined({held, {delivery(30, "n")}})), "5 LOOP-2");
+}
+
+TEST_F(HeldMessageTest, CanBeRepeatedBeforeItsHoldIsLogged) {
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(verdict(joined({{held[0], held[1]}, direct(5, "n", Kind::duplicate)})), "permitted");
+    EXPECT_EQ(verdict(joined({{held[0]}, direct(5, "n", Kind::duplicate)})), "2 ORDER-1");
+}
+
+TEST_F(HeldMessageTest, IsReleasedAfterAnOutage) {
+    parts.events.insert(parts.events.end(), {down(20, at_store), up(200, at_store), end(500)});
+    EXPECT_EQ(verdict(held), "missing ORDER-1");
+    EXPECT_EQ(verdict(joined({held, {delivery(290, "n")}})), "permitted");
+    EXPECT_EQ(verdict(joined({held, {delivery(291, "n")}})), "5 ORDER-1");
+}
+
+TEST_F(ValidatorTest, RejectsAReplyThatLeavesAfterItsSideWasRemoved) {
+    set_up({route_to("store")},
+           {send(0, "m"), down(5, at_shop), event(10, SendMessage{"r", 0, SentBy::target}), restore(15),
+            up(20, at_shop), send(30, "n")});
+    auto const history =
+        joined({direct(0),
+                {step(10, "store", "r", Kind::unreachable, "shop")},
+                direct(30, "n", Kind::hold),
+                {step(70, "store", "r", Kind::send, "shop"), step(70, "shop", "r", Kind::deliver, "Shop")}});
+    EXPECT_EQ(verdict(history), "5 ACK-1");
+    EXPECT_EQ(deliveries(history), "6 SEND-1");
+}
+
+TEST_F(ValidatorTest, MergesACopyOnlyWithOneThatWasHeldAtItsArrival) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), down(10, at_hub), up(15, at_hub), end(40)});
+    parts.parameters.resend_after = {60};
+    auto const sent = [](Seconds when) { return step(when, "shop", "m", Kind::send, "hub"); };
+    auto const blocked = [](Seconds when) { return step(when, "hub", "m", Kind::unreachable, "store"); };
+    EXPECT_EQ(verdict({sent(0), blocked(0), sent(5), sent(20), blocked(20)}), "permitted");
+    EXPECT_EQ(verdict({sent(0), blocked(0), sent(5), sent(20)}), "missing FORWARD-2");
+}
+
+TEST_F(ValidatorTest, MergesACopyWithOneThatArrivedAsTheForwarderStarted) {
+    set_up({route_to("hub")}, {down(0, at_store), down(0, at_hub), up(10, at_hub), send(10, "m"), end(40)});
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(
+        verdict({step(10, "shop", "m", Kind::send, "hub"), step(10, "hub", "m", Kind::unreachable, "store"),
+                 step(20, "shop", "m", Kind::send, "hub")}),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsASeparateAcknowledgementAfterACarriedOne) {
+    set_up({route_to("store")}, {send(0, "m"), event(10, SendMessage{"r", 0, SentBy::target})});
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const history =
+        joined({direct(0),
+                {step(10, "store", "r", Kind::send, "shop"), step(10, "shop", "r", Kind::deliver, "Shop"),
+                 answer(10, "shop", Kind::send, "store", "r"),
+                 answer(10, "store", Kind::acknowledge, "", "r"), answer(10, "store", Kind::send, "shop"),
+                 answer(10, "shop", Kind::pin, guid_1), answer(20, "store", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(history), "permitted");
+    EXPECT_EQ(verdict(joined({history, {answer(30, "store", Kind::send, "shop")}})), "9 ACK-1");
 }
 
 TEST_F(ValidatorTest, BlamesThePinForAnArrivalThatIgnoresIt) {
