@@ -9,7 +9,7 @@ from typing import Any, Callable, NamedTuple
 import router
 from broker_change import Change, Replacement, count, skip, then, when
 from conversations import Broker, Copy, Inbox, Message, MirrorState, Side
-from network import SECOND, Instant, Json, Route
+from network import SECOND, Instant, Json, Route, read_instant
 
 
 class Deviation(NamedTuple):
@@ -389,3 +389,79 @@ bug("never-retries-the-mirror", "MIRROR-6", "A retry queries only the lost princ
 bug("never-retries-the-principal", "MIRROR-6", "A retry queries only the mirror.", mirror_6=retry_only(1))
 bug("retries-the-partners-only-once", "MIRROR-6", "The partners are not queried after the first retry.",
     mirror_6=when(lambda broker, copy, *_: count(copy, "retries") > 1))
+
+
+# ---- State that is lost on a retry ----
+
+def decide_without_route_identifier(broker: Broker, decide: Callable[[Copy], router.Decision], copy: Copy) -> router.Decision:
+    profile, broker.profile = broker.profile, broker.profile | {"route-identifier": "not-carried"}
+    decision = decide(copy)
+    broker.profile = profile
+    return decision
+
+
+bug("retries-20-times", "ACK-1 MIRROR-6", "The sender gives up after 20 failed attempts.",
+    retry_later=when(lambda broker, copy: copy.is_queued and copy.attempts >= 20))
+bug("resends-20-times", "ACK-1", "The sender gives up after 20 resends.", resend_later=when(lambda broker, copy: copy.attempts > 20))
+bug("matches-20-times", "DELAY-1", "A message that is delayed 20 times has no timeout.",
+    wait_for_match=when(lambda broker, copy, until: count(copy, "delays") >= 20, never_matched))
+bug("retry-loses-the-route-identifier", "MATCH-1", "Only a first attempt carries its route's identifier.",
+    decide=when(lambda broker, copy: copy.attempts, decide_without_route_identifier))
+bug("waiting-loses-the-identifier", "MATCH-1 REPLY-1", "A copy that waits at a forwarder loses its identifier.",
+    wait=then(lambda broker, copy, until: setattr(copy, "identifier", None)))
+bug("waiting-resets-the-count", "LOOP-2", "A copy that waits at a forwarder loses its forward count.",
+    wait=then(lambda broker, copy, until: setattr(copy, "forwards", 0)))
+bug("refused-acknowledgement-counts", "ACK-1", "A message is not resent after its acknowledgement is refused.",
+    reject_second_target=then(lambda broker, copy, *_: broker.dequeue(copy.message)))
+
+
+# ---- State that is kept at the wrong scope ----
+
+def lifetime_from(start: Callable[[Broker], Instant]) -> Replacement:
+    def send(broker: Broker, method: Callable[[str, Side], None], name: str, sender: Side) -> None:
+        one = sender.conversation
+        if (old := one.expires_at) is not None:
+            one.expires_at = start(broker) + vars(one).setdefault("lifetime", old - one.begun_at)
+            broker.waiting |= {copy: one.expires_at for copy, at in broker.waiting.items() if copy.conversation is one and at == old}
+        method(name, sender)
+    return send
+
+
+def is_another_databases_request(broker: Broker, copy: Copy) -> bool:
+    return copy.service not in (copy.origin or copy.instance).__dict__.get("requested", [])
+
+
+def match_with_all_pending(broker: Broker, decide: Callable[[Copy], router.Decision], copy: Copy) -> router.Decision:
+    decision = decide(copy)
+    decision.instance.pending_route_requests = [service for one in broker.network.instances.values() for service in one.pending_requests]
+    return decision
+
+
+def join_any_delay(broker: Broker, joins_delay: Callable[[Side], bool], sender: Side) -> bool:
+    sender.delayed_until = next((at for copy, at in broker.waiting.items() if copy.is_delayed and copy.is_queued), None)
+    return joins_delay(sender)
+
+
+bug("lifetime-starts-with-the-timeline", "LOOP-2", "A lifetime counts from the timeline's first event.",
+    send=lifetime_from(lambda broker: read_instant(broker.events[0]["at"])))
+bug("each-message-renews-the-lifetime", "LOOP-2", "A lifetime counts from the latest message.",
+    send=lifetime_from(lambda broker: broker.now))
+bug("requests-per-database", "DYNAMIC-1 MATCH-4", "Each database has its own pending requests.",
+    request_route=then(lambda broker, copy: (copy.origin or copy.instance).__dict__.setdefault("requested", []).append(copy.service)),
+    decide=when(is_another_databases_request, match_without_pending))
+bug("requests-are-shared", "DYNAMIC-1", "A request prevents those of other instances.", decide=match_with_all_pending)
+bug("mirror-state-per-name", "MIRROR-2", "Routes with the same name share their state.",
+    mirror_state=lambda broker, _, copy, decision: vars(broker).setdefault("by_name", {}).setdefault(decision.chosen.name, MirrorState()))
+bug("delay-is-shared", "MATCH-1 MATCH-2 MATCH-3 DYNAMIC-1", "A new message is delayed whenever another one is.",
+    joins_delay=join_any_delay)
+
+
+# ---- State that outlives its side ----
+
+bug("queue-survives-the-end", "ACK-1", "A side that has ended still sends its queued messages.",
+    end=lambda broker, _, side: setattr(side, "has_ended", True))
+bug("sequence-survives-a-new-identifier", "ORDER-1", "A target remembers what it received before its new identifier.",
+    inbox=lambda broker, _, side, sender: vars(side.database).setdefault("inboxes", {}).setdefault(sender, Inbox()))
+bug("acknowledges-after-the-end", "ACK-1 LOOP-2", "A side that has ended still acknowledges.",
+    is_expired=when(is_acknowledgement, returns(False)),
+    acknowledge=lambda broker, acknowledge, message, recipient: acknowledge(message, replace(recipient, has_ended=False)))
