@@ -29,25 +29,28 @@ class Server:
     def add(self, view: str, **row: object) -> None:
         self.views[f"sys.{view}"].append(row)
 
+    def identifier(self, database: str) -> str:
+        return str(uuid.uuid5(uuid.NAMESPACE_URL, f"{self.name}/{database}"))
+
     def add_database(self, name: str, service: str) -> None:
-        identifier = uuid.uuid5(uuid.NAMESPACE_URL, f"{self.name}/{name}")
-        self.add("databases", name=name, service_broker_guid=str(identifier), is_broker_enabled=True)
+        self.add("databases", name=name, service_broker_guid=self.identifier(name), is_broker_enabled=True)
         self.add("routes", database_name=name, name="AutoCreatedLocal", address="LOCAL")
         self.add("services", database_name=name, name=service, contracts=1)
 
-    def add_route(self, database: str, service: str, host: str) -> None:
-        self.add("routes", database_name=database, name=f"To_{host}", remote_service_name=service, address=f"TCP://{host}:4022")
+    def add_route(self, database: str, service: str, host: str, identifier: str | None = None) -> None:
+        self.add("routes", database_name=database, name=f"To_{host}", remote_service_name=service, address=f"TCP://{host}:4022",
+                 broker_instance=identifier)
 
-    def enqueue(self, database: str, sender: str, target: str) -> None:
+    def enqueue(self, database: str, sender: str, target: str, identifier: str | None = None) -> None:
         self.add("transmission_queue", database_name=database, from_service_name=sender, to_service_name=target,
-                 is_initiator=True, transmission_status="")
+                 to_broker_instance=identifier, is_initiator=True, transmission_status="")
 
     def export(self, path: Path) -> Path:
         path.write_text(json.dumps(self.views), encoding="utf-8")
         return path
 
 
-# Builds an estate of a given size, either healthy or with some routes missing from its first server.
+# Builds an estate of a given size, either healthy or with a fault on its first server.
 Shape = Callable[[int, bool], list[Server]]
 
 
@@ -72,6 +75,29 @@ def servers(size: int, healthy: bool) -> list[Server]:
         branch.add_route("Branch", "Clearing", "head")
         branch.enqueue("Branch", branch_service(number), "Clearing")
     return similar_names(size, healthy) + branches
+
+
+def chain(size: int, hub_database: str, has_all_routes: bool) -> list[Server]:
+    """Stores that share a service name. Their routes have the identifier of the hub's database Central."""
+    hub = Server("hub")
+    hub.add_database(hub_database, "Replenishment")
+    members = [Server(f"store{number}") for number in range(size)]
+    for number, store in enumerate(members):
+        store.add_database("Till", "Checkout")
+        store.add_route("Till", "Replenishment", "hub", hub.identifier("Central"))
+        store.enqueue("Till", "Checkout", "Replenishment")
+        hub.enqueue(hub_database, "Replenishment", "Checkout", store.identifier("Till"))
+        if has_all_routes or number % MISSING_ROUTE_INTERVAL:
+            hub.add_route(hub_database, "Checkout", store.name, store.identifier("Till"))
+    return [hub, *members]
+
+
+def stores(size: int, healthy: bool) -> list[Server]:
+    return chain(size, "Central", has_all_routes=healthy)
+
+
+def stores_of_a_restored_hub(size: int, healthy: bool) -> list[Server]:
+    return chain(size, "Central" if healthy else "Restored", has_all_routes=True)
 
 
 def databases(size: int, healthy: bool) -> list[Server]:
@@ -112,7 +138,8 @@ def lines(program: Path, measure: Measure) -> Iterator[Result]:
         return statistics.median(measure([program, *numerator])[0] / measure([program, *denominator])[0] for _ in range(RUNS))
 
     with tempfile.TemporaryDirectory() as folder:
-        for shape, size in ((servers, 50), (databases, 100), (similar_names, 1_000), (queued_messages, 10_000)):
+        for shape, size in ((servers, 50), (databases, 100), (similar_names, 1_000), (queued_messages, 10_000),
+                            (stores, 100), (stores_of_a_restored_hub, 100)):
             small, large = (commands(Path(folder), shape, count) for count in (size, 10 * size))
             for name in ("where", "where --fix", "lint", "diff"):
                 yield f"{name}, {10 * size:,} {shape.__name__.replace('_', ' ')} / {size:,}", ratio(large[name], small[name]), MAX_GROWTH

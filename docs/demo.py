@@ -56,7 +56,7 @@ def main(program: Path) -> None:
     show_examples()
     show_steps()
     show("Conformance", "ssbroute conform --impl 'python3 conformance/implementations/python/router.py'", " cases, ")
-    show("Diagnosis", "ssbroute where docs/guide/sales.sql")
+    show("Diagnosis", "ssbroute where docs/guide/two-servers.sql")
     print(f'\nNext: export PATH="$PWD/{os.path.relpath(program.parent, ROOT)}:$PATH", then')
     print("  ssbroute decide --explain docs/first/scenario.json    why the other routes were not used")
     print("  ssbroute rules MATCH-2                                one rule, with its source and test cases")

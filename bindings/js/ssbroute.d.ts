@@ -236,6 +236,9 @@ export interface Fix {
     database?: string;
     /** A side effect, the missing value, or the consequence. */
     note?: string;
+    /** For `your-decision`: the databases that may be meant, each with its evidence, and the question to settle. */
+    candidates?: string[];
+    question?: string;
 }
 
 export type Leg = 'message' | 'acknowledgement' | 'reply';

@@ -141,11 +141,24 @@ pageTest('what is pasted into a range of one value fills it', {}, async ({ page,
     assert.equal(await cell(sales, 1, 'address').textContent(), 'TRANSPORT');
 });
 
-pageTest('a verified fix is applied to the tables', {}, async ({ page, permitted }) => {
-    await page.getByLabel('To service').fill('orderparts');
+const withoutLocalRoute = {
+    scenario: {
+        instance: { databases: [{ name: 'msdb' }, { name: 'Shop', services: ['Stock'], routes: [{ name: 'R', remote_service_name: 'stock', address: 'LOCAL' }] }] },
+        message: { origin_database: 'Shop', to_service_name: 'Stock' },
+    },
+    beside: { assumptions: [] },
+};
+
+pageTest('a verified fix is applied to the tables', { fragment: `#s=${deflateRawSync(JSON.stringify(withoutLocalRoute)).toString('base64url')}` }, async ({ page, permitted }) => {
     assert.deepEqual(await permitted(), ['Delayed']);
     await page.getByRole('button', { name: 'Try the fix' }).click();
-    assert.deepEqual(await permitted(), [toHost2]);
+    assert.match((await permitted())[0], /^Delivered/u);
+});
+
+pageTest('a misspelling is left to the user if the target is not given', {}, async ({ page }) => {
+    await page.getByLabel('To service').fill('orderparts');
+    await page.getByText("named 'orderparts' or 'OrderParts'?").waitFor();
+    assert.equal(await page.getByRole('button', { name: 'Try the fix' }).count(), 0);
 });
 
 const releasedLink = {

@@ -9,12 +9,14 @@ const grades = {
 
 export const hasVerifiedFix = ({ fix }) => fix?.grade === 'verified';
 
-function Fix({ statement, grade, instance, database, note }) {
+function Fix({ statement, grade, instance, database, note, candidates, question }) {
     const [title, meaning] = grades[grade];
     return html`<div class="fix">
         <p><span class=${`badge ${grade}`}>${title}</span> Run on <b>${instance}</b>${database && html` in database <b>${database}</b>`}</p>
         <pre class="sql"><code>${statement}</code></pre>
         ${note && html`<p>${note}</p>`}
+        ${candidates && html`<ul>${candidates.map((candidate) => html`<li>${candidate}</li>`)}</ul>`}
+        ${question && html`<p><b>${question}</b></p>`}
         <p class="aside">${meaning}</p>
     </div>`;
 }

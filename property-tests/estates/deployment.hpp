@@ -47,6 +47,8 @@ struct Deployment {
     std::vector<delivery::Conversation> idle;
     /// The exports may not determine the fix: for example, several databases could be the target.
     bool is_ambiguous = false;
+    /// The fix changes an address or enables a broker, so the DBA has to accept it.
+    bool needs_decision = false;
     /// Waiting in a copy of a database. These must not reach any database.
     std::vector<delivery::Conversation> copied;
 };

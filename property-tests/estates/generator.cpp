@@ -210,10 +210,12 @@ void break_route(Deployment& deployment, std::vector<Route>& table, std::size_t 
     switch (static_cast<RouteFault>(below(static_cast<std::size_t>(RouteFault::count)))) {
         case RouteFault::expired: route.lifetime = UtcTime::parse("2025-06-01T00:00:00Z").value(); break;
         case RouteFault::wrong_port:
+            deployment.needs_decision = true;
             route.address =
                 Address(route.address.text().substr(0, route.address.text().rfind(':')) + ":1433");
             break;
         case RouteFault::wrong_server: {
+            deployment.needs_decision = true;
             auto const& server = one_of(deployment.servers);
             route.address = address_of(server.name, server.port);
             route.mirror_address.reset();
@@ -250,6 +252,7 @@ void break_setting(Deployment& deployment) {
             auto& database = one_of(deployment.databases);
             // SQL Server does not change this setting while a database has replicas.
             if (!database.standby) database.broker = Broker::disabled;
+            deployment.needs_decision = true;
         }
     }
 }

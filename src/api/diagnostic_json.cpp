@@ -28,6 +28,8 @@ OrderedJson write_fix(diagnosis::Diagnostic const& diagnostic, UtcTime now) {
     value["instance"] = diagnostic.fix_server;
     if (auto const database = sql::database_of(fix.change); !database.empty()) value["database"] = database;
     if (!fix.note.empty()) value["note"] = fix.note;
+    if (!fix.candidates.empty()) value["candidates"] = fix.candidates;
+    if (!fix.question.empty()) value["question"] = fix.question;
     return value;
 }
 

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "diagnosis/estate_testing.hpp"
+#include "diagnosis/fixes/apply.hpp"
 #include "model/built_in_services.hpp"
 
 namespace ssbroute::test {
@@ -157,13 +158,13 @@ TEST_F(Diagnose, AForwarderAddsNoIdentifier) {
 TEST_F(Diagnose, AStaleRouteIsAltered) {
     sales.routes = {route_via("Stock", "depot").with(guid_3)};
     EXPECT_EQ(result(), "blocked; route-for-another-identifier shop ToStock");
-    EXPECT_EQ(fixes(), "shop: ALTER ROUTE ToStock WITH BROKER_INSTANCE = '" + std::string(guid_2) + "';");
+    EXPECT_EQ(decisions(), "shop: ALTER ROUTE ToStock WITH BROKER_INSTANCE = '" + std::string(guid_2) + "';");
 
     add_hub().front() = route_via("Stock", "depot").with(guid_2);
     sales.routes = {route_via("Stock", "hub").with(guid_3)};
     EXPECT_EQ(result(), "blocked; route-for-another-identifier shop ToStock");
     order.message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(fixes(), testing::StartsWith("shop: ALTER ROUTE ToStock"));
+    EXPECT_THAT(decisions(), testing::StartsWith("shop: ALTER ROUTE ToStock"));
 }
 
 TEST_F(Diagnose, TheReturnRouteMustBeForTheSendingService) {
@@ -186,7 +187,7 @@ TEST_F(Diagnose, AForwardingLoopIsBlamedOnTheServerNextToTheTarget) {
     hosts["relay"].forwards = true;
     hosts["relay"].databases["msdb"].routes = {route_via("Stock", "hub")};
     EXPECT_EQ(result(), "blocked; forwarding-loop hub ToStock");
-    EXPECT_EQ(fixes(), "hub: ALTER ROUTE ToStock WITH ADDRESS = 'TCP://depot:4022';");
+    EXPECT_EQ(decisions(), "hub: ALTER ROUTE ToStock WITH ADDRESS = 'TCP://depot:4022';");
 }
 
 TEST_F(Diagnose, AnEndpointThatIsStoppedUnknownOrMissing) {
@@ -223,9 +224,9 @@ TEST_F(Diagnose, BlamesTheRoute) {
     for (auto const& [faulty, cause] : faults) {
         sales.routes = {faulty};
         EXPECT_EQ(result(), "blocked; " + cause);
-        EXPECT_EQ(diagnosis::diagnose(estate(), {.after_fixes = true})->answers.at(0).verdict,
-                  diagnosis::Verdict::arrives)
-            << cause;
+        auto const fix = answered().diagnostics.at(0).fix.value();
+        auto const fixed = diagnosis::with_fixes(estate(), {{0, "", fix}}).value();
+        EXPECT_EQ(diagnosis::diagnose(fixed)->answers.at(0).verdict, diagnosis::Verdict::arrives) << cause;
     }
 }
 
@@ -296,7 +297,7 @@ TEST_F(Diagnose, AStaleIdentifierInALocalRoute) {
     sales.services.emplace_back("Stock");
     sales.routes = {route("Here").to("Stock").with(guid_3)};
     EXPECT_EQ(result(), "blocked; route-for-another-identifier shop Here");
-    EXPECT_THAT(fixes(), HasSubstr(guid_1));
+    EXPECT_THAT(decisions(), HasSubstr(guid_1));
 }
 
 TEST_F(Diagnose, AnEventNotificationWithAStaleIdentifier) {

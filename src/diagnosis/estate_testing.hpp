@@ -113,6 +113,7 @@ public:
     [[nodiscard]] std::string fixes(sql::Grade grade = sql::Grade::verified) const {
         return steps(diagnosis::diagnose(estate()).value().plan, grade);
     }
+    [[nodiscard]] std::string decisions() const { return fixes(sql::Grade::your_decision); }
 };
 
 }  // namespace ssbroute::test

@@ -71,6 +71,8 @@ void write_change(Script& script, Change const& change, UtcTime now) {
 void write_step(Script& script, FixStep const& step, UtcTime now) {
     script.comment(fmt::format("{}: {}", label_of(step), step.reason));
     if (!step.fix.note.empty()) script.comment("Note: " + step.fix.note);
+    for (auto const& candidate : step.fix.candidates) script.comment("Candidate: " + candidate);
+    if (!step.fix.question.empty()) script.comment("Question: " + step.fix.question);
     if (executes(&step)) return write_change(script, step.fix.change, now);
     script.commented_out([&] { write_change(script, step.fix.change, now); });
 }

@@ -24,6 +24,9 @@ struct Fix {
     Grade grade = Grade::your_decision;
     /// Sentences to read first: a side effect, the missing value and how to find it, or the consequence.
     std::string note = {};
+    /// For the DBA's decision: the databases that may be meant, a sentence each, and the question to settle.
+    std::vector<std::string> candidates = {};
+    std::string question = {};
 };
 
 struct FixStep {

@@ -71,7 +71,7 @@ where() {
     where --to OrderLines --from Sales tables.sql
     [ "${lines[0]}" = "OrderLines from Sales: delay" ]
     [ "${lines[1]}" = "    cause: Route OrderLinesRoute is for 'orderlines', but the message is for 'OrderLines'. Service names are case-sensitive." ]
-    [ "${lines[2]}" = "    fix (verified): USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
+    [ "${lines[2]}" = "    fix (your decision): USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
 }
 
 @test "where no statement helps, the advice stands in its place" {
@@ -88,11 +88,20 @@ where() {
 }
 
 @test "--fix writes a script that makes the answer right behind the tables" {
-    tables
-    where --to OrderLines --from Sales --fix repairs.sql tables.sql
-    grep -qx " *ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" repairs.sql
-    where --to OrderLines --from Sales tables.sql repairs.sql
-    [ "${lines[0]}" = "OrderLines from Sales: send to TCP://host3.example:4022, by route OrderLinesRoute" ]
+    where --fix repairs.sql "$guide/two-servers.sql"
+    grep -qx " *ALTER ROUTE OrderPartsRoute WITH SERVICE_NAME = 'OrderParts';" repairs.sql
+    where --check "$guide/two-servers.sql" repairs.sql
+    [ "${lines[0]}" = "sales01: OrderParts from Sales: send to TCP://parts01:4022, by route OrderPartsRoute" ]
+}
+
+@test "a decision has its candidates and question in the text, the script and the JSON" {
+    sed 's/orderparts/OrderParts/; s/parts01:4022/parts01:1433/' "$guide/two-servers.sql" >port.sql
+    where port.sql
+    contains "(your decision)" "TCP://parts01:4022" "candidate: Target database Parts on parts01" "question: Is"
+    where --fix - port.sql
+    contains "-- Candidate: Target database Parts" "-- Question: Is"
+    where --json port.sql
+    contains '"candidates":["Target database Parts' '"question":"Is'
 }
 
 @test "--fix does not write over what it reads" {
@@ -113,7 +122,7 @@ where() {
     where --summary tables.sql queue.csv
     [ "$(grep -c '^[^ ]' <<<"$output")" -eq 3 ]
     [ "${lines[0]}" = "3 messages: Route OrderLinesRoute is for 'orderlines', but the message is for 'OrderLines'. Service names are case-sensitive." ]
-    [ "${lines[1]}" = "    fix (verified): USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
+    [ "${lines[1]}" = "    fix (your decision): USE Sales; ALTER ROUTE OrderLinesRoute WITH SERVICE_NAME = 'OrderLines';" ]
     contains "2 messages: SQL Server reports that the target queue is disabled (message 9617)" "STATUS = ON" "1 message: send to TCP://host2.example:4022"
 }
 

@@ -138,14 +138,14 @@ answers() {
     grep '^-- *CREATE ROUTE' fix.sql
 }
 
-@test "a broker is not enabled if its identifier is routed to an unknown server" {
+@test "a broker is not enabled, wherever its identifier is routed" {
     guid=11D8F523-9013-5224-8C87-20090D97734A
     printf '%s\n' name,is_broker_enabled,service_broker_guid msdb,1,NULL "Sales,0,$guid" >databases.csv
     for host in shop production; do
         answers 'blocked broker-disabled' "ALTER ROUTE Peer WITH BROKER_INSTANCE = '$guid', ADDRESS = 'TCP://$host:4022';" '' OFF \
             --instance shop=databases.csv --fix "$host.fix.sql"
     done
-    grep '^ *ALTER DATABASE Sales SET ENABLE_BROKER' shop.fix.sql
+    grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' shop.fix.sql
     grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' production.fix.sql
 }
 

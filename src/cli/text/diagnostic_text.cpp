@@ -31,8 +31,11 @@ std::string fix_text(diagnosis::Estate const& estate, diagnosis::Diagnostic cons
         statement = "The statement cannot be shown on one line. --fix FILE writes it.";
     auto const label = fmt::format("fix{} ({})", estate.size() > 1 ? " on " + diagnostic.fix_server : "",
                                    grade_text(fix.grade));
-    return labeled_line(label, statement, fix.grade == sql::Grade::verified ? Style::good : Style::open) +
-           labeled_line("note", fix.note);
+    auto text =
+        labeled_line(label, statement, fix.grade == sql::Grade::verified ? Style::good : Style::open) +
+        labeled_line("note", fix.note);
+    for (auto const& candidate : fix.candidates) text += labeled_line("candidate", candidate);
+    return text + labeled_line("question", fix.question);
 }
 
 std::string route_list(std::vector<std::string> const& routes) {

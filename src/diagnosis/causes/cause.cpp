@@ -8,7 +8,6 @@
 
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
-#include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/lookup.hpp"
@@ -54,10 +53,14 @@ Diagnostic wrong_address(TripHop const& at) {
     else if (port)
         problem = fmt::format("but Service Broker on {} listens on port {}",
                               at.estate.server(link.to->server).name, *port);
+    auto fix = correct_address(at);
+    if (may_reach_other_instance(at.hop))
+        fix.question = fmt::format("Is {} a mistake, rather than another instance or a port mapping?",
+                                   link.address.text());
     return blame(
         at, Kind::route_with_wrong_address, &*at.lookup.route,
         fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
-        correct_address(at));
+        std::move(fix));
 }
 
 // LOOP-2. The route at fault is on the server that is closest to the destination.
@@ -197,26 +200,6 @@ Diagnostic cause_of(TripHop const& at) {
     if (auto const& looped = at.hop.decision.looped; looped && looped->route)
         mention_loop(at, *looped, found);
     if (found.fix) offer(at.estate, found, std::move(*found.fix));
-    return found;
-}
-
-std::optional<Diagnostic> safeguard_for(TripHop const& at, Diagnostic const& cause) {
-    auto const* route = resulting_route(cause.fix->change);
-    auto const table = at.table();
-    if (at.conversation.is_implied || route == nullptr || !route->broker_instance ||
-        route->address.is_local() || cause.server != at.server().name || cause.database != table.database)
-        return std::nullopt;
-    auto const walk = walk_from(at.estate, table.server, {{table.database, SentBy::initiator, at.service()}});
-    auto const& hop = walk.hops.front();
-    if (hop.ending != Ending::delivered || hop.decision.looped || !hop.decision.lookup.is_unnamed)
-        return std::nullopt;
-    auto found =
-        blame(at, Kind::identifier_hides_local_service, nullptr,
-              fmt::format("Service '{}' is also in database {}. Once {} has route {}, it needs a LOCAL "
-                          "route to keep dialogs that name no broker identifier on this server.",
-                          at.service().text(), hop.database, table.database, route->name));
-    found.severity = Severity::warning;
-    offer(at.estate, found, add_local_route(at));
     return found;
 }
 

@@ -12,10 +12,6 @@ namespace ssbroute::diagnosis {
 /// The hop must be blocked.
 Diagnostic cause_of(TripHop const& at);
 
-/// MATCH-3. A table's first route for a service takes the messages without an identifier, even if it has one.
-/// If the cause's fix would thus divert them from a local database, returns the route that keeps them there.
-std::optional<Diagnostic> safeguard_for(TripHop const& at, Diagnostic const& cause);
-
 // Internal to this folder.
 
 /// Why the oracle delays or drops the message.

@@ -8,6 +8,7 @@
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
@@ -170,39 +171,23 @@ MaybeCause forwarding_off(TripHop const& at) {
     return found;
 }
 
-// EXPIRY-1. A lifetime cannot be removed or restored, so the fix is a new route.
-MaybeCause expired_route(TripHop const& at) {
+// The route that the message would match under a similar name that no service has.
+std::optional<Route> route_for_unused_name(TripHop const& at, std::string_view name) {
+    ServiceName const service{std::string(name)};
     bool const is_local = local_destination(at).has_value();
-    if (!is_local && !can_pass_on(at)) return std::nullopt;
-    for (auto const routes : {matching_routes(at, at.routes().named(at.service().text())),
-                              at.routes().unnamed().without_identifier().all()})
-        for (auto const& route : routes) {
-            if (at.estate.is_live(route) || route.address.is_local() != is_local) continue;
-            auto fix = add_route(at, &route);
-            add_note(fix, "The new route does not expire.");
-
-            return blame(at, Kind::route_expired, &route,
-                         fmt::format("{} {} in {} expired at {}.",
-                                     route.remote_service_name ? "Route" : "The catch-all route", route.name,
-                                     at.table().database, route.lifetime->text()),
-                         std::move(fix));
-        }
+    if (!at.estate.sites_with(service).empty() || (!is_local && !can_pass_on(at))) return std::nullopt;
+    for (auto const& route : matched_by_name(at.estate, at.table(), service, at.identifier()))
+        if (route.address.is_local() == is_local) return route;
     return std::nullopt;
-}
-
-// The route for a similar name that no service has.
-Route const* route_for_unused_name(TripHop const& at, std::string_view name) {
-    if (at.estate.index().services.contains(std::string(name))) return nullptr;
-    auto const routes = at.routes().named(name);
-    bool const is_local = local_destination(at).has_value();
-    if (!is_local && !can_pass_on(at)) return nullptr;
-    for (auto const& route : matching_routes(at, routes))
-        if (route.address.is_local() == is_local) return &route;
-    return nullptr;
 }
 
 Diagnostic misnamed(TripHop const& at, Route const& route, sql::Fix fix) {
     auto const& name = route.remote_service_name->text();
+    if (at.destinations().sites.empty()) {
+        add_note(fix, "Either spelling can be wrong. If the route is right, correct the dialog instead.");
+        fix.question = fmt::format("Is the service at {} named '{}' or '{}'?", route.address.text(),
+                                   at.service().text(), name);
+    }
     return blame(at, Kind::route_for_another_service, &route,
                  fmt::format("Route {} is for '{}', but the message is for '{}'.{}", route.name, name,
                              at.service().text(), why_names_differ(name, at.service().text())),
@@ -212,15 +197,14 @@ Diagnostic misnamed(TripHop const& at, Route const& route, sql::Fix fix) {
 // NAME-1.
 MaybeCause look_alike_route(TripHop const& at) {
     for (auto const name : at.estate.service_names().look_alikes(at.service().text())) {
-        auto const* route = route_for_unused_name(at, name);
-        if (route == nullptr) continue;
+        auto const route = route_for_unused_name(at, name);
+        if (!route) continue;
         // With the right name and no identifier, the route would also take the messages for a local namesake.
         bool const hides_namesake =
             at.identifier() && !route->broker_instance && !route->address.is_local() &&
             !at.estate.routing(at.hop.server).databases_with_service(at.service()).empty();
-        if (at.estate.index().conversations_to.contains(std::string(name)) || !at.estate.is_live(*route) ||
-            hides_namesake)
-            return misnamed(at, *route, add_route(at, route));
+        if (at.estate.index().conversations_to.contains(std::string(name)) || hides_namesake)
+            return misnamed(at, *route, add_route(at, &*route));
         auto renamed = *route;
         renamed.remote_service_name = at.service();
         return misnamed(at, *route, {sql::AlterRoute{at.table().database, *route, renamed}});
@@ -231,12 +215,37 @@ MaybeCause look_alike_route(TripHop const& at) {
 MaybeCause misspelled_route(TripHop const& at) {
     bool const is_located = !at.destinations().sites.empty();
     for (auto const name : at.estate.misspellings(at.service())) {
-        auto const* route = route_for_unused_name(at, name);
-        if (route == nullptr || (is_located && !stays_in_estate(at, *route))) continue;
-        auto fix = add_route(at, route);
+        auto const route = route_for_unused_name(at, name);
+        if (!route || (is_located && !stays_in_estate(at, *route))) continue;
+        auto fix = add_route(at, &*route);
         if (!is_located)
             add_note(fix, "This is a guess: the names may belong to two services on different servers.");
         return misnamed(at, *route, std::move(fix));
+    }
+    return std::nullopt;
+}
+
+// EXPIRY-1. A lifetime cannot be removed or restored, so the fix is a new route.
+MaybeCause expired_route(TripHop const& at) {
+    bool const is_local = local_destination(at).has_value();
+    if (!is_local && !can_pass_on(at)) return std::nullopt;
+    for (auto const routes : {matching_routes(at, at.routes().named(at.service().text())),
+                              at.routes().unnamed().without_identifier().all()}) {
+        Route const* last = nullptr;
+        for (auto const& route : routes)
+            if (!at.estate.is_live(route) && route.address.is_local() == is_local &&
+                (last == nullptr || route.lifetime > last->lifetime))
+                last = &route;
+        if (last == nullptr) continue;
+        // A live route with a typo may have replaced it, and lead to another database with the service.
+        if (auto live = at.destinations().sites.size() > 1 ? misspelled_route(at) : std::nullopt) return live;
+        auto fix = add_route(at, last);
+        add_note(fix, "The new route does not expire.");
+        return blame(at, Kind::route_expired, last,
+                     fmt::format("{} {} in {} expired at {}.",
+                                 last->remote_service_name ? "Route" : "The catch-all route", last->name,
+                                 at.table().database, last->lifetime->text()),
+                     std::move(fix));
     }
     return std::nullopt;
 }
@@ -444,31 +453,24 @@ MaybeCause missing_local_service(TripHop const& at) {
     return found;
 }
 
-// Whether a given server discards the route's messages, so that changing it takes nothing from anybody.
-bool delivers_nothing(TripHop const& at, Route const& route) {
-    Message message{at.table().database, SentBy::initiator, at.service(), route.broker_instance};
-    if (at.is_incoming()) message.origin_database.reset();
-    return at.estate.is_live(route) &&
-           !any_of(walk_from(at.estate, at.hop.server, {std::move(message)}).hops, [](Hop const& hop) {
-               return hop.ending != Ending::none && hop.ending != Ending::not_routed;
-           });
-}
-
 // MATCH-1. A route for a database that exists is not at fault, and neither is one to another server.
 MaybeCause route_for_another_identifier(TripHop const& at) {
     auto const& identifiers = at.estate.identifiers();
-    if (!at.identifier() || !identifiers.is_given(*at.identifier())) return std::nullopt;
+    if (!at.identifier() || !identifiers.is_given(*at.identifier()) ||
+        !at.estate.index().tables_with_unclaimed_identifiers.contains(at.table()))
+        return std::nullopt;
     auto const destinations = at.destinations();
     for (auto const& route : at.routes().named(at.service().text()).all()) {
         if (!route.broker_instance || route.broker_instance == at.identifier() ||
             identifiers.state_of(*route.broker_instance) != IdentifierState::unclaimed)
             continue;
         if (!destinations.sites.empty() && !destinations.is_guess) {
-            if (!stays_in_estate(at, route)) continue;
             auto const& site = destinations.sites.front();
+            if (lead_of(at.estate, {at.table(), site, at.service(), true}, route) == Leads::elsewhere)
+                continue;
             return stale(
                 at, route, site,
-                delivers_nothing(at, route) ? update_identifier(at, route, site) : add_route(at, &route));
+                at.estate.is_live(route) ? update_identifier(at, route, site) : add_route(at, &route));
         }
         auto fix = add_route(at, &route);
         add_note(
@@ -515,11 +517,18 @@ MaybeCause dead_end(TripHop const& at) {
     auto const reached = at.hop.decision.looped
                              ? fmt::format("{}, which is this server's own address", route.address.text())
                              : at.server().name;
-    return blame(
-        *upstream, Kind::route_with_wrong_address, &route,
-        fmt::format("Route {} leads to {}, but service '{}' is in {}.", route.name, reached,
-                    at.service().text(), site_in_words(*upstream, *likely_destination(at, destinations))),
-        std::move(fix));
+    auto const namesakes = at.estate.targets(at.hop.server).databases_with_service(at.service());
+    bool const is_split = route.broker_instance && !namesakes.empty();
+    auto found = blame(*upstream, Kind::route_with_wrong_address, &route,
+                       fmt::format("Route {} leads to {}, but {} {}.", route.name, reached,
+                                   is_split ? "its broker identifier belongs to"
+                                            : fmt::format("service '{}' is in", at.service().text()),
+                                   site_in_words(*upstream, *likely_destination(at, destinations))),
+                       std::move(fix));
+    if (is_split && !at.walk.answers)
+        found.advice = fmt::format("If the address is right, set BROKER_INSTANCE to that of {} instead.",
+                                   site_in_words(*upstream, {at.hop.server, namesakes.front()->name}));
+    return found;
 }
 
 // SCOPE-1, SCOPE-2.
@@ -621,8 +630,8 @@ Diagnostic routing_cause(TripHop const& at) {
         offline_database,
         local_route_to_moved_database,
         chosen_route_is_stale,
-        expired_route,
         look_alike_route,
+        expired_route,
         stale_conversation,
         shadowed_by_dynamic_routing,
         no_route_to_local_service,

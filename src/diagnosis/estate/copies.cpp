@@ -18,12 +18,19 @@ bool is_same_database(Estate const& estate, Site const& original, Site const& ca
            estate.database(original).service_broker_guid == estate.database(candidate).service_broker_guid;
 }
 
+bool is_dormant_copy(Estate const& estate, Site const& site) {
+    return estate.database(site).broker == Broker::disabled &&
+           any_of(sites_with_identifier_of(estate, site), [&](Site const& other) {
+               return other.server == site.server && estate.database(other).broker == Broker::enabled;
+           });
+}
+
 Site const* twin_of(Estate const& estate, Site const& site) {
     // Servers that were installed from one image share the identifier of msdb.
     if (site.database == "msdb") return nullptr;
     Site const* twin = nullptr;
     for (auto const& other : sites_with_identifier_of(estate, site)) {
-        if (is_same_database(estate, site, other)) continue;
+        if (is_same_database(estate, site, other) || is_dormant_copy(estate, other)) continue;
         if (twin == nullptr || estate.database(other).broker == Broker::enabled) twin = &other;
     }
     return twin;

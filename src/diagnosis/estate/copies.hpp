@@ -12,8 +12,11 @@ namespace ssbroute::diagnosis {
 /// Whether `candidate` is the original itself, or its mirror or secondary replica.
 bool is_same_database(Estate const& estate, Site const& original, Site const& candidate);
 
+/// Whether the database is disabled beside an enabled one with its identifier, so that it cannot be enabled.
+bool is_dormant_copy(Estate const& estate, Site const& site);
+
 /// Another database that has this one's identifier, as after a restore; nullptr if there is none. An enabled
-/// one is preferred.
+/// one is preferred, and a dormant copy does not count.
 Site const* twin_of(Estate const& estate, Site const& site);
 
 /// Whether an export lists the database but not its services, so that it may have any service. A standby

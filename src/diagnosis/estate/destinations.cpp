@@ -82,18 +82,6 @@ Destinations destinations_of(Estate const& estate, Addressee const& addressee) {
     return found;
 }
 
-bool leads_to_given_server(Estate const& estate, ServerId from, Route const& route) {
-    return route.address.is_local() || any_of(network_addresses_of(route), [&](Address const& address) {
-               return any_of(estate.index().hosts.resolve(from, address),
-                             [](HostMatch const& match) { return match.has_port; });
-           });
-}
-
-bool is_stale(Estate const& estate, ServerId from, Route const& route) {
-    return route.broker_instance && estate.sites_with(*route.broker_instance).empty() &&
-           leads_to_given_server(estate, from, route);
-}
-
 std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,
                            Addressee const& addressee) {
     std::vector<Link> links;

@@ -25,12 +25,6 @@ struct Destinations {
 
 Destinations destinations_of(Estate const& estate, Addressee const& addressee);
 
-/// Whether the route is LOCAL, or one of its addresses has the host and port of a given server.
-bool leads_to_given_server(Estate const& estate, ServerId from, Route const& route);
-
-/// Whether the route leads to a given server with an identifier that no given database has.
-bool is_stale(Estate const& estate, ServerId from, Route const& route);
-
 /// A connection that a server tries to open.
 struct Link {
     Address address;

@@ -55,6 +55,9 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
             continue;
         }
         index.identifiers.add(one.message);
+        if (auto const& message = one.message; message.origin_database && message.to_broker_instance)
+            index.addressed[{{one.server, *message.origin_database}, message.to_service_name}].insert(
+                *message.to_broker_instance);
         index.conversations_to[one.message.to_service_name.text()].push_back(known->second);
         index.conversations.push_back(std::move(one));
     }
@@ -154,6 +157,13 @@ void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
     for (auto const& database : estate.routing(id).databases())
         if (Site site{id, database.name}; has_unknown_services(estate, site))
             index.unlisted_databases[id].push_back(std::move(site));
+    for (auto const& database : estate.targets(id).databases()) {
+        if (auto const& doubt = estate.server(id).facts(database.name).doubted_identifier)
+            for (auto const& service : database.services) index.doubted_identifiers.emplace(service, *doubt);
+        for (auto const* route : database.routes.as_given())
+            if (route->broker_instance && estate.sites_with(*route->broker_instance).empty())
+                index.tables_with_unclaimed_identifiers.insert({id, database.name});
+    }
 }
 
 std::vector<std::string> all_service_names(EstateIndex const& index) {

@@ -44,6 +44,8 @@ struct EstateIndex {
     std::vector<std::size_t> order = {};
     /// Indexes of the conversations with each target service.
     std::unordered_map<std::string, std::vector<std::size_t>> conversations_to = {};
+    /// The broker identifiers that the messages of a database name, by target service.
+    std::map<std::pair<Site, ServiceName>, std::set<BrokerIdentifier>> addressed = {};
     std::unordered_map<std::string, ServerId> servers = {};
     /// Databases by their services, whether or not they are enabled. Assumed services are left out.
     std::unordered_map<std::string, std::vector<Site>> services = {};
@@ -63,6 +65,10 @@ struct EstateIndex {
     /// Servers that have forwarding enabled, or a network route in msdb.
     std::vector<ServerId> forwarders = {};
     HostNames hosts = {};
+    /// For each service, the first doubt about the broker identifier of a database that has it.
+    std::map<ServiceName, Doubt> doubted_identifiers = {};
+    /// The databases that have a route with a broker identifier that no given database has.
+    std::set<Site> tables_with_unclaimed_identifiers = {};
 };
 
 /// Immutable. Copies share their data and a cache, so use them from one thread.

@@ -60,6 +60,11 @@ Route const* resulting_route(sql::Change const& change) {
     return nullptr;
 }
 
+bool enables_broker(sql::Change const& change) {
+    return std::holds_alternative<sql::EnableBroker>(change) ||
+           std::holds_alternative<sql::NewBroker>(change);
+}
+
 Expected<Estate> with_fixes(Estate const& estate, std::vector<PlannedFix> const& fixes) {
     std::map<ServerId, std::vector<sql::Change const*>> by_server;
     for (auto const& one : fixes) by_server[one.server].push_back(&one.fix.change);

@@ -21,4 +21,6 @@ Expected<Estate> with_fixes(Estate const& estate, std::vector<PlannedFix> const&
 /// The route as a change leaves it; nullptr if the change neither creates nor alters one.
 Route const* resulting_route(sql::Change const& change);
 
+bool enables_broker(sql::Change const& change);
+
 }  // namespace ssbroute::diagnosis

@@ -16,7 +16,6 @@
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/unseen.hpp"
 #include "routing/route_definition.hpp"
-#include "status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -41,14 +40,10 @@ bool is_named_instance(Server const& server) {
     return (own_name ? own_name->value : server.name).find('\\') != std::string::npos;
 }
 
-bool enables_broker(sql::Change const& change) {
-    return std::holds_alternative<sql::EnableBroker>(change) ||
-           std::holds_alternative<sql::NewBroker>(change);
-}
-
 std::optional<Objection> opens_port(Proposal const& proposal) {
     if (!std::holds_alternative<sql::CreateEndpoint>(proposal.change())) return std::nullopt;
-    return Objection{Condition::known, "The input does not show how the servers authenticate each other."};
+    return Objection{Condition::known, "The input does not show how the servers authenticate each other.",
+                     "Which authentication do the other endpoints use?"};
 }
 
 bool suits_managed_instance(Proposal const& proposal, Route const& route) {
@@ -96,8 +91,8 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     return std::nullopt;
 }
 
-// A fix affects the other databases of its server too: a start releases their messages, and a new route or an
-// enabled database competes with their services. The export must therefore include both views. A single
+// A fix affects the other databases of its server too: a start releases their messages, and a new route
+// competes with their services. The export must therefore include both views. A single
 // database that could not be read is only an assumption.
 std::optional<Objection> depends_on_missing_view(Proposal const& proposal) {
     auto const& server = proposal.server();
@@ -128,65 +123,6 @@ std::optional<Objection> depends_on_unknown_sender(Proposal const& proposal) {
     return std::nullopt;
 }
 
-// Nothing but the port is wrong, and nothing suggests a second instance. A computer with a named instance
-// usually has others, and a catch-all route may serve any of them.
-bool is_mistyped_port(Proposal const& proposal) {
-    auto const& at = proposal.at;
-    auto const id = at.hop.link->to->server;
-    bool const keeps_host =
-        any_of(network_addresses_of(*resulting_route(proposal.change())), [&](Address const& address) {
-            return any_of(at.estate.index().hosts.resolve(at.hop.server, address),
-                          [&](HostMatch const& match) { return match.server == id; });
-        });
-    bool const is_on_path =
-        at.estate.routing(id).message_forwarding() == MessageForwarding::enabled ||
-        any_of(at.destinations().sites, [&](Site const& site) { return site.server == id; });
-    return keeps_host && is_on_path && !is_named_instance(at.estate.server(id)) &&
-           at.lookup.route->remote_service_name;
-}
-
-// Whether a message that is sent to the hop's address has a status that the predicate accepts.
-bool has_status(TripHop const& at, bool (*fits)(KnownStatus const&)) {
-    return any_of(at.estate.index().conversations, [&](Conversation const& one) {
-        if (one.server != at.hop.server || !one.transmission_status) return false;
-        auto const* status = known_status(*one.transmission_status);
-        return status != nullptr && fits(*status) &&
-               any_of(walk_from(at.estate, one.server, {one.message}).hops, [&](Hop const& hop) {
-                   return !hop.previous && hop.link && hop.link->address == at.hop.link->address;
-               });
-    });
-}
-
-bool shows_handshake(KnownStatus const& status) {
-    constexpr std::array login_errors = {9751, 9758, 28034, 28035, 28036};
-    return is_one_of(status.number, login_errors) || status.part.find("handshake") != std::string_view::npos;
-}
-
-bool shows_no_listener(KnownStatus const& status) {
-    constexpr std::array connection_errors = {9754, 9756};
-    return is_one_of(status.number, connection_errors);
-}
-
-// A port that the given server does not use can be mapped to it, or belong to another instance.
-std::optional<Objection> port_may_be_right(Proposal const& proposal) {
-    auto const& at = proposal.at;
-    if (at.hop.ending == Ending::wrong_port && has_status(at, shows_handshake))
-        return Objection{
-            Condition::corroborated,
-            fmt::format("The status of a message shows a handshake, so an endpoint answers at {}.",
-                        at.hop.link->address.text())};
-    if (!may_reach_other_instance(at.hop)) return std::nullopt;
-    auto const destinations = at.destinations();
-    bool const is_for_given_database = !destinations.is_guess && !destinations.sites.empty();
-    if (!at.conversation.is_implied && at.hop.link->to->server != at.hop.server && is_for_given_database &&
-        (is_mistyped_port(proposal) || has_status(at, shows_no_listener)))
-        return std::nullopt;
-    return Objection{
-        Condition::known,
-        fmt::format("The route is correct as it is if an instance that was not given listens at {}.",
-                    at.hop.link->address.text())};
-}
-
 bool uses_unusual_port(Estate const& estate) {
     for (ServerId id = 0; id < estate.size(); ++id)
         if (estate.server(id).port().value_or(usual_broker_port) != usual_broker_port) return true;
@@ -210,10 +146,6 @@ std::optional<Objection> guesses_port(Proposal const& proposal) {
 }
 
 std::optional<Objection> breaks_after_failover(Proposal const& proposal) {
-    if (auto const* alter = std::get_if<sql::AlterRoute>(&proposal.change());
-        alter != nullptr && alter->before.mirror_address && !alter->after.mirror_address)
-        return Objection{Condition::cures,
-                         "A LOCAL route has no mirror address, so this breaks again after a failover."};
     auto const* route = resulting_route(proposal.change());
     if (route == nullptr ||
         !any_of(proposal.at.estate.index().hosts.resolve(proposal.site.server, route->address),
@@ -223,61 +155,15 @@ std::optional<Objection> breaks_after_failover(Proposal const& proposal) {
                      "The replicas listen on different ports, so this breaks again after a failover."};
 }
 
-// A stopped component, an expired route and the route to a former database may all be deliberate.
+// A stopped component, an expired route and a gap in a load-balanced set may all be deliberate.
 std::optional<Objection> has_no_known_use(Proposal const& proposal) {
     auto const& at = proposal.at;
-    bool const starts = !proposal.changes_route();
-    bool const revives =
-        proposal.cause.kind == Kind::route_expired ||
-        (proposal.cause.kind == Kind::route_for_another_identifier && !at.walk.answers && at.identifier());
-    if ((at.conversation.is_implied && (starts || revives)) ||
-        (starts && !at.conversation.message.origin_database))
-        return Objection{Condition::needed, "No known message from a given database needs this."};
-    return std::nullopt;
-}
-
-// Whether the input shows that the service only begins dialogs. Messages to it then always have an
-// identifier.
-bool is_only_initiator(Estate const& estate, ServiceName const& service) {
-    auto const& index = estate.index();
-    if (index.conversations_to.contains(service.text()) || estate.sites_with(service).empty()) return false;
-    auto const may_have_contract = [&](Site const& site) {
-        auto const& services = estate.server(site.server).facts(site.database).services;
-        auto const found = services.find(service.text());
-        return found == services.end() || !found->second.contracts || !found->second.contracts->value.empty();
-    };
-    return !any_of(estate.sites_with(service), may_have_contract) ||
-           any_of(index.conversations, [&](Conversation const& one) { return one.from_service == service; });
-}
-
-// MATCH-3. Whether a table on the path has routes for other databases, among which it spreads the messages
-// that have no identifier.
-bool passes_load_balanced_set(TripHop const& at, BrokerIdentifier const& identifier) {
-    auto const routes = at.routes().named(at.service().text());
-    auto const is_live = [&](Route const& route) { return at.estate.is_live(route); };
-    auto const is_for_another_database = [&](Route const& route) {
-        return is_live(route) && route.broker_instance != identifier &&
-               !is_stale(at.estate, at.hop.server, route);
-    };
-    if (!any_of(routes.without_identifier().all(), is_live) && any_of(routes.all(), is_for_another_database))
-        return true;
-    auto const upstream = at.upstream();
-    return upstream && passes_load_balanced_set(*upstream, identifier);
-}
-
-// Not all senders that use a load-balanced set are known, so only a message justifies adding to it.
-std::optional<Objection> widens_set_without_need(Proposal const& proposal) {
-    auto const& at = proposal.at;
-    auto const* create = std::get_if<sql::CreateRoute>(&proposal.change());
-    if (!at.conversation.is_implied || create == nullptr || !create->route.broker_instance ||
-        !passes_load_balanced_set(at, *create->route.broker_instance) ||
-        is_only_initiator(at.estate, at.service()))
+    bool const extends_set = std::holds_alternative<sql::CreateRoute>(proposal.change()) &&
+                             !at.routes().named(at.service().text()).by_identifier().empty();
+    if (!at.conversation.is_implied ||
+        (proposal.changes_route() && proposal.cause.kind != Kind::route_expired && !extends_set))
         return std::nullopt;
-    return Objection{
-        Condition::needed,
-        fmt::format("No known message needs this, and it would take a share of the dialogs to '{}' "
-                    "that name no broker identifier.",
-                    at.service().text())};
+    return Objection{Condition::known, "No known message needs this.", "Is this link still in use?"};
 }
 
 // A start exposes a database to senders that were not given too, so the rule for twins applies even if no
@@ -344,11 +230,9 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    may_start_copy,
                                    depends_on_unknown_sender,
                                    breaks_after_failover,
-                                   port_may_be_right,
-                                   guesses_port,
 
-                                   has_no_known_use,
-                                   widens_set_without_need};
+                                   guesses_port,
+                                   has_no_known_use};
     Proposal const proposal{at, cause, {at.estate.index().servers.at(cause.fix_server), cause.database}};
     for (auto const check : checks)
         if (auto objection = check(proposal)) return objection;

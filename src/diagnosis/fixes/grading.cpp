@@ -1,22 +1,18 @@
 #include "diagnosis/fixes/grading.hpp"
 
-#include <fmt/format.h>
 #include <utility>
 
 namespace ssbroute::diagnosis {
 namespace {
 
-std::string_view failure_of(Condition condition) {
+std::string_view usual_question(Condition condition) {
     switch (condition) {
-        case Condition::cures: return "incomplete fix";
-        case Condition::harmless: return "affects other messages";
-        case Condition::unambiguous: return "ambiguous destination";
-        case Condition::corroborated: return "unconfirmed link";
-        case Condition::known: return "incomplete input";
-        case Condition::needed: return "may not be needed";
-        case Condition::runnable: return "may not run";
+        case Condition::cures: return "Do you want this change before the remaining problem is solved?";
+        case Condition::harmless: return "Is the effect on those other messages acceptable?";
+        case Condition::runnable: return "Can the server run this statement?";
+        case Condition::known: return "Is the statement still right, given what the input leaves open?";
+        default: return "Should these messages be delivered there?";
     }
-    return "";
 }
 
 }  // namespace
@@ -25,8 +21,10 @@ void grade(sql::Fix& fix, std::optional<Objection> const& objection) {
     if (fix.grade == sql::Grade::needs_value) return;
     fix.grade = objection ? sql::Grade::your_decision : sql::Grade::verified;
     if (!objection) return;
-    auto reason = fmt::format("Not verified ({}): {}", failure_of(objection->condition), objection->sentence);
-    add_note(fix, std::exchange(fix.note, std::move(reason)));
+    add_note(fix, std::exchange(fix.note, objection->sentence));
+    if (fix.question.empty())
+        fix.question =
+            objection->question.empty() ? usual_question(objection->condition) : objection->question;
 }
 
 void add_note(sql::Fix& fix, std::string_view note) {

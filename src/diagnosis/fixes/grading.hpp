@@ -1,4 +1,13 @@
-// The grade of a fix. A proposal is "your decision" until grade() finds that it meets every condition.
+// The policy for executable fixes:
+//
+//   1. An executable fix only completes a link that the input establishes between two given databases. It
+//   adds
+//      the one missing route, renews a route, corrects a route's service name, or starts an endpoint or
+//      forwarding.
+//   2. Changing a route's address or identifier, or enabling a broker, is the DBA's decision. So is a fix
+//   that
+//      depends on such a change, or for which two databases qualify.
+//   3. An executable fix must work, harm no other message, and be able to run.
 #pragma once
 
 #include <cstdint>
@@ -10,21 +19,23 @@
 
 namespace ssbroute::diagnosis {
 
-/// The conditions for an executable fix, each with the file that checks it.
+/// The parts of the policy, each with its sentence and the file that checks it.
 enum class Condition : std::uint8_t {
-    cures,         ///< the round trip then works (planner.cpp)
-    harmless,      ///< messages that arrive now still do (harm.cpp)
-    unambiguous,   ///< only one database can be meant (link_rule.cpp)
-    corroborated,  ///< the two ends belong together, and nothing says otherwise (link_rule.cpp)
-    known,         ///< nothing that it depends on is missing or in doubt (change_check.cpp, released.cpp)
-    needed,        ///< a known message waits for it (change_check.cpp)
-    runnable,      ///< the server can execute it now (change_check.cpp)
+    established,  ///< 1: link_rule.cpp
+    no_choice,    ///< 2: choice.cpp
+    unambiguous,  ///< 2: link_rule.cpp
+    cures,        ///< 3: planner.cpp
+    harmless,     ///< 3: harm.cpp
+    runnable,     ///< 3: change_check.cpp
+    known,        ///< the input suffices to check the others: change_check.cpp
 };
 
 /// A condition that a fix fails, and why.
 struct Objection {
     Condition condition = Condition::cures;
     std::string sentence;
+    /// Empty if the condition's usual question applies.
+    std::string question = {};
 };
 
 /// Makes the fix executable if there is no objection, and otherwise states the objection in its note.

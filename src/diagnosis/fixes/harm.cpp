@@ -64,13 +64,9 @@ public:
     void add(PlannedFix const& planned) {
         auto const& change = planned.fix.change;
         Site const table{planned.server, std::string(sql::database_of(change))};
-        if (auto const* route = resulting_route(change)) add_route_change(table, *route);
-        if (auto const* alter = std::get_if<sql::AlterRoute>(&change)) add_route_change(table, alter->before);
-        // An enabled database competes for its services with every route on its server (CHOOSE-2, LOCATE-3).
-        if (auto const* enable = std::get_if<sql::EnableBroker>(&change))
-            for (auto const* service : user_services(before_.database({planned.server, enable->database})))
-                for (auto const& database : before_.routing(planned.server).databases())
-                    affected_[*service].insert({planned.server, database.name});
+        if (auto const* route = resulting_route(change)) affected_[*route->remote_service_name].insert(table);
+        if (auto const* alter = std::get_if<sql::AlterRoute>(&change))
+            affected_[*alter->before.remote_service_name].insert(table);
     }
 
     [[nodiscard]] std::optional<Harm> run() const {
@@ -86,17 +82,6 @@ public:
     }
 
 private:
-    void add_route_change(Site const& table, Route const& route) {
-        if (route.remote_service_name) {
-            affected_[*route.remote_service_name].insert(table);
-            changed_tables_[*route.remote_service_name].insert(table);
-            return;
-        }
-        for (auto const& one : before_.index().services) affected_[ServiceName(one.first)].insert(table);
-        for (auto const& one : before_.index().conversations_to)
-            affected_[ServiceName(one.first)].insert(table);
-    }
-
     [[nodiscard]] std::vector<Message> probes(Site const& table, ServiceName const& service) const {
         auto const& sites = before_.sites_with(service);
         auto const& routes_after = after_.database(table).routes;
@@ -223,12 +208,7 @@ private:
         auto const& service = walk.message.to_service_name;
         auto const& identifier = *estate.database(site).service_broker_guid;
         auto const names_it = [&](Site const& table) {
-            auto const routes = estate.database(table).routes.named(service.text());
-            if (!routes.with_identifier(identifier).empty()) return true;
-            // After a restore, the database's route in a load-balanced set still has its old identifier.
-            return routes.by_identifier().size() > 1 && any_of(routes.all(), [&](Route const& route) {
-                       return is_stale(estate, table.server, route);
-                   });
+            return !estate.database(table).routes.named(service.text()).with_identifier(identifier).empty();
         };
         if (witness == Witness::given_on_path || witness == Witness::any_on_path)
             return any_of(walk.hops, [&](Hop const& hop) {
@@ -238,7 +218,7 @@ private:
                        (!table.empty() && names_it({hop.server, table}));
             });
         return any_of(values_of(estate.index().tables, service.text()), names_it) ||
-               any_of(values_of(changed_tables_, service), names_it);
+               any_of(values_of(affected_, service), names_it);
     }
 
     [[nodiscard]] std::string describe(Conversation const& conversation) const {
@@ -251,9 +231,8 @@ private:
 
     Estate const& before_;
     Estate const& after_;
-    // By service: the tables whose decisions can change, and those among them that get another route.
+    // By service: the tables whose decisions can change.
     std::map<ServiceName, std::set<Site>> affected_;
-    std::map<ServiceName, std::set<Site>> changed_tables_;
 };
 
 }  // namespace

@@ -1,37 +1,43 @@
-// The rule that decides whether a link between two databases is meant. A link is confirmed if
-//
-//   1. nothing speaks against it,
-//   2. neither end has a twin with the same broker identifier,
-//   3. something speaks for it,
-//   4. each end is named by its identifier, or has stronger claims than its rivals, and
-//   5. it lacks at most one route.
-//
-// All evidence comes from the estate as it was given, so that one fix never vouches for another.
+// Whether the input establishes a link between two databases, and no third one qualifies (grading.hpp). The
+// evidence comes from the estate as it was given, so that one fix never vouches for another.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 
-#include "diagnosis/fixes/claims.hpp"
 #include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
 
-enum class Proof : std::uint8_t {
-    /// For a conversation that may not exist: the target does not object, and neither end may be a copy.
-    uncontradicted,
-    confirmed,
+/// Two databases that may be the ends of a conversation, and the route of each to the other.
+struct Pairing {
+    Pairing(Estate const& estate, Conversation const& conversation, Site const& from, Site const& to);
+
+    /// Ranks the possible ends of a conversation. Positive if the pair qualifies.
+    [[nodiscard]] int support() const;
+
+    Site sender;
+    Site target;
+    Lead out = {};
+    Lead back = {};
+    /// A route or a message of the other end has this end's broker identifier.
+    bool is_target_named = false;
+    bool is_sender_named = false;
 };
 
-/// Applies the rule to each link that `trip` uses after the fixes, unless that link works already.
+/// The sending database; msdb for a message from outside.
+Site origin_of(Conversation const& conversation);
+
+enum class Proof : std::uint8_t {
+    uncontradicted,  ///< for a conversation that may not exist: no route leads elsewhere, and no end is a
+                     ///< copy
+    established,
+};
+
+/// Checks each link that `trip` uses after the fixes, unless that link works already.
 std::optional<Objection> check_links(Estate const& given, Conversation const& conversation,
                                      RoundTrip const& trip, Proof proof);
-
-/// Ranks the possible targets of a conversation that has an origin. Zero if nothing connects the two.
-int link_strength(Estate const& estate, Conversation const& conversation, Site const& target);
-
-/// The target's claim about replying to the origin of the conversation.
-LinkClaim return_claim(Estate const& estate, Conversation const& conversation, Site const& target);
 
 }  // namespace ssbroute::diagnosis

@@ -22,37 +22,42 @@ TEST_F(LinkRule, AReturnRouteToAnotherDatabaseContradictsTheLink) {
                             route_via("Orders", "production").until("2025-01-01T00:00:00Z"),
                             route_via("orders", "production"), route_via("Orders", "absent").with(guid_4)}) {
         parts.routes = {other};
-        EXPECT_THAT(objection(), HasSubstr("unconfirmed link")) << other.address.text();
+        EXPECT_EQ(fixes(), "") << other.address.text();
+        EXPECT_THAT(decisions(), HasSubstr("TCP://shop:4022"));
     }
-}
-
-TEST_F(LinkRule, AMisspelledRouteWithTheSendersIdentifierOutweighsARouteWithoutOne) {
-    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
-    parts.routes = {route_via("Orders", "west"),
-                    route("ToShop").to("orders").with(guid_1).at("TCP://shop:4022")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
-}
-
-TEST_F(LinkRule, AStaleReturnRouteToTheSendersServerOutweighsARouteWithoutAnIdentifier) {
-    hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
-    parts.routes = {route_via("Orders", "west"),
-                    route("ToShop").to("Orders").with(guid_4).at("TCP://shop:4022")};
-    EXPECT_THAT(objection(), AllOf(StartsWith("executable: depot: ALTER ROUTE ToShop"), HasSubstr(guid_1)));
-    hosts["shop"].databases["Neighbor"] = {guid_4, {"Orders"}};
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
 }
 
 TEST_F(LinkRule, AnIdentifierDoesNotTellACopyFromItsOriginal) {
     hosts["other"].databases["Parts"] = {guid_2, {"Stock"}, parts.routes, false};
     sales.routes.clear();
     order.message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
+}
+
+TEST_F(LinkRule, ADisabledCopyBesideItsOriginalDoesNotQualify) {
+    parts.routes.clear();
+    hosts["depot"].databases["Restored"] = {guid_2, {"Stock"}, {}, false};
+    hosts["shop"].databases["Restored"] = {guid_1, {"Orders"}, sales.routes, false};
+    EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
+}
+
+TEST_F(LinkRule, AnExpiredRouteIsNotRevivedBesideALaterOne) {
+    hosts["former"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    for (auto const* name : {"Stock", "stock"}) {
+        sales.routes = {route("Old").to(name).at("TCP://former:4022").until("2024-01-01T00:00:00Z"),
+                        route_via("stock", "depot")};
+        EXPECT_EQ(fixes(), "shop: ALTER ROUTE Tostock WITH SERVICE_NAME = 'Stock';");
+        sales.routes.back() = route_via("Stock", "depot").until("2025-01-01T00:00:00Z");
+        EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+        sales.routes.back() = route_via("Stcok", "depot");
+        EXPECT_THAT(decisions(), HasSubstr("TCP://depot:4022"));
+    }
 }
 
 TEST_F(LinkRule, AServiceNameAloneConnectsNothing) {
     sales.routes.clear();
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    EXPECT_THAT(objection(), HasSubstr("No route connects"));
 }
 
 // A test copy of the sender, with its routes removed, still names the production database.
@@ -60,7 +65,7 @@ TEST_F(LinkRule, AnIdentifierAloneConnectsNothing) {
     order.message.to_broker_instance.emplace(guid_2);
     sales.routes.clear();
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    EXPECT_THAT(objection(), HasSubstr("No route connects"));
     parts.routes = {route_via("Orders", "shop")};
     EXPECT_THAT(objection(), StartsWith("executable"));
     parts.routes.clear();
@@ -71,12 +76,10 @@ TEST_F(LinkRule, AnIdentifierAloneConnectsNothing) {
 TEST_F(LinkRule, OnlyTheOtherSideCanVouchForAFencedSender) {
     stop_endpoint("shop");
     EXPECT_THAT(objection(), StartsWith("executable"));
-    parts.routes = {route("Back").to("Orders").with(guid_1).at("TCP://shop:4023")};
-    EXPECT_THAT(objection(), HasSubstr("may be a copy"));
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    EXPECT_THAT(objection(), HasSubstr("may be a copy"));
     hosts.erase("depot");
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    EXPECT_THAT(objection(), HasSubstr("was not given"));
 }
 
 TEST_F(LinkRule, ASeparateStagingPairDoesNotBlockFixesThatChooseNoDestination) {
@@ -89,34 +92,19 @@ TEST_F(LinkRule, ASeparateStagingPairDoesNotBlockFixesThatChooseNoDestination) {
     EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
 }
 
-TEST_F(LinkRule, ARetiredTargetIsNotEnabled) {
-    hosts["successor"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
-    parts.is_enabled = false;
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
-}
-
-TEST_F(LinkRule, ACopyBesideItsOriginalIsNotConnectedToALocalTarget) {
-    hosts.erase("depot");
-    sales.routes.clear();
-    sales.is_enabled = false;
-    hosts["shop"].databases["Parts"] = {guid_2, {"Stock"}};
-    EXPECT_THAT(objection(), StartsWith("executable"));
-    hosts["shop"].databases["Original"] = {guid_3, {"Orders"}};
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
-}
-
 TEST_F(LinkRule, ANeighborsRouteToAnUnknownServerIsNotCopied) {
     hosts.erase("depot");
     hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, sales.routes};
     sales.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("unconfirmed link"));
+    EXPECT_THAT(objection(), HasSubstr("was not given"));
 }
 
-TEST_F(LinkRule, AnExpiredRouteToAnUnknownServerIsNotRenewedIfAGivenDatabaseExpectsTheMessages) {
-    sales.routes = {route_via("Stock", "retired").with(guid_3).until("2025-01-01T00:00:00Z")};
-    EXPECT_THAT(objection(), HasSubstr("The service is in database Parts on depot"));
-    hosts.erase("depot");
-    EXPECT_THAT(objection(), StartsWith("executable"));
+TEST_F(LinkRule, AnExpiredRouteIsRenewedOnlyToItsOwnGivenDatabase) {
+    hosts["former"] = {};
+    sales.routes = {route_via("Stock", "former").until("2025-01-01T00:00:00Z")};
+    EXPECT_THAT(objection(), HasSubstr("does not lead to database Parts"));
+    hosts.erase("former");
+    EXPECT_THAT(objection(), HasSubstr("was not given"));
 }
 
 TEST_F(LinkRule, AStartIsCheckedForEveryConversationThatItReleases) {
@@ -130,11 +118,12 @@ TEST_F(LinkRule, AStartIsCheckedForEveryConversationThatItReleases) {
 
 TEST_F(LinkRule, AWaitingMessageForAnotherIdentifierSpeaksAgainstACopy) {
     parts.services.clear();
+    sales.routes.clear();
     hosts["dev"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
-    EXPECT_THAT(objection(), StartsWith("executable: shop: ALTER ROUTE"));
+    EXPECT_THAT(objection(), StartsWith("executable: shop: CREATE ROUTE"));
     other_conversations = {order};
     other_conversations[0].message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(objection(), HasSubstr("A message in database Sales on shop is for database Parts on depot"));
+    EXPECT_THAT(objection(), HasSubstr("that database Parts on dev does not have"));
 }
 
 TEST_F(LinkRule, AnOldMessageDoesNotOutweighTheSendersRoute) {
@@ -142,14 +131,6 @@ TEST_F(LinkRule, AnOldMessageDoesNotOutweighTheSendersRoute) {
     other_conversations = {order};
     other_conversations[0].message.to_broker_instance.emplace(guid_3);
     EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
-}
-
-TEST_F(LinkRule, AForwardersRouteSpeaksAgainstADisabledCopyOnTheForwarder) {
-    hosts["shop"].forwards = true;
-    sales.is_enabled = false;
-    EXPECT_THAT(objection(), StartsWith("executable"));
-    hosts["shop"].databases["msdb"].routes = {route_via("Orders", "live")};
-    EXPECT_THAT(objection(), HasSubstr("is for TCP://live:4022"));
 }
 
 TEST_F(LinkRule, AForwardersRouteForAnotherDatabaseDoesNotContradictTheSendersIdentifier) {
@@ -160,36 +141,27 @@ TEST_F(LinkRule, AForwardersRouteForAnotherDatabaseDoesNotContradictTheSendersId
     EXPECT_THAT(objection(), StartsWith("executable: hub: CREATE ROUTE"));
 }
 
-TEST_F(LinkRule, ATargetNeedsStrongerClaimsThanItsRivals) {
+TEST_F(LinkRule, OnlyOneTargetMayQualify) {
     sales.routes.clear();
     auto& rival = hosts["east"].databases["Parts"] = {guid_3, {"Stock"}};
     EXPECT_THAT(objection(), AllOf(StartsWith("executable"), HasSubstr("TCP://depot:4022")));
     rival.routes = parts.routes;
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
     rival.is_enabled = false;
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
     order.message.to_broker_instance.emplace(guid_2);
     EXPECT_THAT(objection(), StartsWith("executable"));
 }
 
-TEST_F(LinkRule, ACatchAllReturnRouteDoesNotDecideAmongTargets) {
+TEST_F(LinkRule, ACatchAllRouteEstablishesALink) {
     sales.routes.clear();
     parts.routes = {route("Any").at("TCP://shop:4022")};
     EXPECT_THAT(objection(), StartsWith("executable"));
-    hosts["east"].databases["Parts"] = {guid_3, {"Stock"}};
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
+    hosts["east"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
 }
 
-TEST_F(LinkRule, TheSenderIsARivalIfItHasTheTargetService) {
-    hosts.erase("depot");
-    hosts["shop"].databases["Parts"] = {guid_2, {"Stock"}};
-    sales.routes = {route("Here").to("Stock").with(guid_4)};
-    EXPECT_THAT(objection(), StartsWith("executable"));
-    sales.services.emplace_back("Stock");
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
-}
-
-TEST_F(LinkRule, ASenderNeedsStrongerClaimsThanItsRivals) {
+TEST_F(LinkRule, OnlyOneSenderMayQualify) {
     hosts["production"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
     parts.routes.clear();
     EXPECT_THAT(objection(), HasSubstr("whether database Sales on shop or database Sales on production"));
@@ -206,15 +178,6 @@ TEST_F(LinkRule, ATenantIsConnectedToItsOwnTarget) {
     EXPECT_THAT(objection(), AllOf(StartsWith("executable"), HasSubstr("TCP://west:4022")));
 }
 
-TEST_F(LinkRule, AShadowedRouteNamesNothing) {
-    hosts["former"] = {};
-    sales.routes = {route_via("Stock", "former"),
-                    route("Pinned").to("Stock").with(guid_2).at("TCP://depot:4022")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
-    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
-    EXPECT_THAT(objection(), HasSubstr("ambiguous destination"));
-}
-
 TEST_F(LinkRule, AnUnreadDatabaseThatNothingNamesIsOnlyAnAssumption) {
     for (auto const* host : {"shop", "depot"}) facts(host, "Archive").is_unreadable = true;
     hosts["shop"].databases["Archive"] = {guid_3};
@@ -226,14 +189,6 @@ TEST_F(LinkRule, AnUnreadDatabaseThatNothingNamesIsOnlyAnAssumption) {
     EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
     EXPECT_THAT(answered().diagnostics.at(0).fix.value().note,
                 HasSubstr("database Archive on shop or 1 more, which could not be read"));
-}
-
-TEST_F(LinkRule, AnUnreadDatabaseCountsIfARouteLeadsToIt) {
-    hosts["former"].databases["Parts"] = {guid_3};
-    parts.routes = {route_via("Orders", "former")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
-    facts("former", "Parts").is_unreadable = true;
-    EXPECT_EQ(fixes(), "");
 }
 
 TEST_F(LinkRule, ALinkThatLacksTwoRoutesWasNeverSetUp) {

@@ -10,9 +10,11 @@
 
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/fixes/change_check.hpp"
+#include "diagnosis/fixes/choice.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
+#include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/fixes/released.hpp"
 #include "diagnosis/lookup.hpp"
 
@@ -24,6 +26,7 @@ using Batch = std::vector<std::size_t>;
 constexpr auto blocks_working_messages = "After the other fixes, this would block messages that arrive now.";
 constexpr auto blocks_later_messages =
     "This would block the dialog's later messages, which carry the target's broker identifier.";
+constexpr auto leaves_trip_blocked = "This alone does not complete the round trip.";
 constexpr auto solved_by_another_fix = "The verified fix for another problem solves this one too.";
 
 // Equal for changes that differ at most in the name of a new route.
@@ -40,27 +43,6 @@ std::string object_key(PlannedFix const& one, UtcTime now) {
                        route != nullptr ? folded(route->name) : sql::statement(change, now));
 }
 
-// A second change to a route is folded into the first, so that no statement undoes another.
-std::vector<PlannedFix> merged(std::vector<PlannedFix> const& fixes, UtcTime now) {
-    std::vector<PlannedFix> result;
-    std::map<std::string, std::size_t> positions;
-    for (auto const& one : fixes) {
-        auto const [position, is_new] = positions.try_emplace(object_key(one, now), result.size());
-        if (is_new) {
-            result.push_back(one);
-            continue;
-        }
-        auto& first = result[position->second];
-        if (auto* create = std::get_if<sql::CreateRoute>(&first.fix.change))
-            create->route = *resulting_route(one.fix.change);
-        if (auto* alter = std::get_if<sql::AlterRoute>(&first.fix.change))
-            alter->after = *resulting_route(one.fix.change);
-        first.reason += " " + one.reason;
-        add_note(first.fix, one.fix.note);
-    }
-    return result;
-}
-
 // The first message of a dialog can arrive although the later ones are blocked (ACK-1).
 std::vector<Conversation> blocked_later_messages(Estate const& estate, Conversation const& conversation,
                                                  RoundTrip const& trip) {
@@ -73,31 +55,27 @@ std::vector<Conversation> blocked_later_messages(Estate const& estate, Conversat
     return found;
 }
 
+// The target of the conversation once the cause is fixed.
+std::optional<Site> target_of(TripHop const& at, Diagnostic const& cause) {
+    if (auto const* route = resulting_route(cause.fix->change);
+        route != nullptr && route->broker_instance && !at.walk.answers)
+        return likely_destination(at, destinations_of(at.estate, {at.service(), route->broker_instance}));
+    return likely_target(at);
+}
+
 class Planner {
 public:
     Planner(Estate const& estate, std::span<Conversation const> conversations, PlanOptions const& options)
-        : given_(estate),
-          conversations_(conversations),
-          options_(options),
-          plan_{estate},
-          released_(estate),
-          records_(conversations.size()),
-          objections_(conversations.size(),
-                      {Condition::cures, "This alone does not complete the round trip."}) {
-        plan_.causes.resize(conversations.size());
+        : given_(estate), options_(options), plan_{estate}, released_(estate), asked_(conversations.size()) {
+        tasks_.reserve(asked_);
+        for (auto const& one : conversations) tasks_.push_back({one, tasks_.size()});
     }
 
     Plan run() && {
-        Batch pending(conversations_.size());
-        std::iota(pending.begin(), pending.end(), std::size_t{0});
-        // A fix that was rejected can become acceptable once others are in place.
-        for (bool progressed = true; progressed; pending = std::exchange(rejected_, {})) {
-            auto const accepted_before = accepted_.size();
-            settle(pending);
-            progressed = accepted_.size() > accepted_before;
-        }
-        for (std::size_t index = 0; index < conversations_.size(); ++index) grade_causes(index);
-        plan_.verified = merged(plan_.verified, now());
+        for (auto const index : settle_from(0)) add_members(index);
+        settle_from(asked_);
+        for (std::size_t index = 0; index < asked_; ++index)
+            plan_.causes.push_back(graded_causes(tasks_[index]));
         for (auto& one : plan_.verified) grade(one.fix, std::nullopt);
         return std::move(plan_);
     }
@@ -110,18 +88,35 @@ private:
         // The conversations that proposed a fix, and those among them that are still blocked.
         Batch proposing = {};
         std::set<std::size_t> still_blocked = {};
+        // For a conversation, the first of its fixes that only the DBA can choose.
+        std::map<std::size_t, sql::Change> choices = {};
         std::optional<Objection> objection = {};
     };
-    // A cause of one conversation: its position in the plan, and the objection to its fix alone.
+    // A cause, the objection to its fix alone, and the target that the fix is for.
     struct Record {
-        std::size_t position = 0;
-        std::optional<Objection> objection = {};
+        Diagnostic cause;
+        std::optional<Objection> objection;
+        std::optional<Site> target;
     };
     // A conversation that must work together with the one that is being fixed.
     struct Companion {
         Conversation conversation;
         // Tells the user why its causes are reported.
         std::string_view note;
+    };
+    // A conversation to fix.
+    struct Task {
+        Conversation conversation;
+        std::size_t asked = 0;  // the caller's conversation that it belongs to
+        std::vector<Record> records = {};
+        std::map<std::string, std::size_t> positions = {};  // of the records, by problem
+        std::map<std::string, Companion> companions = {};
+        Objection objection = {Condition::cures, leaves_trip_blocked};
+
+        void record(Record one) {
+            auto const [known, is_new] = positions.try_emplace(problem_key(one.cause), records.size());
+            (is_new ? records.emplace_back() : records[known->second]) = std::move(one);
+        }
     };
     struct Round {
         std::vector<PlannedFix> fixes = {};
@@ -132,7 +127,34 @@ private:
     [[nodiscard]] UtcTime now() const { return plan_.fixed.now(); }
 
     [[nodiscard]] bool is_ignored(std::size_t index, Diagnostic const& cause) const {
-        return options_.is_ignored && options_.is_ignored(index, cause);
+        return options_.is_ignored && options_.is_ignored(tasks_[index].asked, cause);
+    }
+
+    // Settles the tasks from `first` on, and returns the rejected ones.
+    Batch settle_from(std::size_t first) {
+        Batch pending(tasks_.size() - first);
+        std::iota(pending.begin(), pending.end(), first);
+        // A fix that was rejected can become acceptable once others are in place.
+        for (bool progressed = true; progressed; pending = std::exchange(rejected_, {})) {
+            auto const accepted_before = accepted_.size();
+            settle(pending);
+            progressed = accepted_.size() > accepted_before;
+        }
+        return pending;
+    }
+
+    // With load balancing (MATCH-3), each database that a route names is a link of its own.
+    void add_members(std::size_t index) {
+        auto const whole = tasks_[index].conversation;
+        auto const routes =
+            given_.database(origin_of(whole)).routes.named(whole.message.to_service_name.text());
+        if (whole.message.to_broker_instance || routes.by_identifier().size() < 2 ||
+            !routes.without_identifier().empty())
+            return;
+        for (auto const& route : routes.all())
+            if (given_.is_live(route))
+                tasks_.emplace_back(Task{whole, index}).conversation.message.to_broker_instance =
+                    route.broker_instance;
     }
 
     void settle(Batch const& batch) {
@@ -164,15 +186,17 @@ private:
 
     // Returns whether the companion is new.
     bool add_companion(std::size_t index, Companion const& companion) {
-        return companions_[index].emplace(conversation_key(companion.conversation), companion).second;
+        return tasks_[index].companions.emplace(conversation_key(companion.conversation), companion).second;
     }
 
     // Returns whether any conversation has gained a companion.
     bool add_later_messages(Trial const& trial) {
         bool is_new = false;
         for (auto const index : trial.proposing) {
-            auto const& conversation = conversations_[index];
-            if (conversation.is_implied || trial.still_blocked.contains(index)) continue;
+            auto const& conversation = tasks_[index].conversation;
+            if (conversation.is_implied || conversation.message.to_broker_instance ||
+                trial.still_blocked.contains(index))
+                continue;
             auto const trip = round_trip(trial.estate, conversation, options_.limits);
             // Among several targets, one that the later messages cannot reach may not be meant at all.
             if (Arrivals(trip.outward()).sites.size() > 1) continue;
@@ -192,10 +216,13 @@ private:
     }
 
     [[nodiscard]] std::optional<Objection> check_trip(std::size_t index, Trial const& trial) const {
-        auto const& conversation = conversations_[index];
+        if (auto const choice = trial.choices.find(index); choice != trial.choices.end())
+            return Objection{Condition::no_choice,
+                             "This depends on another decision: " + sql::statement(choice->second, now()),
+                             "Will you make that change?"};
+        auto const& conversation = tasks_[index].conversation;
         auto const trip = round_trip(trial.estate, conversation, options_.limits);
-        if (trip.is_blocked())
-            return Objection{Condition::cures, "This alone does not complete the round trip."};
+        if (trip.is_blocked()) return Objection{Condition::cures, leaves_trip_blocked};
         if (auto found = confirm_trip(given_, trial.estate, conversation, trip)) return found;
         if (!blocked_later_messages(trial.estate, conversation, trip).empty())
             return Objection{Condition::cures,
@@ -204,7 +231,7 @@ private:
         if (trial.still_blocked.contains(index))
             return Objection{Condition::harmless,
                              "This would let messages that arrive now take a path that is blocked."};
-        for (auto const& [key, other] : values_of(companions_, index))
+        for (auto const& [key, other] : tasks_[index].companions)
             if (auto found = check_links(given_, other.conversation,
                                          round_trip(trial.estate, other.conversation, options_.limits),
                                          Proof::uncontradicted))
@@ -213,7 +240,7 @@ private:
     }
 
     void reject(std::size_t index, Objection objection) {
-        objections_[index] = std::move(objection);
+        tasks_[index].objection = std::move(objection);
         rejected_.push_back(index);
     }
 
@@ -224,7 +251,7 @@ private:
         for (auto const index : batch) {
             if (examine(index, trial, round))
                 trial.proposing.push_back(index);
-            else if (trial.still_blocked.contains(index) && !conversations_[index].is_implied)
+            else if (trial.still_blocked.contains(index) && !tasks_[index].conversation.is_implied)
                 rejected_.push_back(index);  // another conversation's fix can uncover its next problem
         }
         while (!round.fixes.empty()) {
@@ -246,15 +273,16 @@ private:
 
     // Returns whether the conversation has a fix to try.
     bool examine(std::size_t index, Trial& trial, Round& round) {
-        if (options_.progress) options_.progress(index, conversations_.size());
+        if (options_.progress) options_.progress(tasks_[index].asked, asked_);
         bool has_candidate = examine(index, nullptr, trial, round);
-        for (auto const& [key, other] : values_of(companions_, index))
+        for (auto const& [key, other] : tasks_[index].companions)
             if (examine(index, &other, trial, round)) has_candidate = true;
         return has_candidate;
     }
 
     bool examine(std::size_t index, Companion const* companion, Trial& trial, Round& round) {
-        auto const& conversation = companion != nullptr ? companion->conversation : conversations_[index];
+        auto const& conversation =
+            companion != nullptr ? companion->conversation : tasks_[index].conversation;
         auto trip = round_trip(trial.estate, conversation, options_.limits);
         if (companion != nullptr && !conversation.from_service)
             trip.walks.erase(trip.walks.begin() + 1, trip.walks.end());
@@ -270,17 +298,20 @@ private:
                 auto objection = is_complete ? check_change(at, cause) : std::nullopt;
                 bool const is_candidate = is_complete && !objection;
                 if (is_candidate) add_note(*cause.fix, unread_databases_note(at));
-                auto safeguard = cause.fix ? safeguard_for(at, cause) : std::nullopt;
-                if (safeguard && is_ignored(index, *safeguard)) safeguard.reset();
-                if (is_candidate && safeguard) propose(*safeguard, trial, round);
+                // The DBA's choices are tried too, but only to find the causes behind them.
+                if (auto choice = is_complete ? check_choice(at, cause) : std::nullopt) {
+                    trial.choices.emplace(index, cause.fix->change);
+                    if (objection) choice->sentence += " " + objection->sentence;
+                    objection = std::move(choice);
+                }
                 if (is_candidate && propose(cause, trial, round)) has_candidate = true;
                 if (companion != nullptr) {
-                    if (records_[index].contains(problem_key(cause))) continue;
+                    if (tasks_[index].positions.contains(problem_key(cause))) continue;
                     cause.severity = Severity::warning;
                     cause.notes.emplace_back(companion->note);
                 }
-                record(index, std::move(cause), objection);
-                if (safeguard) record(index, std::move(*safeguard), std::move(objection));
+                auto target = is_complete ? target_of(at, cause) : std::nullopt;
+                tasks_[index].record({std::move(cause), std::move(objection), std::move(target)});
             }
         return has_candidate;
     }
@@ -299,40 +330,37 @@ private:
         return true;
     }
 
-    void record(std::size_t index, Diagnostic cause, std::optional<Objection> objection) {
-        auto& causes = plan_.causes[index];
-        auto const [known, is_new] = records_[index].try_emplace(problem_key(cause), Record{causes.size()});
-        known->second.objection = std::move(objection);
-        if (is_new)
-            causes.push_back(std::move(cause));
-        else
-            causes[known->second.position] = std::move(cause);
-    }
-
-    void grade_causes(std::size_t index) {
-        for (auto const& [problem, record] : records_[index]) {
-            auto& cause = plan_.causes[index][record.position];
+    std::vector<Diagnostic> graded_causes(Task& task) const {
+        std::vector<Diagnostic> causes;
+        bool const is_blocked =
+            !task.records.empty() &&
+            (accepted_.empty() || round_trip(plan_.fixed, task.conversation, options_.limits).is_blocked());
+        for (auto& record : task.records) {
+            auto& cause = causes.emplace_back(std::move(record.cause));
             if (!cause.fix) continue;
             if (accepted_.contains(effect_key(cause.fix_server, cause.fix->change, now()))) {
                 grade(*cause.fix, std::nullopt);
-            } else if (round_trip(plan_.fixed, conversations_[index], options_.limits).is_blocked()) {
-                grade(*cause.fix, record.objection.value_or(objections_[index]));
+            } else if (is_blocked) {
+                auto const objection = record.objection.value_or(task.objection);
+                if (record.target && objection.condition <= Condition::unambiguous &&
+                    objection.question.empty())
+                    add_candidates(*cause.fix, given_, task.conversation, *record.target, cause.leg);
+                grade(*cause.fix, objection);
             } else {
                 cause.fix.reset();
                 cause.advice = solved_by_another_fix;
             }
         }
+        return causes;
     }
 
     Estate const& given_;
-    std::span<Conversation const> conversations_;
     PlanOptions const& options_;
     Plan plan_;
     ReleasedMessages released_;
-    std::vector<std::map<std::string, Record>> records_;  // of each conversation, by problem
-    std::vector<Objection> objections_;
-    std::set<std::string> accepted_;                                      // effects
-    std::map<std::size_t, std::map<std::string, Companion>> companions_;  // of each conversation
+    std::size_t asked_;  // the number of the caller's conversations, which are the first tasks
+    std::vector<Task> tasks_;
+    std::set<std::string> accepted_;  // effects
     Batch rejected_;
 };
 

@@ -29,7 +29,7 @@ struct Plan {
     std::vector<std::vector<Diagnostic>> causes = {};
 };
 
-/// A fix is verified if, together with the others, it meets every condition of grading.hpp.
+/// A fix is verified if, together with the others, it meets the policy of grading.hpp.
 Plan plan_fixes(Estate const& estate, std::span<Conversation const> conversations,
                 PlanOptions const& options);
 

@@ -43,14 +43,16 @@ TEST_F(Fixes, AStaleMessageLeavesALiveRouteAlone) {
 TEST_F(Fixes, AnotherShardGetsItsOwnRoute) {
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_EQ(fixes(), "");
+    sales.routes = {route_via("Stock", "depot").with(guid_2)};
     EXPECT_THAT(fixes(),
                 MatchesRegex("shop: CREATE ROUTE .*" + std::string(guid_3) + ".*'TCP://west:4022';"));
 }
 
-// MATCH-3 comes before MATCH-5, so the new route would capture dialogs that go to west today.
+// MATCH-3 comes before MATCH-5, so the new route would capture dialogs that stay on shop today.
 TEST_F(Fixes, AHarmfulFixIsWithheldAndTheOthersAreKept) {
-    sales.routes = {route("Any").at("TCP://west:4022")};
-    hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
+    sales.routes.clear();
+    hosts["shop"].databases["Parts"] = {guid_3, {"Stock"}};
     parts.services.emplace_back("Prices");
     other_conversations = {order};
     other_conversations[0].message.to_service_name = ServiceName("Prices");
@@ -91,16 +93,10 @@ TEST_F(Fixes, AnotherPortOfTheSendingComputerMayBeAnotherInstance) {
 TEST_F(Fixes, ARouteThatAnotherConversationUsesIsNotRenamed) {
     hosts.erase("depot");
     sales.routes = {route_via("stock", "depot")};
-    EXPECT_EQ(fixes(), "shop: ALTER ROUTE Tostock WITH SERVICE_NAME = 'Stock';");
+    EXPECT_EQ(decisions(), "shop: ALTER ROUTE Tostock WITH SERVICE_NAME = 'Stock';");
     other_conversations = {order};
     other_conversations[0].message.to_service_name = ServiceName("stock");
-    EXPECT_THAT(fixes(), HasSubstr("CREATE ROUTE"));
-}
-
-TEST_F(Fixes, TwoChangesToOneRouteAreOneStatement) {
-    sales.routes = {route_via("stock", "").at("TCP://depot:1433")};
-    EXPECT_EQ(fixes(),
-              "shop: ALTER ROUTE Tostock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://depot:4022';");
+    EXPECT_THAT(decisions(), HasSubstr("CREATE ROUTE"));
 }
 
 TEST_F(Fixes, GuessesAndPlaceholdersAreNotExecutable) {
@@ -118,7 +114,7 @@ TEST_F(Fixes, ARestoredCopyIsNotEnabled) {
     EXPECT_EQ(fixes(), "");
     EXPECT_EQ(fixes(Grade::your_decision), "shop: ALTER DATABASE Sales SET NEW_BROKER WITH NO_WAIT;");
     hosts.erase("production");
-    EXPECT_EQ(fixes(), "shop: ALTER DATABASE Sales SET ENABLE_BROKER WITH NO_WAIT;");
+    EXPECT_EQ(decisions(), "shop: ALTER DATABASE Sales SET ENABLE_BROKER WITH NO_WAIT;");
 }
 
 TEST_F(Fixes, NothingRunsUnlessTheRoundTripThenWorks) {
@@ -129,13 +125,14 @@ TEST_F(Fixes, NothingRunsUnlessTheRoundTripThenWorks) {
     EXPECT_EQ(diagnosis::diagnose(estate())->plan.remaining.size(), 1U);
 }
 
-TEST_F(Fixes, AProblemThatAnotherFixSolvesIsNotListedAsRemaining) {
+TEST_F(Fixes, AStaleRouteIsBlamedOnlyForTheShardThatItLeadsTo) {
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     sales.routes = {route_via("Stock", "west").with("44444444-4444-4444-4444-444444444444")};
     other_conversations = {order};
     order.message.to_broker_instance.emplace(guid_2);
     other_conversations[0].message.to_broker_instance.emplace(guid_3);
-    EXPECT_THAT(fixes(), testing::AllOf(HasSubstr("TCP://depot:4022"), HasSubstr(guid_3)));
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+    EXPECT_THAT(decisions(), HasSubstr(guid_3));
     EXPECT_THAT(diagnosis::diagnose(estate())->plan.remaining, testing::IsEmpty());
 }
 

@@ -9,6 +9,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/fixes/apply.hpp"
+#include "diagnosis/fixes/choice.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/fixes/topology.hpp"
@@ -150,14 +151,17 @@ sql::Fix add_route(TripHop const& at, Route const* model) {
     if (copies) route.mirror_address = model->mirror_address;
     choose_identifier(at, route, fix);
     route.name = new_route_name(at, route.broker_instance);
+    // MATCH-3: a table's first route for a service also takes the messages that have no identifier.
+    if (route.broker_instance && !route.address.is_local() &&
+        at.routes().named(at.service().text()).empty() &&
+        !at.estate.targets(at.hop.server).databases_with_service(at.service()).empty()) {
+        Route const local{
+            new_route_name(at, std::nullopt, "Local"), at.service(), {}, {}, Address("LOCAL"), {}};
+        add_note(fix, "To keep dialogs that name no broker identifier on this server, first run: " +
+                          sql::statement(sql::CreateRoute{at.table().database, local}, at.estate.now()));
+    }
     fix.change = sql::CreateRoute{at.table().database, std::move(route)};
     return fix;
-}
-
-sql::Fix add_local_route(TripHop const& at) {
-    return {sql::CreateRoute{
-        at.table().database,
-        {new_route_name(at, std::nullopt, "Local"), at.service(), {}, {}, Address("LOCAL"), {}}}};
 }
 
 sql::Fix redirect(TripHop const& at) {
@@ -169,6 +173,8 @@ sql::Fix redirect(TripHop const& at) {
     fix.change = change_address(at, choose_address(at, at.destinations(), fix));
     if (resulting_route(fix.change)->mirror_address)
         add_note(fix, "Check that the route's two addresses are then those of the mirroring partners.");
+    else if (route.mirror_address)
+        add_note(fix, "A LOCAL route has no mirror address, so this breaks again after a failover.");
     return fix;
 }
 
@@ -181,16 +187,16 @@ std::optional<sql::Fix> follow_move(TripHop const& at) {
         at.lookup.route->mirror_address || !at.estate.index().hosts.resolve(at.hop.server, address).empty())
         return std::nullopt;
     auto const& site = destinations.sites.front();
-    auto const back = at.walk.answers ? LinkClaim() : return_claim(at.estate, conversation, site);
+    Pairing const link(at.estate, conversation, origin_of(conversation), *likely_target(at));
     bool const has_moved =
-        at.walk.answers ? at.estate.sites_with(at.service()).size() == 1
-                        : back.is_for() || (!back.is_against() && at.walk.addressee(at.hop).identifier);
+        at.walk.answers
+            ? at.estate.sites_with(at.service()).size() == 1
+            : link.back.leads >= (at.walk.addressee(at.hop).identifier ? Leads::nowhere : Leads::nearly);
     if (!has_moved || twin_of(at.estate, site) != nullptr) return std::nullopt;
     auto fix = redirect(at);
-    grade(fix, Objection{Condition::known,
-                         fmt::format("{} was not given. Run this only if the database has moved from there, "
-                                     "and {} is not a copy of it.",
-                                     host_and_port(address.text()).host, site_name(at.estate, site))});
+    fix.question = fmt::format("Has the service moved from {} to {}?", host_and_port(address.text()).host,
+                               site_name(at.estate, site));
+    add_candidates(fix, at.estate, conversation, link.target, at.walk.leg);
     return fix;
 }
 
@@ -221,13 +227,16 @@ sql::Fix enable_broker(Estate const& estate, Site const& site) {
             .change = sql::NewBroker{site.database},
             .note =
                 "Warning: this discards all conversations and waiting messages of the database, and lets it "
-                "receive messages meant for the original. Routes to it need its new identifier."};
+                "receive messages meant for the original. Routes to it need its new identifier.",
+            .question = fmt::format("Should {} run as a separate broker from {}?", site_name(estate, site),
+                                    site_name(estate, *twin))};
     return {
         .change = sql::EnableBroker{site.database},
         .note = site.database == "msdb"
                     ? "Stop SQL Server Agent first: the statement needs exclusive access to msdb."
                     : "The statement fails if another session uses the database. Do not run it on a "
-                      "restored copy whose original is still in use: the copy would send its old messages."};
+                      "restored copy whose original is still in use: the copy would send its old messages.",
+        .question = fmt::format("Should {} send and receive messages again?", site_name(estate, site))};
 }
 
 std::optional<Site> likely_destination(TripHop const& at, Destinations const& destinations) {
@@ -236,9 +245,18 @@ std::optional<Site> likely_destination(TripHop const& at, Destinations const& de
     for (auto const& site : sites)
         if (site.server == at.hop.server) return site;
     if (!at.conversation.message.origin_database) return sites.front();
-    return *std::max_element(sites.begin(), sites.end(), [&](Site const& a, Site const& b) {
-        return link_strength(at.estate, at.conversation, a) < link_strength(at.estate, at.conversation, b);
-    });
+    auto const rank = [&](Site const& site) {
+        Pairing const link(at.estate, at.conversation, origin_of(at.conversation), site);
+        return std::pair(link.support(), link.back.leads);
+    };
+    return *std::max_element(sites.begin(), sites.end(),
+                             [&](Site const& a, Site const& b) { return rank(a) < rank(b); });
+}
+
+std::optional<Site> likely_target(TripHop const& at) {
+    if (!at.walk.answers) return likely_destination(at, at.destinations());
+    auto const& delivery = at.trip.outward().hops[*at.walk.answers];
+    return Site{delivery.server, delivery.database};
 }
 
 }  // namespace ssbroute::diagnosis

@@ -12,9 +12,6 @@ namespace ssbroute::diagnosis {
 /// them to be wrong.
 sql::Fix add_route(TripHop const& at, Route const* model = nullptr);
 
-/// A LOCAL route without an identifier for the message's service, in the hop's table.
-sql::Fix add_local_route(TripHop const& at);
-
 /// Sends the message toward its destination instead of where the hop's route leads.
 sql::Fix redirect(TripHop const& at);
 
@@ -30,5 +27,8 @@ sql::Fix enable_broker(Estate const& estate, Site const& site);
 /// Of the databases that the message can be for, the one that a new route should lead to: a local one, or
 /// else the one with the strongest link to the sender. Empty if no given database has the service.
 std::optional<Site> likely_destination(TripHop const& at, Destinations const& destinations);
+
+/// The conversation's target on this path: the database that replies, or else the likely destination.
+std::optional<Site> likely_target(TripHop const& at);
 
 }  // namespace ssbroute::diagnosis

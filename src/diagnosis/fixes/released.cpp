@@ -46,9 +46,8 @@ std::optional<Objection> confirm_trip(Estate const& given, Estate const& fixed,
         return Objection{Condition::known, fmt::format("This depends on {}.", describe(*doubt))};
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops)
-            if (hop.ending == Ending::undecided && hop.gap->kind != Kind::waiting_for_dynamic_routing)
-                return Objection{Condition::known, hop.gap->sentence};
-    return check_links(given, conversation, trip, Proof::confirmed);
+            if (hop.ending == Ending::undecided) return Objection{Condition::known, hop.gap->sentence};
+    return check_links(given, conversation, trip, Proof::established);
 }
 
 std::optional<Objection> ReleasedMessages::check(Estate const& before, Estate const& after,
@@ -57,7 +56,7 @@ std::optional<Objection> ReleasedMessages::check(Estate const& before, Estate co
     bool affects_all = false;
     for (auto const& one : fixes) {
         auto const* route = resulting_route(one.fix.change);
-        if (route != nullptr && route->remote_service_name)
+        if (route != nullptr)
             services.insert(*route->remote_service_name);
         else
             affects_all = true;
@@ -76,6 +75,7 @@ std::optional<Objection> ReleasedMessages::check(Estate const& before, Estate co
             fmt::format("This also releases messages {}from {}. {}",
                         service.empty() ? "" : fmt::format("for '{}' ", service),
                         site_name(given_, {one.server, *one.message.origin_database}), found->sentence);
+        found->question = "Should those messages be released too?";
         return found;
     }
     return std::nullopt;

@@ -10,7 +10,8 @@
 
 namespace ssbroute::diagnosis {
 
-/// Objects unless the conversation's trip in the fixed estate is free of doubt, and its links are confirmed.
+/// Objects unless the conversation's trip in the fixed estate is free of doubt, and its links are
+/// established.
 std::optional<Objection> confirm_trip(Estate const& given, Estate const& fixed,
                                       Conversation const& conversation, RoundTrip const& trip);
 

@@ -93,11 +93,8 @@ private:
             (hop_.decision.identifier && !walk_.intended) ||
             (!table.empty() &&
              !estate_.database({hop_.server, table}).routes.named(service_.text()).by_identifier().empty());
-        if (!is_compared) return nullptr;
-        for (auto const& site : estate_.sites_with(service_))
-            if (auto const& doubt = estate_.server(site.server).facts(site.database).doubted_identifier)
-                return &*doubt;
-        return nullptr;
+        auto const& doubts = estate_.index().doubted_identifiers;
+        return is_compared && doubts.contains(service_) ? &doubts.at(service_) : nullptr;
     }
 
     [[nodiscard]] Doubt const* of_endpoints() const {

@@ -1,0 +1,48 @@
+// Whether the routes of one database lead to another. An expired or misspelled route counts if no route that
+// works takes its place.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "diagnosis/estate/estate.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// One direction of a link between two databases.
+struct Direction {
+    Site from;
+    Site to;
+    ServiceName service;
+    /// The messages carry the broker identifier of `to`, and a message or route of `from` names it.
+    bool is_named = false;
+};
+
+enum class Leads : std::uint8_t {
+    elsewhere,  ///< to another database or server
+    nowhere,    ///< there is no route, or it ends at a forwarder
+    nearly,     ///< there, but its address or its broker identifier would have to change
+    there,
+    by_name,  ///< there, with the database's broker identifier
+};
+
+struct Lead {
+    Leads leads = Leads::nowhere;
+    /// The route of `from`.
+    std::optional<Route> route = {};
+};
+
+/// Follows the routes of `from` for the service, through any forwarders.
+Lead lead_of(Estate const& estate, Direction const& direction);
+Leads lead_of(Estate const& estate, Direction const& direction, Route const& route);
+
+/// The name of a service, then the names that look the same and belong to no other service.
+std::vector<ServiceName> spellings_of(Estate const& estate, ServiceName const& service);
+
+/// The routes that the rules match by service name (EXPIRY-1, MATCH-1 to MATCH-3).
+std::vector<Route> matched_by_name(Estate const& estate, Site const& table, ServiceName const& service,
+                                   std::optional<BrokerIdentifier> const& identifier);
+
+}  // namespace ssbroute::diagnosis
