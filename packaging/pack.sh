@@ -70,9 +70,10 @@ add_sql_server_scripts() {
 # The archive is reproducible: it depends only on the commit.
 suite() {
     local folder=$staging/$name-suite schema
-    mkdir -p "$folder"/{profiles,schemas}
+    mkdir -p "$folder"/{profiles,schemas,spec}
     cp LICENSE packaging/suite/harness.py "$folder"
     cp spec/profiles/*.json "$folder/profiles"
+    packaging/copy_pages.py "$folder/spec" spec/{routing,readings,histories,cross-reference,errata,sources}.md
     sed "s/VERSION/$version/" packaging/suite/README.md >"$folder/README.md"
     for schema in answer profile protocol scenario timeline timeline-group; do
         cp "spec/schema/$schema.schema.json" "$folder/schemas"
