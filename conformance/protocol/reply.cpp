@@ -25,6 +25,28 @@ using formats::ObjectReader;
 using formats::OrderedJson;
 using formats::write_history;
 
+bool is_default(Json const& value) {
+    return value.is_null() || value == Json(false) || value == 0 || (value.is_array() && value.empty());
+}
+
+// Serializers write every member of a record, including those that a reply does not use.
+Json without_defaults(Json reply, std::initializer_list<std::string_view> kept) {
+    if (auto* members = reply.get_ptr<Json::object_t*>())
+        std::erase_if(*members, [&](auto const& member) {
+            return is_default(member.second) &&
+                   std::find(kept.begin(), kept.end(), member.first) == kept.end();
+        });
+    return reply;
+}
+
+Json used_members(Json reply, Subject subject) {
+    reply = without_defaults(std::move(reply), {"id", "history"});
+    // An empty history is an answer, unless the reply has another one.
+    bool const has_other_answer = reply.size() > reply.count("id") + reply.count("history");
+    if (has_other_answer || subject != Subject::timeline) return without_defaults(std::move(reply), {"id"});
+    return reply;
+}
+
 Expected<int> read_version(Json const& value) {
     if (value.is_number_integer() && value == formats::protocol_version) return formats::protocol_version;
     return tl::unexpected(Error{"", expected_but_found(std::to_string(formats::protocol_version), value)});
@@ -40,8 +62,6 @@ Expected<Response> read_set(ObjectReader& reader) {
     // Only the form of these is judged: what else an implementation would permit is its own affair.
     auto const contested =
         reader.list("contested", reader.find("contested"), formats::read_outcome_with_readings);
-    if (!reader.fault() && outcomes.empty())
-        reader.fail({"/permitted", "expected at least one outcome, found none"});
     std::set<std::string> seen;
     auto const add = [&](std::string_view list, std::vector<Outcome> const& found) {
         for (std::size_t i = 0; i < found.size(); ++i)
@@ -56,8 +76,6 @@ Expected<Response> read_set(ObjectReader& reader) {
 
 Expected<Response> read_all_histories(ObjectReader& reader) {
     auto histories = reader.list("histories", reader.require("histories"), formats::read_history);
-    if (!reader.fault() && histories.empty())
-        reader.fail({"/histories", "expected at least one history, found none"});
     for (auto one = histories.begin(); one != histories.end(); ++one)
         if (std::find(histories.begin(), one, *one) != one)
             reader.fail({fmt::format("/histories/{}", one - histories.begin()), "duplicate history"});
@@ -91,7 +109,7 @@ Expected<Reply> read_reply(Json const& value, Subject subject) {
     bool const may_lack_id = is("error");
     auto id = reader.made("id", may_lack_id ? reader.find("id") : reader.require("id"), read_id);
     if (std::count_if(kinds.begin(), kinds.end(), is) != 1)
-        reader.fail({"", fmt::format("expected one of {}", fmt::join(kinds, ", "))});
+        reader.fail({"", fmt::format("expected a value in exactly one of {}", fmt::join(kinds, ", "))});
     if (is("contested") && !is("permitted")) reader.fail({"/contested", "not allowed without 'permitted'"});
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
@@ -103,13 +121,15 @@ Expected<Reply> read_reply(Json const& value, Subject subject) {
 }  // namespace
 
 Expected<Reply> read_reply(std::string_view line, Subject subject) {
-    return formats::parse_json(line).and_then([&](Json const& value) { return read_reply(value, subject); });
+    return formats::parse_json(line).and_then(
+        [&](Json value) { return read_reply(used_members(std::move(value), subject), subject); });
 }
 
 Expected<Identity> read_greeting(std::string_view line) {
     auto const value = formats::parse_json(line);
     if (!value) return tl::unexpected(value.error());
-    ObjectReader reader(*value, {"protocol", "implementation", "version", "level"});
+    auto const used = without_defaults(*value, {"protocol"});
+    ObjectReader reader(used, {"protocol", "implementation", "version", "level"});
     reader.made("protocol", reader.require("protocol"), read_version);
     Identity identity{reader.required_text("implementation"), reader.required_text("version"),
                       reader.made("level", reader.find("level"), read_level).value_or(Level::steps)};

@@ -43,14 +43,23 @@ TEST(Reply, FaultsOfHistoriesAreToldWithTheirPlace) {
         auto const reply = read_reply(line, Subject::timeline);
         return reply ? "none" : reply.error().where;
     };
-    EXPECT_EQ(place(R"({"id": 7, "histories": []})"), "/histories");
+    EXPECT_EQ(place(R"({"id": 7, "histories": []})"), "");
     EXPECT_EQ(place(R"({"id": 7, "histories": [[], []]})"), "/histories/1");
     EXPECT_EQ(place(R"({"id": 7, "history": [{"at": 1}]})"), "/history/0/at");
-    EXPECT_EQ(place(R"({"id": 7, "history": [], "histories": [[]]})"), "");
+    EXPECT_EQ(place(R"({"id": 7, "history": [{}], "histories": [[]]})"), "");
+}
+
+TEST(Reply, EmptyHistoryIsAnAnswerOnlyWithoutAnother) {
+    auto const response = [](std::string_view line) {
+        return read_reply(line, Subject::timeline).value().response;
+    };
+    EXPECT_EQ(response(R"({"id": 7, "history": [], "histories": [], "outcome": null})"),
+              Response(OneHistory{}));
+    EXPECT_EQ(response(R"({"id": 7, "history": [], "unsupported": "why"})"), Response(Unsupported{"why"}));
 }
 
 TEST(Reply, OnlyWhatWasAskedIsAnswered) {
-    EXPECT_EQ(place_of_fault(R"({"id": 7, "history": []})"), "/history");
+    EXPECT_EQ(place_of_fault(R"({"id": 7, "history": [{}]})"), "/history");
     EXPECT_FALSE(read_reply(R"({"id": 7, "outcome": {"outcome": "drop"}})", Subject::timeline));
 }
 
@@ -75,8 +84,9 @@ TEST(Reply, FaultsAreToldWithTheirPlace) {
     EXPECT_EQ(place_of_fault(R"({"id": 7, "outcome": {"outcome": "drop"}, "error": "why"})"), "");
     EXPECT_EQ(place_of_fault(R"({"id": 7, "outcome": {"outcome": "bounce"}})"), "/outcome/outcome");
     EXPECT_EQ(place_of_fault(R"({"id": 7, "outcome": {"outcome": "drop"}, "why": 1})"), "/why");
-    EXPECT_EQ(place_of_fault(R"({"id": 7, "outcome": {"outcome": "drop"}, "contested": []})"), "/contested");
-    EXPECT_EQ(place_of_fault(R"({"id": 7, "permitted": []})"), "/permitted");
+    EXPECT_EQ(place_of_fault(R"({"id": 7, "outcome": {"outcome": "drop"}, "contested": [{}]})"),
+              "/contested");
+    EXPECT_EQ(place_of_fault(R"({"id": 7, "permitted": []})"), "");
     EXPECT_EQ(place_of_fault(R"({"id": 7, "permitted": [{"outcome": "drop"}, {"outcome": "drop"}]})"),
               "/permitted/1");
     EXPECT_EQ(place_of_fault(R"({"id": 7, "id": 7, "outcome": {"outcome": "drop"}})"), "/id");

@@ -28,9 +28,11 @@ OrderedJson with_addresses(std::string_view kind, Address const& address,
 
 // Members that this kind of outcome does not have.
 void refuse(ObjectReader& reader, std::string_view kind, std::initializer_list<std::string_view> names) {
-    for (auto const name : names)
-        if (reader.find(name) != nullptr)
-            reader.fail({pointer_token(name), fmt::format("not allowed in the outcome '{}'", kind)});
+    for (auto const name : names) {
+        bool const is_set =
+            name == "route_requested" ? reader.flag(name, false) : reader.find(name) != nullptr;
+        if (is_set) reader.fail({pointer_token(name), fmt::format("not allowed in the outcome '{}'", kind)});
+    }
 }
 
 Expected<std::string> read_kind(Json const& value) {
@@ -106,9 +108,12 @@ Expected<Deviations> read_readings(Json const& value, Answers allowed) {
     return deviations;
 }
 
+ObjectReader reader_with_readings(Json const& value) {
+    return {value, {"outcome", "database", "address", "mirror_address", "route_requested", "readings"}};
+}
+
 Expected<ContestedOutcomeRead> read_with_readings(Json const& value, Answers allowed) {
-    ObjectReader reader(value,
-                        {"outcome", "database", "address", "mirror_address", "route_requested", "readings"});
+    auto reader = reader_with_readings(value);
     auto const deviations =
         reader.made("readings", reader.require("readings"),
                     [allowed](Json const& member) { return read_readings(member, allowed); });
@@ -162,7 +167,12 @@ OrderedJson write_answer(Answer const& answer, Profile const& profile) {
 }
 
 Expected<Outcome> read_outcome(Json const& value) {
-    ObjectReader reader(value, {"outcome", "database", "address", "mirror_address", "route_requested"});
+    // One record type can serve for permitted and contested outcomes.
+    bool const has_null_readings = value.contains("readings") && value["readings"].is_null();
+    auto reader =
+        has_null_readings
+            ? reader_with_readings(value)
+            : ObjectReader(value, {"outcome", "database", "address", "mirror_address", "route_requested"});
     return read_members(reader);
 }
 

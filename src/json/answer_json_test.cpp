@@ -62,6 +62,7 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(ReadOutcome, TakesRouteRequestedFalseForAbsent) {
     EXPECT_TRUE(same(outcome_in(R"({"outcome": "delay", "route_requested": false})"), Delay{}));
+    EXPECT_TRUE(same(outcome_in(R"({"outcome": "drop", "route_requested": false})"), Drop{}));
 }
 
 TEST(ReadOutcome, RefusesTheMembersOfOtherKinds) {
@@ -74,14 +75,14 @@ TEST(ReadOutcome, RefusesTheMembersOfOtherKinds) {
           Foreign{R"({"outcome": "deliver", "database": "A", "mirror_address": "a"})", "/mirror_address"},
           Foreign{R"({"outcome": "deliver", "database": "A", "route_requested": true})", "/route_requested"},
           Foreign{R"({"outcome": "send", "address": "a", "database": "A"})", "/database"},
-          Foreign{R"({"outcome": "forward", "address": "a", "route_requested": false})", "/route_requested"},
+          Foreign{R"({"outcome": "forward", "address": "a", "route_requested": true})", "/route_requested"},
           Foreign{R"({"outcome": "delay", "database": "A"})", "/database"},
           Foreign{R"({"outcome": "delay", "address": "a"})", "/address"},
           Foreign{R"({"outcome": "delay", "mirror_address": "a"})", "/mirror_address"},
           Foreign{R"({"outcome": "drop", "database": "A"})", "/database"},
           Foreign{R"({"outcome": "drop", "address": "a"})", "/address"},
           Foreign{R"({"outcome": "drop", "mirror_address": "a"})", "/mirror_address"},
-          Foreign{R"({"outcome": "drop", "route_requested": false})", "/route_requested"}}) {
+          Foreign{R"({"outcome": "drop", "route_requested": true})", "/route_requested"}}) {
         auto const fault = fault_of_outcome(text);
         EXPECT_EQ(fault.where, member) << text;
         EXPECT_THAT(fault.message, HasSubstr("not allowed in the outcome '")) << text;
