@@ -113,5 +113,6 @@ conformance_command_tests = files(
     'tests/conform_timelines.bats',
     'tests/fuzz.bats',
     'tests/fuzz_timelines.bats',
+    'tests/harness.bats',
     'tests/tutorial.bats',
 )

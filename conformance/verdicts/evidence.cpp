@@ -1,6 +1,7 @@
 #include "conformance/verdicts/evidence.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "oracle/answer.hpp"
@@ -73,6 +74,19 @@ bool Expectation::is_right(Response const& response, Answers answers) const {
 ReadingFit Expectation::fit(Response const& response) const {
     auto const claim = claim_of(response);
     return {met_, [&](Answers answers) { return fit_of(claim, under(answers).canonical); }};
+}
+
+std::vector<std::vector<Outcome>> contested_sets(Scenario const& scenario) {
+    RoutingProcess process(scenario);
+    std::set<std::vector<std::string>> seen;
+    std::vector<std::vector<Outcome>> sets;
+    // The preferred answers come first.
+    for (auto const answers : combinations_of(readings_met(process))) {
+        auto permitted = answer(process, profile_of(answers), OtherReadings::left_out).permitted;
+        if (seen.insert(canonical_set(permitted)).second && answers != 0)
+            sets.push_back(std::move(permitted));
+    }
+    return sets;
 }
 
 }  // namespace ssbroute::conformance

@@ -41,4 +41,8 @@ private:
     std::vector<Under> combinations_;  // by answers
 };
 
+/// The distinct sets of outcomes that other readings permit, except the set that the preferred answers
+/// permit.
+std::vector<std::vector<Outcome>> contested_sets(Scenario const& scenario);
+
 }  // namespace ssbroute::conformance

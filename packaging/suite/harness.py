@@ -5,9 +5,57 @@ import json
 import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from typing import Any, Optional
 
 Json = dict[str, Any]
+
+ANSWERS = {"outcome": dict, "permitted": list, "unsupported": str, "error": str}
+# The required and optional members of each outcome.
+OUTCOMES: dict[str, tuple[Json, Json]] = {
+    "deliver": ({"database": str}, {}),
+    "send": ({"address": str}, {"mirror_address": str}),
+    "forward": ({"address": str}, {"mirror_address": str}),
+    "delay": ({}, {"route_requested": bool}),
+    "drop": ({}, {}),
+}
+OUTCOME_MEMBERS = {"outcome", "database", "address", "mirror_address", "route_requested", "readings"}
+
+
+def require(condition: bool, problem: str) -> None:
+    if not condition:
+        raise ValueError(problem)
+
+
+def check_members(value: Json, required: Json, optional: Json) -> None:
+    types = required | optional
+    for name, member in value.items():
+        require(name in types, f"unexpected member {name}")
+        require(type(member) is types[name], f"{name} has the wrong type")
+    for name in required:
+        require(name in value, f"{name} is missing")
+
+
+def unique_members(members: list[tuple[str, Any]]) -> Json:
+    require(len(dict(members)) == len(members), "duplicate member")
+    return dict(members)
+
+
+def parse_reply(line: str, kept: str) -> Json:
+    """Drops the members that have a serializer's default value. The member `kept` is dropped only if it is null."""
+    require(line != "", "the adapter closed its output")
+    reply = json.loads(line.removeprefix("\ufeff"), object_pairs_hook=unique_members)
+    require(isinstance(reply, dict), "not a JSON object")
+    return {name: value for name, value in reply.items() if value is not None and (name == kept or value not in (False, 0, []))}
+
+
+def check_outcome(outcome: Any) -> None:
+    require(isinstance(outcome, dict), "an outcome must be an object")
+    require(outcome.keys() <= OUTCOME_MEMBERS, f"unexpected member {', '.join(sorted(outcome.keys() - OUTCOME_MEMBERS))}")
+    require(outcome.get("outcome") in list(OUTCOMES), f"the outcome must be one of {', '.join(OUTCOMES)}")
+    required, optional = OUTCOMES[outcome["outcome"]]
+    used = {name: value for name, value in outcome.items() if value is not None and not (name == "route_requested" and value is False)}
+    check_members(used, {"outcome": str} | required, optional)
 
 
 def canonical_address(address: Optional[str]) -> Optional[bytes]:
@@ -24,27 +72,71 @@ def comparable(outcomes: list[Json]) -> set[tuple[Any, ...]]:
              canonical_address(one.get("mirror_address")), one.get("route_requested") or False) for one in outcomes}
 
 
+def outcomes_of(reply: Json) -> list[Json]:
+    return [reply["outcome"]] if "outcome" in reply else reply.get("permitted", [])
+
+
+def read_answer(line: str, request_id: int) -> Json:
+    reply = parse_reply(line, kept="id")
+    check_members(reply, {} if "error" in reply else {"id": int}, ANSWERS | {"id": int, "contested": list})
+    require(reply.get("id", request_id) == request_id, "the id is not that of the request")
+    require(len(reply.keys() & ANSWERS) == 1, f"exactly one of {', '.join(ANSWERS)} must have a value")
+    require("contested" not in reply or "permitted" in reply, "contested requires permitted")
+    outcomes = outcomes_of(reply)
+    for outcome in outcomes:
+        check_outcome(outcome)
+    require(len(comparable(outcomes)) == len(outcomes), "duplicate outcome")
+    return reply
+
+
 def verdict(case: Json, reply: Json) -> str:
     if "unsupported" in reply:
         return "unsupported"
-    answer = comparable([reply["outcome"]] if "outcome" in reply else reply.get("permitted", []))
+    answer = comparable(outcomes_of(reply))
     if "permitted" not in case:
         is_right = bool(answer) if case.get("control") else "error" in reply
         return "conforms" if is_right else "fails"
-    permitted, contested = comparable(case["permitted"]), comparable(case["contested"])
-    if answer == permitted or ("outcome" in reply and answer <= permitted):
-        return "conforms"
-    return "contested" if answer & contested and answer <= permitted | contested else "fails"
+    if "outcome" in reply:
+        conforms, is_contested = answer <= comparable(case["permitted"]), answer <= comparable(case["contested"])
+    else:
+        conforms, is_contested = answer == comparable(case["permitted"]), answer in map(comparable, case.get("contested_sets", []))
+    return "conforms" if conforms else "contested" if is_contested else "fails"
 
 
-def ask(adapter: "subprocess.Popen[str]", request: str) -> Json:
+def ask(adapter: "subprocess.Popen[str]", request: str) -> str:
     assert adapter.stdin and adapter.stdout
     print(request, file=adapter.stdin, flush=True)
-    line = adapter.stdout.readline()
+    return adapter.stdout.readline()
+
+
+def shake_hands(adapter: "subprocess.Popen[str]") -> None:
+    line = ask(adapter, '{"protocol": 1}')
     try:
-        return dict(json.loads(line))
-    except (TypeError, ValueError):
-        sys.exit(f"the adapter did not reply with a JSON object: {line!r}\nrequest: {request[:200]}")
+        reply = parse_reply(line, kept="protocol")
+        check_members(reply, {"protocol": int, "implementation": str, "version": str}, {"level": str})
+        require(reply["protocol"] == 1, "protocol must be 1")
+    except ValueError as problem:
+        sys.exit(f"invalid reply to the handshake: {problem}\n    got {line!a}")
+
+
+def run(cases: list[Json], command: tuple[str, ...]) -> Iterator[tuple[Json, str, str]]:
+    """Yields each case, its verdict and the reply. After an invalid reply, the adapter is restarted."""
+    remaining = collections.deque(enumerate(cases, 1))
+    while remaining:
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
+            shake_hands(adapter)
+            while remaining:
+                number, case = remaining.popleft()
+                # An invalid scenario is stored as text, because it can repeat a member.
+                scenario = case["scenario"] if isinstance(case["scenario"], str) else json.dumps(case["scenario"], ensure_ascii=False)
+                line = ""
+                try:
+                    line = ask(adapter, f'{{"id": {number}, "scenario": {scenario}}}')
+                    reply = read_answer(line, number)
+                except ValueError as problem:
+                    yield case, "invalid", f"an invalid reply: {problem}: {line.strip()!a}"
+                    break
+                yield case, verdict(case, reply), json.dumps(reply)
 
 
 def main(path: str, *command: str, requires_optional: bool) -> int:
@@ -53,19 +145,15 @@ def main(path: str, *command: str, requires_optional: bool) -> int:
     if any("timeline" in case for case in cases):
         sys.exit("this harness cannot judge timelines; see README.md")
     counts: collections.Counter[str] = collections.Counter()
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
-        ask(adapter, '{"protocol": 1}')
-        for number, case in enumerate(cases):
-            # An invalid scenario is stored as text, because it can repeat a member.
-            scenario = case["scenario"] if isinstance(case["scenario"], str) else json.dumps(case["scenario"], ensure_ascii=False)
-            reply = ask(adapter, f'{{"id": {number}, "scenario": {scenario}}}')
-            result = verdict(case, reply) if reply.get("id") in (number, None) else "fails"
-            if result == "fails" and case.get("optional") and not requires_optional:
-                result = "differs"
-            counts[result] += 1
-            if result == "fails":
-                expected = case.get("permitted", "an outcome" if case.get("control") else "an error")
-                print(f"fails {case['id']}\n    expected {json.dumps(expected)}\n    got {json.dumps(reply)}")
+    for case, result, reply in run(cases, command):
+        if result in ("fails", "invalid") and case.get("optional") and not requires_optional:
+            result = "differs"
+        if result == "invalid":
+            sys.exit(f"stopped at {case['id']} after {reply}")
+        counts[result] += 1
+        if result == "fails":
+            expected = case.get("permitted", "an outcome" if case.get("control") else "an error")
+            print(f"fails {case['id']}\n    expected {json.dumps(expected)}\n    got {reply}")
     print(f"{len(cases)} cases:", ", ".join(f"{count} {result}" for result, count in sorted(counts.items())))
     return 1 if counts["fails"] or not counts["conforms"] else 0
 
@@ -73,4 +161,7 @@ def main(path: str, *command: str, requires_optional: bool) -> int:
 if __name__ == "__main__":
     has_flag = sys.argv[1:2] == ["--optional"]
     arguments = sys.argv[2:] if has_flag else sys.argv[1:]
-    sys.exit(main(*arguments, requires_optional=has_flag) if len(arguments) > 1 else __doc__)
+    try:
+        sys.exit(main(*arguments, requires_optional=has_flag) if len(arguments) > 1 else __doc__)
+    except OSError as error:
+        sys.exit(f"harness.py: {error}")

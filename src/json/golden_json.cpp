@@ -163,9 +163,9 @@ Expected<std::vector<GoldenCase>> read_golden_group(Json const& value) {
 }
 
 Expected<GoldenCase> read_flat(Json const& value) {
-    // `optional` is for other harnesses. It follows from the scenario.
-    ObjectReader reader(value,
-                        {"id", "title", "source", "scenario", "rules", "permitted", "contested", "optional"});
+    // `contested_sets` and `optional` are for other harnesses. They follow from the scenario.
+    ObjectReader reader(value, {"id", "title", "source", "scenario", "rules", "permitted", "contested",
+                                "contested_sets", "optional"});
     auto id = reader.made("id", reader.require("id"), read_flat_id);
     auto title = reader.text("title").value_or("");
     auto source = reader.text("source").value_or("");

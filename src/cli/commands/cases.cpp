@@ -8,6 +8,8 @@
 #include "conformance/derived/request_json.hpp"
 #include "conformance/runner/runner.hpp"
 #include "conformance/sql_server/suite_script.hpp"
+#include "conformance/verdicts/evidence.hpp"
+#include "json/answer_json.hpp"
 #include "json/corpus.hpp"
 #include "json/golden_timeline_json.hpp"
 
@@ -32,7 +34,12 @@ formats::OrderedJson with_convention(std::string_view convention, formats::Order
 }
 
 formats::OrderedJson flat_case(formats::GoldenCase const& golden) {
-    return with_convention(conformance::convention_of(golden), formats::write_flat(golden));
+    auto flat = formats::write_flat(golden);
+    for (auto const& set : conformance::contested_sets(golden.scenario)) {
+        auto& outcomes = flat["contested_sets"].emplace_back();
+        for (auto const& outcome : set) outcomes.push_back(formats::write_outcome(outcome));
+    }
+    return with_convention(conformance::convention_of(golden), std::move(flat));
 }
 
 formats::OrderedJson flat_case(formats::GoldenTimeline const& golden) {
