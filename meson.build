@@ -152,6 +152,16 @@ test(
     suite: 'site',
     timeout: 600,
 )
+test(
+    'csharp router',
+    bats,
+    args: files('conformance/tests/csharp_router.bats'),
+    env: command_environment,
+    depends: program,
+    protocol: 'tap',
+    suite: 'dotnet',
+    timeout: 600,
+)
 
 if with_diagnosis
     subdir('bindings/js/tests')

@@ -36,8 +36,8 @@ DOCUMENTS = {
 # The site's home page replaces the README, but these sections get pages of their own.
 README_SECTIONS = {"Limitations": "limits.md"}
 LANGUAGES = {
-    ".bash": "bash", ".bats": "bash", ".cpp": "cpp", ".hpp": "cpp", ".js": "javascript", ".json": "json", ".lp": "prolog",
-    ".md": "markdown", ".mjs": "javascript", ".py": "python", ".sh": "bash", ".sql": "tsql", ".ts": "typescript",
+    ".bash": "bash", ".bats": "bash", ".cpp": "cpp", ".cs": "csharp", ".hpp": "cpp", ".js": "javascript", ".json": "json",
+    ".lp": "prolog", ".md": "markdown", ".mjs": "javascript", ".py": "python", ".sh": "bash", ".sql": "tsql", ".ts": "typescript",
 }
 # Any other Markdown file gets its page, and its place in the navigation, from its folder. The first match wins.
 SECTIONS = {

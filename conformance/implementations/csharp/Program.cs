@@ -25,15 +25,14 @@ Reply Answer(string line)
     {
         // The scenario is deserialized separately, so that an error reply can include the id.
         request = JsonSerializer.Deserialize<Request>(line, JsonSerializerOptions.Web);
-        if (request?.Protocol is not null)
+        return request switch
         {
-            return new Reply(Protocol: 1, Implementation: "csharp-router", Version: "1.0");
-        }
-        if (request?.Scenario?.Deserialize<Scenario>(options) is not { } scenario)
-        {
-            return new Reply(request?.Id, Unsupported: "only scenarios are supported");
-        }
-        return new Reply(request.Id, new Router(scenario.Instance, scenario.Now).Decide(scenario.Message));
+            { Protocol: not null } => new(Protocol: 1, Implementation: "csharp-router", Version: "1.0"),
+            { Scenario: { } json } when json.Deserialize<Scenario>(options) is { } scenario =>
+                new(request.Id, new Router(scenario.Instance, scenario.Now).Decide(scenario.Message)),
+            { Timeline: not null } => new(request.Id, Unsupported: "timelines"),
+            _ => new(request?.Id, Error: "unknown request"),
+        };
     }
     catch (JsonException error)
     {

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace ServiceBroker;
 
-sealed record Request(int? Protocol, JsonElement? Id, JsonElement? Scenario);
+sealed record Request(int? Protocol, JsonElement? Id, JsonElement? Scenario, JsonElement? Timeline);
 
 sealed record Reply(
     JsonElement? Id = null,
