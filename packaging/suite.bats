@@ -30,6 +30,15 @@ harness() {
     [[ $output =~ ^([0-9]+)\ cases:\ ([0-9]+)\ conforms$ ]]
 }
 
+@test "the archive has the rules, the readings and no broken link" {
+    unpack
+    grep -q '^### MATCH-1$' spec/routing.md
+    grep -qF '[expiry-instant](readings.md#expiry-instant)' spec/routing.md
+    run -0 "$CHECKOUT/docs/check_links.py" .
+    [[ $output == *' - spec/readings.md'* ]]
+    [[ $output != *'not ok'* ]]
+}
+
 @test "wrong, incomplete and absent answers do not pass, and another reading does" {
     unpack
     grep -v '^{"id":"derived/' decisions.jsonl >golden.jsonl
