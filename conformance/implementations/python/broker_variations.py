@@ -173,6 +173,7 @@ VARIATIONS = {
                                    resend_interval=lambda broker, interval, copy: interval(copy) and 60 * SECOND),
     "retries-on-reconnect": Change("Failed attempts are retried as soon as a link or an instance is up.",
                                    retry_later=then(lambda broker, copy: setattr(copy, "retry_at", broker.waiting.get(copy))),
+                                   resend_later=then(lambda broker, copy: setattr(copy, "retry_at", None)),
                                    on_link_up=then(retry_failed_attempts_now), on_instance_up=then(retry_failed_attempts_now)),
     "acknowledges-late": Change("An acknowledgement leaves after 20 seconds.", acknowledge=acknowledge_late),
     "releases-late": Change("A held message is delivered 20 seconds after its predecessor.", release=release_late,

@@ -189,6 +189,19 @@ TEST(MirroringTest, ReportsTheRuleForEachAnswerOfAFailover) {
     EXPECT_EQ(pair.happens({claims, other_side}, {}), RuleOverTime::mirror_4);
 }
 
+TEST(MirroringTest, ATakeoverNeedsBothALostPrincipalAndAClaim) {
+    EXPECT_TRUE(mirror_4({.principal = Heard::denies, .other_partner = Heard::claims}));
+    EXPECT_FALSE(mirror_4({.principal = Heard::claims, .other_partner = Heard::claims}));
+    EXPECT_FALSE(mirror_4({.principal = Heard::unreachable, .other_partner = Heard::denies}));
+}
+
+TEST(MirroringTest, TheLastPrincipalGetsNothingBeforeTheOtherPartnerAnswers) {
+    ProfileOverTime last_principal;
+    last_principal.prefer(ReadingOverTime::role_given_up, 1);
+    EXPECT_THAT(permitted(used_and({{denies, one_side}}), last_principal),
+                ElementsAre(ask(other_side, RuleOverTime::mirror_4)));
+}
+
 TEST(MirroringTest, ForgetsAPrincipalThatIsLostBeforeTheFirstDelivery) {
     EXPECT_EQ(after({{claims, one_side}, {denies, other_side}, {denies, one_side}}),
               after({{denies, one_side}}));

@@ -105,6 +105,10 @@ private:
             bool const is_early = ledger_.chronology.latest(copies_.retry->since) < step_.at &&
                                   ledger_.chronology.latest(step_.at) < due;
             if (is_early && is_delay()) side.may_resume_silently = true;
+            auto const* request =
+                ledger_.requests.latest(move_.at, ledger_.question(message_, copies_).service);
+            if (is_early && request != nullptr && ledger_.requests.is_certainly_pending(*request, step_.at))
+                ledger_.matches_early = true;
         }
         bool const may_have_joined =
             !all([](Move const& one) { return one.effect != Effect::wait_with_side; });

@@ -210,6 +210,8 @@ public:
     Decisions decisions;
     RequestLog requests;
     PartnerLog partners;
+    /// The broker has matched a message before its timeout, so its next attempt may come at any time.
+    bool matches_early = false;
     /// The messages that the history has mentioned.
     std::map<MessageKey, MessageRecord> messages;
 

@@ -380,9 +380,9 @@ private:
         auto const end = ledger_.requests.time_of(request->last_end);
         auto const since = copies_.retry->since;
         auto const timeout = std::max<Seconds>(ledger_.parameters().match_again_after, 1);
-        bool const has_other_cause = (at_.unix_seconds() - since.unix_seconds()) % timeout == 0 ||
-                                     time_.may_be_down(instance_, since, at_) ||
-                                     time_.earliest(end) <= copies_.last_arrival;
+        bool const has_other_cause =
+            ledger_.matches_early || (at_.unix_seconds() - since.unix_seconds()) % timeout == 0 ||
+            time_.may_be_down(instance_, since, at_) || time_.earliest(end) <= copies_.last_arrival;
         return at_ < end.after_seconds(1) && !has_other_cause && reads(FruitlessRequest::after_time_out);
     }
 

@@ -359,9 +359,13 @@ void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, Inst
                     UtcTime now) {
     if (copies.part != Part::message) return;
     auto const at = copies.fresh.empty() ? now : std::min(now, copies.fresh.begin()->first);
-    auto const moves = optional_moves(ledger, message, copies, at, [&](Move const& one) {
+    auto const is_wanted = [&](Move const& one) {
         return is_receipt(one) && ledger.may_be_at(one.database.database, instance, now);
-    });
+    };
+    auto moves = optional_moves(ledger, message, copies, at, is_wanted);
+    // A copy that an outage might have lost may instead have been held when it arrived.
+    if (moves.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 && copies.last_arrival)
+        moves = optional_moves(ledger, message, copies, *copies.last_arrival, is_wanted);
     if (!moves.empty()) record_step(ledger, message, moves, moves.front().step, Logged::no);
 }
 

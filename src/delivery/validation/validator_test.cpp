@@ -663,6 +663,15 @@ TEST_F(ValidatorTest, AcceptsARequestAtATimeoutThatCoincidesWithTheEndOfAFruitle
     EXPECT_EQ(verdict({route_request(0), route_request(11)}), "1 DYNAMIC-1");
 }
 
+TEST_F(ValidatorTest, AcceptsAnEarlyRetryThatCoincidesWithTheEndOfAFruitlessRequest) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(70)});
+    auto const after_retry_at = [&](Seconds when) {
+        return verdict({route_request(0), step(when, "shop", "m", Kind::delay), route_request(70)});
+    };
+    EXPECT_EQ(after_retry_at(7), "permitted");
+    EXPECT_EQ(after_retry_at(60), "2 DYNAMIC-1");
+}
+
 TEST_F(ValidatorTest, LetsANewCopyRepeatAFruitlessRequest) {
     set_up({route_to("hub")}, {send(0, "m"), request_ended(10, at_hub), end(20)});
     parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
@@ -945,6 +954,13 @@ TEST_F(HeldMessageTest, CanBeRepeatedBeforeItsHoldIsLogged) {
     parts.parameters.resend_after = {60};
     EXPECT_EQ(verdict(joined({{held[0], held[1]}, direct(5, "n", Kind::duplicate)})), "permitted");
     EXPECT_EQ(verdict(joined({{held[0]}, direct(5, "n", Kind::duplicate)})), "2 ORDER-1");
+}
+
+TEST_F(HeldMessageTest, MayBeHeldWithoutAStepAsItsInstanceStarts) {
+    parts.events[2] = up(5, at_store);
+    parts.parameters.resend_after = {60};
+    auto const history = joined({{held[0], held[1]}, direct(10), direct(15, "n", Kind::duplicate)});
+    EXPECT_EQ(verdict(joined({history, {delivery(20, "n")}})), "permitted");
 }
 
 TEST_F(HeldMessageTest, IsReleasedAfterAnOutage) {
