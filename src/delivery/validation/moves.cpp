@@ -302,7 +302,8 @@ private:
         }
         if (is_acknowledger_removed()) add_discard(Effect::discard);
         auto const* request = ledger_.requests.latest(instance_, service);
-        bool const has_just_requested = request != nullptr && copies_.awaited_request == request->serial &&
+        bool const has_just_requested = request != nullptr && copies_.is_delayed() &&
+                                        copies_.retry->since == request->made &&
                                         at_ <= time_.latest(request->made);
         if (may_wait_with_side() || has_just_requested || awaits_request(service))
             add(Kind::delay, Effect::wait_with_side).step.rules_over_time.insert(RuleOverTime::delay_1);

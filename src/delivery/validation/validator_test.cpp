@@ -672,6 +672,18 @@ TEST_F(ValidatorTest, AcceptsAnEarlyRetryThatCoincidesWithTheEndOfAFruitlessRequ
     EXPECT_EQ(after_retry_at(60), "2 DYNAMIC-1");
 }
 
+TEST_F(ValidatorTest, AcceptsADelayAfterItsRequestWhileAnotherCopyWaits) {
+    set_up({route_to("hub")},
+           {down(0, at_store), send(0, "m"), event(5, RouteDropped{{at_hub, "msdb"}, "Out"}), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {route_to("store"), dynamic_route(), catch_all_route()});
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::unreachable, "store"),
+                 step(10, "shop", "m", Kind::send, "hub"), route_request(10, "hub"),
+                 step(10, "hub", "m", Kind::delay)}),
+        "permitted");
+}
+
 TEST_F(ValidatorTest, LetsANewCopyRepeatAFruitlessRequest) {
     set_up({route_to("hub")}, {send(0, "m"), request_ended(10, at_hub), end(20)});
     parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
@@ -930,6 +942,36 @@ TEST_F(ValidatorTest, NeitherRequiresNorAcceptsTheAcknowledgementOfAnEndedSide) 
     parts.conversations[0].lifetime = 10;
     EXPECT_EQ(verdict(direct(0)), "permitted");
     EXPECT_EQ(verdict(late), "2 LOOP-2");
+}
+
+TEST_F(ValidatorTest, RejectsALocalAcknowledgementAfterTheLifetime) {
+    set_up({}, {send(0, "m")});
+    parts.instances = {instance(
+        "shop", {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route("Local")}),
+                 target(guid_1).routing_by({route("Local")})})};
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    parts.conversations[0].lifetime = 10;
+    auto const delivered = step(0, "shop", "m", Kind::deliver, "Parts");
+    EXPECT_EQ(verdict({delivered, answer(5, "shop", Kind::pin, guid_1)}), "permitted");
+    EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "1 LOOP-2");
+}
+
+TEST_F(ValidatorTest, DoesNotCountARemovedAcknowledgementAgainstAForwardersMemory) {
+    set_up({route_to("store")},
+           {send(0, "m"), restore(10),
+            event(20, RouteAltered{{at_store, "Parts"}, route("Back").to("Orders").at(address_of("hub"))})});
+    parts.instances = {
+        parts.instances[at_shop],
+        forwarder("store", {route("Local"), return_route()}, {target(guid_1).routing_by({return_route()})}),
+        forwarder("hub", {catch_all_route()})};
+    parts.parameters = {.resend_after = {60}};
+    EXPECT_EQ(
+        verdict(joined({direct(0),
+                        {answer(10, "store", Kind::drop)},
+                        direct(120),
+                        {answer(120, "store", Kind::send, "hub"), answer(120, "hub", Kind::forward, "store"),
+                         answer(120, "store", Kind::drop)}})),
+        "permitted");
 }
 
 // Message n is held until m is delivered at second 10.
