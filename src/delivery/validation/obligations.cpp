@@ -101,6 +101,11 @@ private:
             return std::nullopt;
         }
         auto moves = optional_moves(ledger_, message_, copies_, arrival, is_receipt);
+        if (moves.empty()) {
+            // It may be the duplicate of an earlier copy whose arrival was left out too.
+            assume_arrival(ledger_, message_, copies_, copies_.at, arrival);
+            moves = optional_moves(ledger_, message_, copies_, arrival, is_receipt);
+        }
         if (moves.empty())
             moves = optional_moves(ledger_, message_, copies_, arrival, [](Move const&) { return true; });
         if (moves.empty()) {

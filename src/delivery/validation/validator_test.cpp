@@ -1003,6 +1003,8 @@ TEST_F(HeldMessageTest, MayBeHeldWithoutAStepAsItsInstanceStarts) {
     parts.parameters.resend_after = {60};
     auto const history = joined({{held[0], held[1]}, direct(10), direct(15, "n", Kind::duplicate)});
     EXPECT_EQ(verdict(joined({history, {delivery(20, "n")}})), "permitted");
+    History const without_duplicate(history.begin(), history.end() - 1);
+    EXPECT_EQ(verdict(joined({without_duplicate, {delivery(20, "n")}})), "permitted");
 }
 
 TEST_F(HeldMessageTest, IsReleasedAfterAnOutage) {
