@@ -428,7 +428,7 @@ def lifetime_from(start: Callable[[Broker], Instant]) -> Replacement:
 
 
 def is_another_databases_request(broker: Broker, copy: Copy) -> bool:
-    return copy.service not in (copy.origin or copy.instance).__dict__.get("requested", [])
+    return copy.service not in vars(copy.origin or copy.instance).get("requested", [])
 
 
 def match_with_all_pending(broker: Broker, decide: Callable[[Copy], router.Decision], copy: Copy) -> router.Decision:
@@ -447,11 +447,12 @@ bug("lifetime-starts-with-the-timeline", "LOOP-2", "A lifetime counts from the t
 bug("each-message-renews-the-lifetime", "LOOP-2", "A lifetime counts from the latest message.",
     send=lifetime_from(lambda broker: broker.now))
 bug("requests-per-database", "DYNAMIC-1 MATCH-4", "Each database has its own pending requests.",
-    request_route=then(lambda broker, copy: (copy.origin or copy.instance).__dict__.setdefault("requested", []).append(copy.service)),
+    request_route=then(lambda broker, copy: vars(copy.origin or copy.instance).setdefault("requested", []).append(copy.service)),
     decide=when(is_another_databases_request, match_without_pending))
 bug("requests-are-shared", "DYNAMIC-1", "A request prevents those of other instances.", decide=match_with_all_pending)
 bug("mirror-state-per-name", "MIRROR-2", "Routes with the same name share their state.",
-    mirror_state=lambda broker, _, copy, decision: vars(broker).setdefault("by_name", {}).setdefault(decision.chosen.name, MirrorState()))
+    mirror_state=lambda broker, _, copy, decision:
+    broker.__dict__.setdefault("by_name", {}).setdefault(decision.chosen.name, MirrorState()))
 bug("delay-is-shared", "MATCH-1 MATCH-2 MATCH-3 DYNAMIC-1", "A new message is delayed whenever another one is.",
     joins_delay=join_any_delay)
 
