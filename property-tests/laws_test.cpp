@@ -16,6 +16,7 @@ void expect_law(Interest& interest, conformance::Law const& law, From from = Fro
     auto parts = *scenario_parts({.from = from});
     SeededDice dice(*seeds());
     conformance::enlarge(dice, parts);
+    if (!parts.now) parts.now = generation::noon();
     if (provoke != nullptr) provoke(dice, parts);
     Profile profile;
     if (dice.percent(50)) {

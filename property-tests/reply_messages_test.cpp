@@ -53,6 +53,7 @@ PROPERTY(AnyOtherMessageOfATargetIsRoutedLikeAnInitiators, "REPLY-2, SCOPE-1", a
 
 PROPERTY(WithoutIdentifierNoMessageIsTakenForAReply, "REPLY-1, REPLY-2", at_least(70)) {
     auto parts = *scenario_parts({.identifiers = Identifiers::none});
+    parts.addresses.clear();  // LOOP-1 could supply an identifier
     parts.message.sent_by = SentBy::target;
     auto by_initiator = parts;
     by_initiator.message.sent_by = SentBy::initiator;

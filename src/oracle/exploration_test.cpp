@@ -187,8 +187,9 @@ TEST(Explore, PicksAreFreeAgainAfterALoop) {
                                           database("msdb").routing_by(routes),
                                       }),
                                   OtherReadings::explored);
-    EXPECT_THAT(outcomes(visited),
-                UnorderedElementsAre("send TCP://a:1", "forward TCP://here:1", "forward TCP://a:1"));
+    // A carried identifier leads here again. Under route-identifier = not-carried, either one can be picked.
+    EXPECT_THAT(outcomes(visited), UnorderedElementsAre("send TCP://a:1", "forward TCP://here:1",
+                                                        "forward TCP://here:1", "forward TCP://a:1"));
 }
 
 TEST(Explore, TheObserverHearsEveryRun) {

@@ -131,14 +131,14 @@ TEST(Sample, SomeSeedReachesEveryPermittedOutcomeAndNoneReachesAnyOther) {
                 }),
                 database("B").offering({"Svc"}),
                 database("C").offering({"Svc"}),
-                database("msdb").routing_by({route("M")}),
+                database("msdb").routing_by({route("M"), route("L").at("TCP://e:1")}),
             }));
     std::set<std::string> permitted;
     for (auto const& outcome : answer(process).permitted) permitted.insert(text(outcome));
     std::set<std::string> reached;
     for (std::uint64_t seed = 0; seed < 1000; ++seed) reached.insert(text(sample(process, seed)));
     EXPECT_EQ(reached, permitted);
-    EXPECT_EQ(reached, (std::set<std::string>{"deliver B", "deliver C", "send TCP://a:1", "send TCP://b:1",
+    EXPECT_EQ(reached, (std::set<std::string>{"drop", "forward TCP://e:1", "send TCP://a:1", "send TCP://b:1",
                                               "send TCP://c:1 or TCP://d:1", "delay"}));
 }
 
