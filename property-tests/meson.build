@@ -67,7 +67,7 @@ endif
 # The diagnosis and its fixes, on generated estates.
 estate_properties = executable(
     'estate-properties',
-    files('estates/deployment.cpp', 'estates/diagnosis_test.cpp', 'estates/generator.cpp'),
+    files('estates/deployment.cpp', 'estates/diagnosis_test.cpp', 'estates/generator.cpp', 'estates/one_answer_test.cpp'),
     include_directories: property_include,
     dependencies: [api_dep, formats_dep, rapidcheck, gtest],
     override_options: 'optimization=0',

@@ -114,19 +114,6 @@ bool always_arrives(delivery::RouteTraces const& found) {
            });
 }
 
-delivery::Timeline simulated_network(Deployment const& deployment) {
-    delivery::TimelineParts parts{now()};
-    auto const& servers = deployment.servers;
-    for (std::size_t one = 0; one < servers.size(); ++one) {
-        parts.instances.push_back(simulated_server(deployment, one));
-        // A stopped endpoint neither sends nor receives.
-        for (std::size_t other = 0; other < one; ++other)
-            if (!servers[one].is_endpoint_started || !servers[other].is_endpoint_started)
-                parts.events.push_back({now(), delivery::LinkReach{one, other, delivery::Reach::down}});
-    }
-    return delivery::Timeline::create(std::move(parts)).value();
-}
-
 }  // namespace
 
 UtcTime now() { return UtcTime::parse("2026-01-01T00:00:00Z").value(); }
@@ -164,8 +151,25 @@ Deployment updated(Deployment deployment, formats::Import const& import) {
     return deployment;
 }
 
+delivery::Timeline simulated_network(Deployment const& deployment) {
+    delivery::TimelineParts parts{now()};
+    auto const& servers = deployment.servers;
+    for (std::size_t one = 0; one < servers.size(); ++one) {
+        parts.instances.push_back(simulated_server(deployment, one));
+        // A stopped endpoint neither sends nor receives.
+        for (std::size_t other = 0; other < one; ++other)
+            if (!servers[one].is_endpoint_started || !servers[other].is_endpoint_started)
+                parts.events.push_back({now(), delivery::LinkReach{one, other, delivery::Reach::down}});
+    }
+    return delivery::Timeline::create(std::move(parts)).value();
+}
+
 RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation) {
-    auto const network = simulated_network(deployment);
+    return simulate(deployment, conversation, simulated_network(deployment));
+}
+
+RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation,
+                   delivery::Timeline const& network) {
     auto const first = delivery::trace_route(network, conversation, now(), {}).value();
     RoundTrip trip{always_arrives(first), always_arrives(first), {}};
     for (auto const& trace : first.traces)

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "delivery/simulation/event.hpp"
+#include "delivery/simulation/timeline.hpp"
 #include "import/import.hpp"
 #include "model/route.hpp"
 
@@ -70,6 +70,9 @@ std::vector<formats::InstanceSources> exports_of(Deployment const& deployment, O
 /// The deployment with the routes and settings of an import: its exports, followed by a script.
 Deployment updated(Deployment deployment, formats::Import const& import);
 
+/// The servers as input for the simulator, without conversations.
+delivery::Timeline simulated_network(Deployment const& deployment);
+
 struct RoundTrip {
     /// The first message, its acknowledgement and the reply arrive in every permitted history.
     bool starts = true;
@@ -81,5 +84,7 @@ struct RoundTrip {
 
 /// Runs the conversation in the simulator.
 RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation);
+RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation,
+                   delivery::Timeline const& network);
 
 }  // namespace ssbroute::estates

@@ -33,6 +33,27 @@ BrokerIdentifier guid_number(std::size_t number) {
 
 Route default_route() { return {"AutoCreatedLocal", {}, {}, {}, Address("LOCAL"), {}}; }
 
+Route arbitrary_route(Deployment& deployment, std::string name, ServiceName const& service) {
+    auto const address = [&](std::size_t number) {
+        auto const& server = deployment.servers[number % deployment.servers.size()];
+        return address_of(server.name, server.port);
+    };
+    std::vector identifiers = {guid_number(deployment.databases.size())};  // stale
+    for (auto const& database : deployment.databases)
+        if (database.services == std::vector{service})
+            identifiers.insert(identifiers.end(), 2, database.guid);
+
+    auto const server = below(deployment.servers.size());
+    Route route{.name = std::move(name), .address = one_in(6) ? Address("LOCAL") : address(server)};
+    if (one_in(6)) return route;
+    route.remote_service_name = service;
+    if (one_in(4)) return route;
+    route.broker_instance = one_of(identifiers);
+    if (route.address.is_network() && deployment.servers.size() > 1 && one_in(3))
+        route.mirror_address = address(server + 1);
+    return route;
+}
+
 enum class Layout : std::uint8_t {
     remote,
     same_server,
@@ -316,6 +337,39 @@ Deployment with_copy(Deployment deployment) {
     }
     deployment.databases.push_back(std::move(copy));
     return deployment;
+}
+
+Deployment arbitrary_deployment() {
+    ServiceName const from("Orders");
+    ServiceName const to("Billing");
+    Deployment result;
+    auto const add_database = [&](std::size_t server, std::string name, std::vector<ServiceName> services) {
+        result.databases.push_back({server, std::move(name), guid_number(result.databases.size()),
+                                    std::vector(one_in(6) ? 0 : 1, default_route()), std::move(services)});
+    };
+    add_database(0, "Shop", {from});
+    auto const servers = 1 + below(application_servers);
+    for (std::size_t server = 0; server < servers; ++server) {
+        result.servers.push_back({server_names.at(server), 4022, true,
+                                  one_in(2) ? MessageForwarding::enabled : MessageForwarding::disabled});
+        add_database(server, "msdb", {});
+    }
+    for (auto const* name : {"Invoices", "Archive"}) {
+        add_database(below(servers), name, {to});
+        auto& target = result.databases.back();
+        target.routes.push_back({"Back", from, {}, {}, address_of(server_names.front(), 4022), {}});
+        if (servers == 1 || !one_in(3)) continue;
+        target.replication = Replication::mirroring;
+        target.standby = (target.server + 1) % servers;
+    }
+    result.databases.front().routes.push_back(arbitrary_route(result, "Out", to));
+    for (auto left = below(5); left > 0; --left) {
+        auto route = arbitrary_route(result, fmt::format("R{}", left), one_in(4) ? from : to);
+        one_of(result.databases).routes.push_back(std::move(route));
+    }
+    result.waiting.push_back({"c", {0, "Shop"}, from, to});
+    if (one_in(5)) result.waiting.front().to_broker_instance = result.databases.back().guid;
+    return result;
 }
 
 Omission some_omission(Deployment const& deployment) {

@@ -15,6 +15,10 @@ Deployment with_faults(Deployment deployment);
 /// fenced off in one of the usual ways.
 Deployment with_copy(Deployment deployment);
 
+/// Up to three servers with one waiting message. The routes can have any identifier, stale ones included, and
+/// lead to any server or mirrored pair, their own included.
+Deployment arbitrary_deployment();
+
 /// Nothing, one server, or the contents of one database.
 Omission some_omission(Deployment const& deployment);
 

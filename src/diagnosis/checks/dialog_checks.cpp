@@ -339,7 +339,8 @@ private:
     void check_pair(Site const& sender, Site const& target) {
         bool const is_remote = sender.server != target.server;
         check_master_key(target, is_remote);
-        if (is_remote) return check_later_messages(target);
+        check_later_messages(target);
+        if (is_remote) return;
         check_owner(sender);
         check_trust(sender, target);
     }

@@ -55,13 +55,8 @@ private:
         Addressee const addressee{route.remote_service_name.value_or(ServiceName("")), route.broker_instance};
         auto const addresses = network_addresses_of(route);
         for (auto const& address : addresses) add_link(table, route, address, addressee);
-        if (addresses.size() < 2) return;
-        auto const links = links_to(estate_, table.server, addresses, addressee);
-        auto const gives_role = [&](Link const& link) {
-            return link.to && has_role(link.to->server, addressee.service);
-        };
-        if (links.front().to && !any_of(links, gives_role))
-            make_principal(links.front().to->server, addressee);
+        if (addresses.size() > 1)
+            assume_principal(links_to(estate_, table.server, addresses, addressee), addressee);
     }
 
     void add_link(Site const& table, Route const& route, Address const& address, Addressee const& addressee) {
@@ -88,22 +83,41 @@ private:
         network_.parts.instances[table.server].links->emplace(address, match->server);
     }
 
-    [[nodiscard]] bool has_role(ServerId id, ServiceName const& service) const {
-        return any_of(estate_.routing(id).databases_with_service(service), [&](Database const* one) {
-            return estate_.server(id).facts(one->name).role.has_value();
-        });
+    [[nodiscard]] Database const* identified(ServerId id, Addressee const& addressee) const {
+        return addressee.identifier ? estate_.routing(id).database_with_identifier(*addressee.identifier)
+                                    : nullptr;
     }
 
-    void make_principal(ServerId id, Addressee const& addressee) {
+    [[nodiscard]] bool has_role(ServerId id, Addressee const& addressee) const {
+        auto const gives_role = [&](Database const* one) {
+            return estate_.server(id).facts(one->name).role.has_value();
+        };
+        if (auto const* database = identified(id, addressee)) return gives_role(database);
+        return any_of(estate_.routing(id).databases_with_service(addressee.service), gives_role);
+    }
+
+    [[nodiscard]] bool may_accept_any_identifier(ServerId id) const {
+        auto const& instance = estate_.routing(id);
+        return instance.message_forwarding() == MessageForwarding::enabled ||
+               any_of(instance.databases(),
+                      [&](Database const& one) { return !estate_.server(id).knows_identifier(one.name); });
+    }
+
+    // If the input gives no role, the partner that the walk follows is the principal.
+    void assume_principal(std::vector<Link> const& links, Addressee const& addressee) {
+        auto const gives_role = [&](Link const& link) {
+            return link.to && has_role(link.to->server, addressee);
+        };
+        if (!links.front().to || any_of(links, gives_role)) return;
+        auto const id = links.front().to->server;
         auto& setup = network_.parts.instances[id];
-        auto const* database = addressee.identifier
-                                   ? estate_.routing(id).database_with_identifier(*addressee.identifier)
-                                   : nullptr;
-        if (database == nullptr)
+        if (auto const* database = identified(id, addressee)) {
+            if (!any_of(setup.mirrored_databases,
+                        [&](auto const& one) { return one.name == database->name; }))
+                setup.mirrored_databases.push_back({database->name, delivery::MirrorRole::principal});
+        } else if (!addressee.identifier || may_accept_any_identifier(id)) {
             setup.role = delivery::MirrorRole::principal;
-        else if (!any_of(setup.mirrored_databases,
-                         [&](auto const& one) { return one.name == database->name; }))
-            setup.mirrored_databases.push_back({database->name, delivery::MirrorRole::principal});
+        }
     }
 
     void add_conversation(Conversation const& one) {
