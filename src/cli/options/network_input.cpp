@@ -33,15 +33,14 @@ bool is_timeline(formats::Source const& source) {
            format != OwnFormat::server_export;
 }
 
-// The first option that was given and has no effect on a timeline.
-std::optional<std::string> import_only_option(EstateOptions const& options) {
-    if (!options.aliases.empty()) return "--alias";
-    if (!options.import.variables.empty()) return "-v";
-    if (options.import.database) return "--database";
-    if (!options.import.scoped_databases.empty()) return "--database-for";
-    if (options.import.now) return "--now";
-    if (options.import.lenient) return "--lenient";
-    return std::nullopt;
+// These options have no effect on a timeline. A pipeline may pass them with every input, so they are not
+// errors.
+void report_unused_options(ImportOptions const& options) {
+    for (auto const& [name, is_given] :
+         {std::pair("-v", !options.variables.empty()), std::pair("--database", options.database.has_value()),
+          std::pair("--database-for", !options.scoped_databases.empty()),
+          std::pair("--now", options.now.has_value()), std::pair("--lenient", options.lenient)})
+        if (is_given) complain({name, "ignored: this option applies only to scripts and exports"});
 }
 
 }  // namespace
@@ -73,10 +72,11 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::str
     if (!all) return tl::unexpected(all.error());
     auto const& sources = all->front().sources;
     if (sources.size() == 1 && import.files_of_instances.empty() && is_timeline(sources.front())) {
-        if (auto const option = import_only_option(estate_))
-            return tl::unexpected(Error{
-                *option,
-                "this option applies only to scripts and exports; remove it and edit the timeline instead"});
+        if (!estate_.aliases.empty())
+            return tl::unexpected(Error{"--alias",
+                                        "this option applies only to scripts and exports; in a timeline, use "
+                                        "the instance's addresses"});
+        report_unused_options(import);
         return timelines_in(sources.front(), part);
     }
     return network(*all, origin).map([](delivery::Timeline timeline) {

@@ -127,10 +127,11 @@ timeline["instances"][1]["mirrored_databases"] = [{"name": "Parts", "mirror_role
 }
 
 # bats test_tags=diagnosis
-@test "options for scripts are rejected for a timeline" {
+@test "options for scripts are not silently ignored for a timeline" {
     vary
-    for option in --alias=x=shop --database=Sales --database-for=timeline.json=Sales --now=2026-01-01T00:00:00Z --lenient; do
-        refused "${option%%=*}: this option applies only to scripts" ssbroute simulate "$option" timeline.json
+    refused '--alias: this option applies only to scripts' ssbroute simulate --alias x=shop timeline.json
+    for option in --database=Sales --database-for=timeline.json=Sales --now=2026-01-01T00:00:00Z --lenient; do
+        run -0 --separate-stderr ssbroute simulate "$option" timeline.json
+        [[ $stderr == *"${option%%=*}: ignored"* ]]
     done
-    refused '-v: this option applies only to scripts' ssbroute trace-route -v a=b timeline.json
 }
