@@ -26,7 +26,8 @@ public:
     bool number_integer(Json::number_integer_t value) { return add(value); }
     bool number_unsigned(Json::number_unsigned_t value) { return add(value); }
     bool number_float(Json::number_float_t value, std::string const& /*text*/) { return add(value); }
-    bool string(std::string& value) { return add(std::move(value)); }
+    // Strings and names are copied. Moving one would make the parser grow a new buffer for the next.
+    bool string(std::string const& value) { return add(value); }
     bool binary(Json::binary_t& value) { return add(std::move(value)); }
 
     bool start_object(std::size_t /*size*/) { return start(Json::value_t::object); }
@@ -34,11 +35,11 @@ public:
     bool end_object() { return end(); }
     bool end_array() { return end(); }
 
-    bool key(std::string& name) {
-        auto const [member, is_new] = open_.back().value->emplace(std::move(name), nullptr);
-        open_.back().name = &member.key();
+    bool key(std::string const& name) {
+        auto const [member, is_new] = open_.back().value->get_ref<Json::object_t&>().try_emplace(name);
+        open_.back().name = &member->first;
         if (!is_new) return fail({pointer(), "duplicate member"});
-        slot_ = &member.value();
+        slot_ = &member->second;
         return true;
     }
 
@@ -67,7 +68,7 @@ private:
         return false;
     }
 
-    Json* place(Json value) {
+    Json* place(Json&& value) {
         if (open_.empty()) {
             root_ = std::move(value);
             return &root_;

@@ -96,10 +96,13 @@ RouteSet ArrangedRoutes::set_of(std::span<Route const> routes) {
 // Those of `routes` that are wanted, copied where they do not stand together already.
 template <typename Predicate>
 std::span<Route const> ArrangedRoutes::filter(std::span<Route const> routes, Predicate wanted) {
-    if (std::all_of(routes.begin(), routes.end(), wanted)) return routes;
+    auto const first = std::find_if(routes.begin(), routes.end(), wanted);
+    auto const count = std::count_if(first, routes.end(), wanted);
+    if (count == 0) return {};
+    if (std::all_of(first, first + count, wanted)) return {&*first, static_cast<std::size_t>(count)};
     std::vector<Route> found;
-    std::copy_if(routes.begin(), routes.end(), std::back_inserter(found), wanted);
-    if (found.empty()) return {};
+    found.reserve(static_cast<std::size_t>(count));
+    std::copy_if(first, routes.end(), std::back_inserter(found), wanted);
     return filtered_.emplace_front(std::move(found));
 }
 
