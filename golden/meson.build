@@ -24,7 +24,7 @@ timeline_test = executable(
 )
 test('golden timelines', timeline_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units'])
 
-# These cases are T-SQL scripts, so they need the importer.
+# These cases are T-SQL scripts, so they need the importer. They are not in the suite golden, which every `./dev check` builds.
 if with_diagnosis
     definition_test = executable(
         'definition-test',
@@ -32,7 +32,7 @@ if with_diagnosis
         dependencies: [tsql_dep, gtest_without_main],
         override_options: 'optimization=0',
     )
-    test('golden definitions', definition_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units'])
+    test('golden definitions', definition_test, args: golden_directory, protocol: 'gtest', suite: ['definitions', 'tsql', 'units'])
 endif
 
 picture_test = executable(
