@@ -23,7 +23,7 @@ passes_with_readings() {
 
 @test "readings: each answer passes and is recognized" {
     local answer
-    [ "$(other_answers | wc -l)" -eq 26 ]
+    [ "$(other_answers | wc -l)" -eq 27 ]
     for answer in $(other_answers); do
         echo "$answer"
         passes_with_readings '' "$answer"

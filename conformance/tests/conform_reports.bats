@@ -51,8 +51,8 @@ PYTHON
 
 @test "tap: counted, with diagnostics" {
     judged 1 "$drops" --report tap=r.tap
-    head -2 r.tap | grep -q '^1\.\.39$'
-    [ "$(grep -cE '^(not )?ok [0-9]+ - ' r.tap)" -eq 39 ]
+    head -2 r.tap | grep -q '^1\.\.41$'
+    [ "$(grep -cE '^(not )?ok [0-9]+ - ' r.tap)" -eq 41 ]
     grep -q '^# violates: expected' r.tap
     judged 1 "$drops" --report tap=-
     [ "${lines[0]}" = 'TAP version 13' ]

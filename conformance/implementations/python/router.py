@@ -571,7 +571,8 @@ class Decision:
         mirror_address = self.chosen.mirror_address
         if mirror_address is None:
             return self.resolves_here(address)
-        is_here = self.resolves_here(address) or (self.resolves_here(mirror_address) and self.way.ask("self-address") == "address-or-mirror")
+        is_here = self.resolves_here(address) or (self.resolves_here(mirror_address)
+                                                  and self.way.ask("self-address") == "address-or-mirror")
         return is_here and self.way.ask("mirrored-self-address") == "outside"
 
     def resolves_here(self, address):
