@@ -240,10 +240,12 @@ TEST(Comparison, WitnessesAreFreeOfNamesAndIdentifiersThatOccur) {
             EXPECT_EQ(one.witness.to_broker_instance->text(), "00000000-0000-0000-0000-000000000001");
         }
     }
-    EXPECT_THAT(lines(compared(first, second)),
-                ElementsAre("Sales to UnknownService, any other: delay -> send TCP://a:1",
-                            "Sales to any other: delay -> send TCP://a:1",
-                            "Sales to any other, any other: delay -> send TCP://a:1"));
+    EXPECT_THAT(
+        lines(compared(first, second)),
+        ElementsAre("Sales to UnknownService: send TCP://a:1 -> send TCP://a:1",  // loses its identifier
+                    "Sales to UnknownService, any other: delay -> send TCP://a:1",
+                    "Sales to any other: delay -> send TCP://a:1",
+                    "Sales to any other, any other: delay -> send TCP://a:1"));
 }
 
 // --- against asking for every message ---

@@ -1,13 +1,11 @@
 // The policy for executable fixes:
 //
-//   1. An executable fix only completes a link that the input establishes between two given databases. It
-//   adds
-//      the one missing route, renews a route, corrects a route's service name, or starts an endpoint or
-//      forwarding.
-//   2. Changing a route's address or identifier, or enabling a broker, is the DBA's decision. So is a fix
-//   that
-//      depends on such a change, or for which two databases qualify.
-//   3. An executable fix must work, harm no other message, and be able to run.
+// 1. An executable fix only completes a link that the input establishes between two given databases. It
+//    adds the one missing route, renews a route, corrects a route's service name, or starts an endpoint or
+//    forwarding.
+// 2. Changing a route's address or identifier, or enabling a broker, is the DBA's decision. So is a fix
+//    that depends on such a change, or for which two databases qualify.
+// 3. An executable fix must work, harm no other message, and be able to run.
 #pragma once
 
 #include <cstdint>

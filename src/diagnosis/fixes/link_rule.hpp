@@ -31,8 +31,8 @@ struct Pairing {
 Site origin_of(Conversation const& conversation);
 
 enum class Proof : std::uint8_t {
-    uncontradicted,  ///< for a conversation that may not exist: no route leads elsewhere, and no end is a
-                     ///< copy
+    /// No route leads elsewhere, and no end is a copy. Used for a conversation that may not exist.
+    uncontradicted,
     established,
 };
 
