@@ -77,7 +77,7 @@ if with_diagnosis
     subdir('src/import/exports')
     subdir('src/import')
     subdir('src/diagnosis')
-    subdir('src/picture/map')
+    subdir('src/diagnosis/map')
 endif
 subdir('src/api')
 if for_browsers
@@ -94,7 +94,7 @@ subdir('src/cli')
 
 program = executable(
     'ssbroute',
-    with_diagnosis ? 'src/cli/main.cpp' : 'src/cli/main_of_specification.cpp',
+    with_diagnosis ? 'src/cli/diagnosis/main.cpp' : 'src/cli/main_of_specification.cpp',
     for_windows ? import('windows').compile_resources('packaging/windows.rc', depend_files: 'packaging/windows.manifest') : [],
     dependencies: cli_dep,
     install: true,

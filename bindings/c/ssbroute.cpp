@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "api/catalogue.hpp"
+#include "api/diagnosis/routing_tables.hpp"
+#include "api/diagnosis/where.hpp"
 #include "api/oracle.hpp"
-#include "api/routing_tables.hpp"
-#include "api/where.hpp"
 #include "json/json_text.hpp"
 #include "model/utf_8.hpp"
 #include "version.hpp"

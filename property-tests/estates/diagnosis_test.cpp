@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/imported_estate.hpp"
+#include "api/diagnosis/imported_estate.hpp"
 #include "diagnosis/checks/lint.hpp"
 #include "diagnosis/diagnose.hpp"
 #include "diagnosis/lookup.hpp"

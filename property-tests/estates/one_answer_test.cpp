@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "api/imported_estate.hpp"
+#include "api/diagnosis/imported_estate.hpp"
 #include "delivery/history/histories.hpp"
 #include "delivery/history/judge.hpp"
 #include "diagnosis/diagnose.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "api/imported_estate.hpp"
+#include "api/diagnosis/imported_estate.hpp"
 #include "diagnosis/diagnose.hpp"
 #include "test_support/builders.hpp"
 

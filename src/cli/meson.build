@@ -16,27 +16,27 @@ commit_library = static_library(
 if for_browsers
     package_commands = files(
         'arguments.cpp',
+        'diagnosis/commands/diff.cpp',
+        'diagnosis/commands/import.cpp',
+        'diagnosis/commands/lint.cpp',
+        'diagnosis/commands/where.cpp',
+        'diagnosis/live/unavailable.cpp',
+        'diagnosis/main_of_package.cpp',
+        'diagnosis/options/estate_options.cpp',
+        'diagnosis/options/fix_file.cpp',
+        'diagnosis/options/import_options.cpp',
+        'diagnosis/text/diagnostic_text.cpp',
+        'diagnosis/text/diff_text.cpp',
+        'diagnosis/text/remark_summary.cpp',
+        'diagnosis/text/where_text.cpp',
         'help.cpp',
-        'text/decision_text.cpp',
-        'text/diff_text.cpp',
         'options/diagram_file.cpp',
-        'commands/diff.cpp',
-        'commands/import.cpp',
-        'options/import_options.cpp',
-        'commands/lint.cpp',
-        'live/unavailable.cpp',
-        'main_of_package.cpp',
         'options/numbers.cpp',
+        'options/question_options.cpp',
+        'text/decision_text.cpp',
         'text/output.cpp',
         'text/progress.cpp',
-        'text/remark_summary.cpp',
         'text/suggestion.cpp',
-        'options/question_options.cpp',
-        'commands/where.cpp',
-        'text/diagnostic_text.cpp',
-        'options/estate_options.cpp',
-        'options/fix_file.cpp',
-        'text/where_text.cpp',
     )
     subdir_done()
 endif
@@ -132,50 +132,6 @@ command_tests = files(
     'tests/simulate_summary.bats',
 )
 
-if not with_diagnosis
-    subdir_done()
+if with_diagnosis
+    subdir('diagnosis')
 endif
-
-# The commands for DBAs.
-diagnosis_cli_library = static_library(
-    'ssbroute-diagnosis-cli',
-    files(
-        'all_commands.cpp',
-        'commands/diff.cpp',
-        'commands/import.cpp',
-        'commands/lint.cpp',
-        'commands/trace_route.cpp',
-        'commands/where.cpp',
-        'live/live_servers.cpp',
-        'live/sqlcmd_run.cpp',
-        'options/estate_options.cpp',
-        'options/fix_file.cpp',
-        'options/import_options.cpp',
-        'options/network_input.cpp',
-        'text/diagnostic_text.cpp',
-        'text/diff_text.cpp',
-        'text/remark_summary.cpp',
-        'text/where_text.cpp',
-    ),
-    dependencies: [api_dep, cli_dep],
-)
-cli_dep = declare_dependency(link_with: diagnosis_cli_library, dependencies: [api_dep, cli_dep])
-
-diagnosis_cli_tests = executable(
-    'diagnosis-cli-tests',
-    files('options/import_options_test.cpp'),
-    dependencies: [cli_dep, gtest, gmock],
-    override_options: 'optimization=0',
-)
-test('diagnosis cli', diagnosis_cli_tests, protocol: 'gtest', suite: ['units', 'cli'])
-
-command_tests += files(
-    'tests/diff.bats',
-    'tests/import.bats',
-    'tests/input_sets.bats',
-    'tests/lint.bats',
-    'tests/live_servers.bats',
-    'tests/output_files.bats',
-    'tests/where.bats',
-    'tests/where_verdicts.bats',
-)

@@ -5,7 +5,7 @@
 
 #include "diagnosis/estate_testing.hpp"
 #include "diagnosis/fixes/apply.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::test {
 namespace {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "diagnosis/kinds.hpp"
-#include "model/place.hpp"
-#include "model/severity.hpp"
+#include "model/diagnosis/place.hpp"
+#include "model/diagnosis/severity.hpp"
 #include "sql/fix_script.hpp"
 
 namespace ssbroute::diagnosis {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "model/background.hpp"
-#include "model/severity.hpp"
+#include "model/diagnosis/background.hpp"
+#include "model/diagnosis/severity.hpp"
 
 namespace ssbroute::diagnosis {
 

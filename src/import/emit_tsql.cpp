@@ -12,7 +12,7 @@
 #include "import/catalog/servers.hpp"
 #include "import/exports/server_identity.hpp"
 #include "model/ascii.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/stand_in.hpp"
 #include "model/tsql_text.hpp"
 #include "routing/route_definition.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "json/scenario_json.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::formats {

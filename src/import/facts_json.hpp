@@ -4,8 +4,8 @@
 #include <cstdint>
 
 #include "json/json_text.hpp"
+#include "model/diagnosis/facts.hpp"
 #include "model/error.hpp"
-#include "model/facts.hpp"
 
 namespace ssbroute::formats {
 

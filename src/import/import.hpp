@@ -12,7 +12,7 @@
 #include "import/catalog/server.hpp"
 #include "import/option_names.hpp"
 #include "json/json_text.hpp"
-#include "model/background.hpp"
+#include "model/diagnosis/background.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
 #include "model/utc_time.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "test_support/builders.hpp"
-#include "test_support/imports.hpp"
+#include "test_support/diagnosis/imports.hpp"
 
 namespace ssbroute::formats {
 namespace {

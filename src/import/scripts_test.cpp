@@ -9,7 +9,7 @@
 #include "import/import.hpp"
 #include "oracle/answer.hpp"
 #include "test_support/builders.hpp"
-#include "test_support/imports.hpp"
+#include "test_support/diagnosis/imports.hpp"
 
 namespace ssbroute::formats {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <variant>
 
-#include "model/facts.hpp"
+#include "model/endpoint_state.hpp"
 #include "model/route.hpp"
 #include "model/utc_time.hpp"
 

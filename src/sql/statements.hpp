@@ -6,7 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "model/facts.hpp"
+#include "model/endpoint_state.hpp"
+#include "model/instance.hpp"
 #include "model/utc_time.hpp"
 #include "sql/change.hpp"
 

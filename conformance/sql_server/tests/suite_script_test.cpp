@@ -15,7 +15,7 @@
 #include "model/ascii.hpp"
 #include "model/outcome_words.hpp"
 #include "oracle/answer.hpp"
-#include "test_support/imports.hpp"
+#include "test_support/diagnosis/imports.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <string_view>
 
-#include "model/facts.hpp"
 #include "model/stand_in.hpp"
 
 namespace ssbroute::delivery {

@@ -12,7 +12,7 @@
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

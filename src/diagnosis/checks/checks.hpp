@@ -15,7 +15,7 @@
 #include "diagnosis/checks/router.hpp"
 #include "diagnosis/checks/similar_names.hpp"
 #include "diagnosis/diagnostic.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
 #include "model/outcome_words.hpp"

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "diagnosis/diff/changes.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/scenario.hpp"
 
 namespace ssbroute::diagnosis {

@@ -8,7 +8,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/stand_in.hpp"
 #include "routing/routes_in_scope.hpp"
 

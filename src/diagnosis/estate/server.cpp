@@ -6,7 +6,7 @@
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/background.hpp"
+#include "model/diagnosis/background.hpp"
 #include "model/instance.hpp"
 
 namespace ssbroute::diagnosis {

@@ -9,7 +9,7 @@
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/lookup.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

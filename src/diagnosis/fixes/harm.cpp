@@ -12,7 +12,7 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 #include "diagnosis/walk/unseen.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

@@ -11,7 +11,7 @@
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/unseen.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "model/place.hpp"
-#include "model/severity.hpp"
+#include "model/diagnosis/place.hpp"
+#include "model/diagnosis/severity.hpp"
 
 namespace ssbroute::formats {
 

@@ -9,7 +9,7 @@
 #include "import/catalog/servers.hpp"
 #include "json/json_text.hpp"
 #include "model/ascii.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/phrases.hpp"
 
 namespace ssbroute::formats {

@@ -18,7 +18,7 @@
 #include "import/catalog/change.hpp"
 #include "import/catalog/in_order.hpp"
 #include "import/catalog/reported.hpp"
-#include "model/background.hpp"
+#include "model/diagnosis/background.hpp"
 #include "model/error.hpp"
 #include "model/instance.hpp"
 #include "model/utc_time.hpp"

@@ -6,7 +6,7 @@
 
 #include "import/catalog/server.hpp"
 #include "model/ascii.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::formats {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::formats {

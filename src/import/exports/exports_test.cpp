@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/instance.hpp"
 
 namespace ssbroute::formats {

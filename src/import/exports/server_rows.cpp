@@ -8,7 +8,7 @@
 
 #include "import/catalog/servers.hpp"
 #include "import/exports/server_identity.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::formats {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "import/exports/values.hpp"
-#include "model/facts.hpp"
+#include "model/diagnosis/facts.hpp"
 #include "model/instance.hpp"
 #include "model/message.hpp"
 #include "model/route.hpp"

@@ -7,7 +7,7 @@
 #include "files/source.hpp"
 #include "import/sets/file_set.hpp"
 #include "import/tsql/interpreter.hpp"
-#include "model/facts.hpp"
+#include "model/diagnosis/facts.hpp"
 
 namespace ssbroute::formats {
 

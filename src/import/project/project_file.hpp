@@ -10,7 +10,7 @@
 #include "import/catalog/reported.hpp"
 #include "import/sets/file_set.hpp"
 #include "import/tsql/sqlcmd.hpp"
-#include "model/facts.hpp"
+#include "model/diagnosis/facts.hpp"
 
 namespace ssbroute::formats {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "import/project/project.hpp"
-#include "model/built_in_services.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::formats {
 namespace {

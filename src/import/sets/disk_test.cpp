@@ -10,7 +10,7 @@
 #include "files/files.hpp"
 #include "import/import.hpp"
 #include "test_support/builders.hpp"
-#include "test_support/imports.hpp"
+#include "test_support/diagnosis/imports.hpp"
 #include "test_support/temporary_directory.hpp"
 
 namespace ssbroute::formats {

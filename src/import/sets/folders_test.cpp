@@ -10,7 +10,7 @@
 
 #include "import/import.hpp"
 #include "sql/fix_script.hpp"
-#include "test_support/imports.hpp"
+#include "test_support/diagnosis/imports.hpp"
 
 namespace ssbroute::formats::folders_test {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "import/exports/queries.hpp"
 #include "import/import.hpp"
-#include "test_support/imports.hpp"
+#include "test_support/diagnosis/imports.hpp"
 
 namespace ssbroute::formats::sets_test {
 namespace {

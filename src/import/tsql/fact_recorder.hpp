@@ -9,7 +9,7 @@
 #include "import/catalog/server.hpp"
 #include "import/tsql/evaluation.hpp"
 #include "import/tsql/statement.hpp"
-#include "model/facts.hpp"
+#include "model/diagnosis/facts.hpp"
 
 namespace ssbroute::formats {
 

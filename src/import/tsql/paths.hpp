@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "import/tsql/evaluation.hpp"
-#include "model/fact.hpp"
+#include "model/diagnosis/fact.hpp"
 
 namespace ssbroute::formats {
 

@@ -14,7 +14,7 @@
 #include "import/catalog/change.hpp"
 #include "import/catalog/reported.hpp"
 #include "import/catalog/servers.hpp"
-#include "model/facts.hpp"
+#include "model/diagnosis/facts.hpp"
 #include "model/instance.hpp"
 #include "routing/route_definition.hpp"
 
