@@ -63,7 +63,9 @@ TEST(Evidence, IsNoneWhereChanceGivesTheSameOutcomeUnderBothAnswers) {
     EXPECT_EQ(expectation.evidence(says(Send{Address("TCP://b:1"), Address("TCP://c:1")})), std::nullopt);
     auto const shown = expectation.evidence(says(Send{Address("TCP://a:1"), Address("TCP://own:1")}));
     ASSERT_TRUE(shown);
-    for (auto const answers : shown->allowed) EXPECT_EQ(answers & self_address, 0);
+    // The message is sent unless the mirror address counts and a mirrored route loops.
+    auto const both = self_address | bit(Reading::mirrored_self_address);
+    for (auto const answers : shown->allowed) EXPECT_NE(answers & both, self_address);
 }
 
 TEST(Evidence, OfAWholeSetAsksForTheWholeSet) {

@@ -56,7 +56,8 @@ public:
     }
 
 private:
-    struct Target : Incarnation {
+    struct Target {
+        Incarnation side;
         InstanceNumber instance = 0;
     };
 
@@ -96,9 +97,10 @@ private:
 
     Paths const& return_paths(std::size_t conversation, Target target) {
         auto const& dialog = time_.dialog(conversation);
-        auto sender = decisions_.question(conversation, SentBy::target, target.database, target.instance);
+        auto sender =
+            decisions_.question(conversation, SentBy::target, target.side.database, target.instance);
         sender.identifier = dialog.initiator_identifier;
-        return paths(sender, target, dialog.initiator.database);
+        return paths(sender, target.side, dialog.initiator.database);
     }
 
     // The databases that the initiator's messages can reach by that time.
@@ -126,23 +128,23 @@ private:
         bool const may_hold = time_.last_message_of(sends.front()).number > 1 ||
                               (sends.size() > 1 && time_.time_of(sends[1]) <= latest);
         std::erase_if(result, [&](Target const& one) {
-            auto const first = first_deliveries_.find({send.conversation, one});
+            auto const first = first_deliveries_.find({send.conversation, one.side});
             bool const has_received = first != first_deliveries_.end() && first->second <= latest;
             return !(has_received || may_hold) || !is_named(reply, one) ||
-                   one < time_.timeline().after(reply.event).incarnation(one.database);
+                   one.side < time_.timeline().after(reply.event).incarnation(one.side.database);
         });
         return result;
     }
 
     [[nodiscard]] bool is_named(MessageKey reply, Target target) const {
         auto const& from = time_.send(reply).from;
-        return !from || time_.timeline().after(reply.event).database(*from) == target.database;
+        return !from || time_.timeline().after(reply.event).database(*from) == target.side.database;
     }
 
     // The conversation's only possible target, unless it is restored during the conversation.
     std::optional<Target> only_target(std::size_t conversation) {
         auto const all = targets(conversation);
-        if (all.size() != 1 || time_.end_of(all.front()) != never()) return std::nullopt;
+        if (all.size() != 1 || time_.end_of(all.front().side) != never()) return std::nullopt;
         return all.front();
     }
 
@@ -151,7 +153,7 @@ private:
         if (send.sent_by == SentBy::initiator) return true;
         auto const target = only_target(send.conversation);
         if (!target || !is_named(key, *target)) return false;
-        auto const first = first_deliveries_.find({send.conversation, *target});
+        auto const first = first_deliveries_.find({send.conversation, target->side});
         if (first == first_deliveries_.end()) return false;
         auto const& dialog = time_.dialog(send.conversation);
         auto const at = time_.time_of(key.event);
@@ -242,7 +244,8 @@ private:
         auto receiver = all.front();
         if (side == SentBy::target)
             receiver = {dialog.initiator, time_.timeline().conversations()[conversation].initiator.instance};
-        auto const& place = time_.network(time_.view_at(due)).place(receiver.database, receiver.instance);
+        auto const& place =
+            time_.network(time_.view_at(due)).place(receiver.side.database, receiver.instance);
         return Violation{{id(RuleOverTime::ack_1)},
                          fmt::format("the path works, so the delivery was due by {}", due.text()),
                          {{due, time_.timeline().instances()[place.instance].name, time_.id_of(*key),
@@ -275,7 +278,8 @@ private:
                 begin < own.never_local_from || begin < own.never_dropped_from)
                 return never();
             for (auto const target : all) {
-                if (!time_.timeline().after(0).identifier(target.database, target.instance)) return never();
+                if (!time_.timeline().after(0).identifier(target.side.database, target.instance))
+                    return never();
                 works_from = std::max(works_from, return_paths(send.conversation, target).works_from);
             }
             wait *= 2;
@@ -292,7 +296,7 @@ private:
         auto const begin = first_phase(conversation);
         bool may_be_dropped = outward_paths(conversation).may_drop(begin);
         for (auto const target : all) {
-            if (time_.end_of(target) != never()) return true;
+            if (time_.end_of(target.side) != never()) return true;
             may_be_dropped = may_be_dropped || (!dialog.target_sends.empty() &&
                                                 return_paths(conversation, target).may_drop(begin));
         }
