@@ -427,13 +427,8 @@ def lifetime_from(start: Callable[[Broker], Instant]) -> Replacement:
     return send
 
 
-def requests_of_table(copy: Copy) -> list[str]:
-    owner: object = copy.origin or copy.instance
-    return owner.__dict__.setdefault("requested", [])
-
-
 def is_another_databases_request(broker: Broker, copy: Copy) -> bool:
-    return copy.service not in requests_of_table(copy)
+    return copy.service not in vars(copy.origin or copy.instance).get("requested", [])
 
 
 def match_with_all_pending(broker: Broker, decide: Callable[[Copy], router.Decision], copy: Copy) -> router.Decision:
@@ -452,7 +447,7 @@ bug("lifetime-starts-with-the-timeline", "LOOP-2", "A lifetime counts from the t
 bug("each-message-renews-the-lifetime", "LOOP-2", "A lifetime counts from the latest message.",
     send=lifetime_from(lambda broker: broker.now))
 bug("requests-per-database", "DYNAMIC-1 MATCH-4", "Each database has its own pending requests.",
-    request_route=then(lambda broker, copy: requests_of_table(copy).append(copy.service)),
+    request_route=then(lambda broker, copy: vars(copy.origin or copy.instance).setdefault("requested", []).append(copy.service)),
     decide=when(is_another_databases_request, match_without_pending))
 bug("requests-are-shared", "DYNAMIC-1", "A request prevents those of other instances.", decide=match_with_all_pending)
 bug("mirror-state-per-name", "MIRROR-2", "Routes with the same name share their state.",

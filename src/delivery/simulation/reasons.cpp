@@ -41,8 +41,9 @@ std::string choose_5_reason(Instance const& instance, Decided const& decided,
     for (auto const& database : instance.databases())
         if (std::count(database.services.begin(), database.services.end(), decided.service) > 0)
             return disabled_reason(database.name, Rule::enabled_1);
-    return fmt::format("only LOCAL routes in {} match, and no database has service {} (CHOOSE-5)",
-                       decided.table, decided.service.text());
+    return fmt::format(
+        "no route that matches in {} leaves the instance, and no database has service {} (CHOOSE-5)",
+        decided.table, decided.service.text());
 }
 
 std::string pending_request_note(Instance const& instance, ServiceName const& service) {
