@@ -76,6 +76,8 @@ OriginalNames split_msdb(ScenarioParts& parts) {
     auto& msdb = parts.database("msdb");
     auto user_database = std::exchange(msdb, {.name = "msdb", .broker = msdb.broker, .routes = msdb.routes});
     user_database.name = stand_in;
+    // Without an own address, an outgoing message never reaches msdb's table.
+    if (parts.is_outgoing() && parts.addresses.empty()) msdb.routes.clear();
     if (parts.message.origin_database == "msdb")
         parts.message.origin_database = stand_in;
     else

@@ -76,7 +76,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 }
 
 @test "one that crashes at every question is given up, and the other cases are counted on one line" {
-    run conform --no-derived --impl "$misbehaving crash 1" --report json=r.json
+    run conform --optional --no-derived --impl "$misbehaving crash 1" --report json=r.json
     [ "$status" -eq 1 ]
     shows '^19 more cases do not conform'
     [ "$(grep -c '^crash ' <<<"$output")" -eq 2 ]
@@ -85,7 +85,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 }
 
 @test "an implementation that breaks the protocol in every reply is abandoned" {
-    run -1 conform --no-derived --impl "$(always '{"outcome": "drop"}')"
+    run -1 conform --optional --no-derived --impl "$(always '{"outcome": "drop"}')"
     shows '^19 more cases do not conform'
     shows '^garbage [0-9]+ cases: the implementation was abandoned after it wrote an invalid answer'
 }
