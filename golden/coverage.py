@@ -14,9 +14,14 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 RULES = [path for path in sorted(ROOT.glob("src/routing/*.cpp")) if not path.stem.endswith("_test")] + [
     ROOT / f"src/delivery/rules/{name}.cpp" for name in ("acknowledgement", "delay", "dynamic_routing", "forwarding_count", "mirroring")]
-# Blocks that no golden timeline reaches, by their first line. None begins with pending requests, so the delivery tests run this one.
+# Statements and blocks that no golden timeline reaches, by their first line. The delivery tests run them.
 EXEMPT = {
-    "dynamic_routing.cpp": ["RouteRequests::RouteRequests(std::vector<ServiceName> pending) : pending_(std::move(pending)) {"],
+    "dynamic_routing.cpp": [
+        # No timeline begins with pending requests.
+        "RouteRequests::RouteRequests(std::vector<ServiceName> pending) : pending_(std::move(pending)) {",
+        # MATCH-4 never asks for a route while a request is pending.
+        "        return Asking::waits;",
+    ],
 }
 
 
@@ -39,7 +44,7 @@ def exempt_lines(path: pathlib.Path) -> set[int]:
     numbers = {number for number, line in enumerate(lines, 1) if line.endswith("= default;")}
     for begin, line in enumerate(lines):
         if line in EXEMPT.get(path.name, []):
-            end = lines.index(line.removesuffix(line.lstrip()) + "}", begin)
+            end = lines.index(line.removesuffix(line.lstrip()) + "}", begin) if line.endswith("{") else begin
             numbers.update(range(begin + 1, end + 2))
     return numbers
 
