@@ -161,7 +161,7 @@ test('a case opens in the playground with its scenario', options, async () => {
 
 test('a golden case that is named leads to where it runs', options, async () => {
     const { page, errors, close } = await open('implementers/corpus/');
-    const one = page.getByRole('link', { name: 'outgoing-two-databases' });
+    const one = page.getByRole('link', { name: 'outgoing-two-databases' }).first();
     const { title } = corpus.get('choices/databases/outgoing-two-databases');
     await one.click();
     await page.getByRole('status').getByText(title).waitFor();

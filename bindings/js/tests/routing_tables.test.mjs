@@ -30,7 +30,9 @@ for (const file of files) {
         const findings = JSON.parse(printed('lint', '--format', 'json', file));
         assert.deepEqual(lint(imported, { now }), findings);
         const ids = findings.findings.map(({ id }) => id);
-        assert.deepEqual(lint(imported, { now, ignore: ids }).findings, []);
+        // The consequences of an ignored finding are then reported under their own ids.
+        const remaining = lint(imported, { now, ignore: ids }).findings;
+        assert.deepEqual(remaining.filter(({ id }) => ids.includes(id)), []);
     });
 
     test(`write ${file} anew`, () =>
@@ -83,7 +85,7 @@ test('rules are those that the program lists', () => {
     const listed = run(['rules']).stdout;
     for (const { id, text } of [...all, ...readings])
         assert.ok(listed.includes(`${id.padEnd(12)}  ${text}`), id);
-    assert.equal(readings.length, 15);
+    assert.equal(readings.length, 17);
     for (const { answers } of readings)
         assert.deepEqual(answers.map(({ preferred }) => preferred), [true, false]);
 });
