@@ -32,6 +32,7 @@ Asking RouteRequests::ask(ServiceName const& service, Occasion occasion, Fruitle
     return Asking::asks;
 }
 
+// Part of DYNAMIC-1. Only the end of a pending request causes another matching attempt.
 bool RouteRequests::end(ServiceName const& service) {
     bool const was_pending = std::erase(pending_, service) > 0;
     return dynamic_1(RequestEvent::dialog_ended, was_pending) == RequestAction::match_again;

@@ -48,6 +48,15 @@ bool may_carry_acknowledgement(Ledger& ledger, MessageRecord const& message, Inc
            ledger.chronology.earliest(at) <= ledger.conversation(message).sides[{role, side}].last_departure;
 }
 
+// A resend within one instance needs no step at all, and its acknowledgement can outlast the sender's copy.
+bool may_answer_local_resend(Ledger const& ledger, MessageRecord const& message, Receipt const& receipt,
+                             UtcTime at) {
+    auto const& parameters = ledger.parameters();
+    return parameters.acknowledgements == Acknowledgements::at_once && !parameters.resend_after.empty() &&
+           !receipt.is_stray && ledger.may_be_at(message.sender.database, receipt.at, at) &&
+           at.after_seconds(-grace) <= message.acknowledged_at;
+}
+
 class StepRecorder {
 public:
     StepRecorder(Ledger& ledger, MessageRecord& message, std::vector<Move> const& moves,
@@ -123,7 +132,7 @@ private:
         if (move_.effect == Effect::fail || move_.effect == Effect::hear_claim)
             side.may_resume_silently = true;
         if (move_.effect == Effect::depart) side.last_departure = step_.at;
-        if (message_.sent_by == SentBy::target) return;
+        if (message_.sent_by == SentBy::target || ledger_.conversation(message_).pin.pinned()) return;
 
         // A query belongs to an attempt that may go on with the identifier that it began with.
         std::vector<std::optional<BrokerIdentifier>> identifiers;
@@ -171,8 +180,9 @@ private:
         if (copies_.part != Part::message) return;
 
         copies_.may_be_held = true;
-        // An attempt that could have moved the copy on does not postpone the deadline.
-        bool const keeps_deadline = is_open && copies_.retry && !ends_fruitless_request(service);
+        // A repeated attempt that could have moved the copy on does not postpone the deadline.
+        bool const keeps_deadline =
+            is_open && copies_.retry && copies_.has_logged_attempt() && !ends_fruitless_request(service);
         auto const since = keeps_deadline ? copies_.retry->since : step_.at;
         bool const follows_delay = keeps_deadline ? copies_.retry->follows_delay : is_delay();
         auto const failure = move_.partner ? Retry::After::mirror_failure : Retry::After::failure;
@@ -360,7 +370,7 @@ private:
             conversation.pin.acknowledge(move_.header.acknowledged_as, SecondAcknowledgement::ignored);
             identify({conversation.pin.carried()});
         }
-        message_.is_acknowledged = true;
+        message_.acknowledged_at = std::min(message_.acknowledged_at, step_.at);
         for (auto& one : message_.copies) {
             if (!one.is_senders()) continue;
             if (one.is_delayed()) {
@@ -405,9 +415,10 @@ void record_release(Ledger& ledger, MessageRecord& message, Incarnation database
     }
 }
 
-void record_carried_acknowledgements(Ledger& ledger, MessageRecord& message, UtcTime at) {
+void record_optional_acknowledgements(Ledger& ledger, MessageRecord& message, UtcTime at) {
     for (auto const& receipt : message.receipts)
-        if (may_carry_acknowledgement(ledger, message, receipt.database, at))
+        if (may_carry_acknowledgement(ledger, message, receipt.database, at) ||
+            may_answer_local_resend(ledger, message, receipt, at))
             create_answer(ledger, message, Part::acknowledgement, receipt.database, receipt.at,
                           ledger.chronology.views(at, 0), false);
 }

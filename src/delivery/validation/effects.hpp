@@ -17,8 +17,8 @@ void record_step(Ledger& ledger, MessageRecord& message, std::vector<Move> const
 void record_release(Ledger& ledger, MessageRecord& message, Incarnation database, View view);
 
 /// Creates an optional acknowledgement in each database that has the message and has just sent one of its
-/// own.
-void record_carried_acknowledgements(Ledger& ledger, MessageRecord& message, UtcTime at);
+/// own, or may have just received it again without a step.
+void record_optional_acknowledgements(Ledger& ledger, MessageRecord& message, UtcTime at);
 
 /// Creates the acknowledgements of the message's `acknowledge` events up to `until`.
 void record_acknowledge_events(Ledger& ledger, MessageRecord& message, UtcTime until);

@@ -88,7 +88,12 @@ MessageRecord& Ledger::add_message(MessageKey key, Incarnation sender, InstanceN
 }
 
 std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) const {
-    if (message.key.number > 1) return MessageKey{message.key.event, message.key.number - 1};
+    if (message.key.number > 1) {
+        // If a target's side ends during an event, the next target sends the rest.
+        MessageKey const key{message.key.event, message.key.number - 1};
+        auto const found = messages.find(key);
+        if (found == messages.end() || found->second.sender == message.sender) return key;
+    }
     auto const& sends = dialog(message).sends(message.sent_by);
     for (auto event = std::lower_bound(sends.begin(), sends.end(), message.key.event);
          event != sends.begin();) {

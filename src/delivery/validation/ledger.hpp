@@ -69,6 +69,7 @@ struct Copies {
 
     [[nodiscard]] bool is_senders() const { return origin && part == Part::message; }
     [[nodiscard]] bool is_delayed() const { return retry && retry->after == Retry::After::delay; }
+    [[nodiscard]] bool has_logged_attempt() const { return attempts > 0 || is_delayed(); }
     [[nodiscard]] bool is_empty() const { return fresh.empty() && waiting == 0; }
     void add(Header const& header);
     /// Turns the oldest fresh copy into a waiting one.
@@ -94,7 +95,7 @@ struct MessageRecord {
     SentBy sent_by;
     Incarnation sender;
     InstanceNumber sent_at;
-    bool is_acknowledged = false;
+    UtcTime acknowledged_at = never();
     /// A list, because a step adds copies while it refers to others.
     std::list<Copies> copies = {};
     std::vector<Receipt> receipts = {};
@@ -107,6 +108,7 @@ struct MessageRecord {
     /// When each forwarder began to discard copies that it could have passed on.
     std::map<std::pair<Part, InstanceNumber>, UtcTime> shed_since = {};
 
+    [[nodiscard]] bool is_acknowledged() const { return acknowledged_at != never(); }
     [[nodiscard]] Receipt const* receipt(Incarnation database) const;
     Copies& copies_at(Part part, std::optional<DatabaseNumber> origin, InstanceNumber at);
 };

@@ -25,7 +25,7 @@ public:
 
     std::vector<Move> list(InstanceNumber instance) {
         auto const floor = message_.key.floor();
-        for (auto const& header : ledger_.headers(message_, copies_)) {
+        for (auto const& header : headers()) {
             header_ = header;
             auto question = ledger_.question(message_, copies_, header);
             if (copies_.origin) question.at = instance;
@@ -49,6 +49,15 @@ public:
     }
 
 private:
+    // An omitted step is inferred later, when the conversation may already be pinned.
+    [[nodiscard]] std::vector<Header> headers() const {
+        auto result = ledger_.headers(message_, copies_);
+        auto const& conversation = ledger_.conversation(message_);
+        if (logged_ == Logged::no && copies_.is_senders() && message_.sent_by == SentBy::initiator &&
+            conversation.pin.pinned() && at_ <= conversation.identified_at)
+            result.push_back({time_.timeline().conversations()[message_.conversation].to_broker_instance});
+        return result;
+    }
     [[nodiscard]] bool is_message() const { return copies_.part == Part::message; }
     [[nodiscard]] bool is_fresh() const {
         return !copies_.fresh.empty() && copies_.fresh.begin()->first <= time_.latest(at_);
@@ -277,8 +286,8 @@ private:
                                                    : SecondAcknowledgement::refused);
         if (effect == Acknowledged::counts) {
             auto& move = add(Kind::acknowledge, Effect::acknowledge);
-            move.is_optional = message_.is_acknowledged;
-            if (message_.is_acknowledged) move.synonyms = {Kind::duplicate};
+            move.is_optional = message_.is_acknowledged();
+            if (message_.is_acknowledged()) move.synonyms = {Kind::duplicate};
             if (by && message_.sent_by == SentBy::initiator)
                 add(Kind::pin, Effect::acknowledge, *by).is_alternative = true;
         } else if (effect == Acknowledged::pins) {

@@ -31,7 +31,7 @@ bool is_receipt(Move const& move) { return move.effect == Effect::receive; }
 // Where copies that await a retry may be. If both partners are the principal, the sender's copy may be at
 // either of them until it takes a step.
 std::set<InstanceNumber> possible_hosts(Ledger const& ledger, Copies const& copies) {
-    if (!copies.is_senders() || copies.attempts > 0 || copies.is_delayed()) return {copies.at};
+    if (!copies.is_senders() || copies.has_logged_attempt()) return {copies.at};
     return ledger.chronology.hosts(*copies.origin, ledger.chronology.view_at(copies.retry->since));
 }
 
@@ -371,6 +371,10 @@ void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, Inst
     // A copy that an outage might have lost may instead have been held when it arrived.
     if (moves.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 && copies.last_arrival)
         moves = optional_moves(ledger, message, copies, *copies.last_arrival, is_wanted);
+    // A retry may have arrived within the instance before the conversation was pinned or its routes changed.
+    if (moves.empty() && copies.is_senders() && copies.waiting > 0)
+        moves = optional_moves(ledger, message, copies, std::max(copies.last_seen, now.after_seconds(-grace)),
+                               is_wanted);
     if (!moves.empty()) record_step(ledger, message, moves, moves.front().step, Logged::no);
 }
 

@@ -53,6 +53,17 @@ std::vector<std::string_view> rules_behind(std::vector<Move> const& moves, Obser
     return ids;
 }
 
+bool gives_up(Observation const& step) {
+    return step.part == Part::message &&
+           (step.kind == ObservationKind::error || step.kind == ObservationKind::discard ||
+            step.kind == ObservationKind::drop);
+}
+
+bool gives_up_expired(Chronology const& time, MessageKey key, Observation const& step) {
+    return (gives_up(step) || (step.part == Part::message && step.kind == ObservationKind::expire)) &&
+           is_past_lifetime(time.latest(step.at), time.dialog(time.send(key).conversation).expires);
+}
+
 // Checks one step of a known message at a known instance.
 class StepCheck {
 public:
@@ -61,7 +72,7 @@ public:
 
     std::optional<Violation> run() {
         if (auto violation = settle_here()) return violation;
-        if (gives_up_expired() && is_at_sender()) {
+        if (gives_up_expired(time_, message_.key, step_) && is_at_sender()) {
             ledger_.side(message_).has_logged_expiry = true;
             // Only a `drop` can also be the outcome of a decision.
             if (step_.kind != ObservationKind::drop) return std::nullopt;
@@ -73,14 +84,16 @@ public:
                 assume_arrival(ledger_, message_, copies, instance_, step_.at);
             record_acknowledge_events(ledger_, message_, time_.latest(step_.at));
             if (take_move()) return std::nullopt;
-            record_carried_acknowledgements(ledger_, message_, step_.at);
+            record_optional_acknowledgements(ledger_, message_, step_.at);
             if (take_move()) return std::nullopt;
         }
-        if (step_.kind == ObservationKind::deliver && step_.part == Part::message) {
+        if (step_.part == Part::message &&
+            (step_.kind == ObservationKind::deliver || step_.kind == ObservationKind::duplicate)) {
             // The message may have been held, without a step, before its database failed over or moved here.
             for (auto& copies : message_.copies)
                 if (!is_here(copies)) assume_arrival(ledger_, message_, copies, instance_, step_.at);
             if (auto const held = held_here()) return release(held->first, held->second);
+            if (take_move()) return std::nullopt;
         }
         auto violation = explain();
         if (repeats_unlogged_hold()) return std::nullopt;
@@ -181,23 +194,14 @@ private:
         return std::nullopt;
     }
 
-    [[nodiscard]] bool gives_up() const {
-        return step_.part == Part::message &&
-               (step_.kind == ObservationKind::error || step_.kind == ObservationKind::discard ||
-                step_.kind == ObservationKind::drop);
-    }
-    [[nodiscard]] bool gives_up_expired() const {
-        return (gives_up() || (step_.part == Part::message && step_.kind == ObservationKind::expire)) &&
-               is_past_lifetime(time_.latest(step_.at), ledger_.dialog(message_).expires);
-    }
-
     bool needs_no_copy() {
         auto const kind = step_.kind;
-        if (gives_up()) return is_at_sender() && ledger_.end_of_sender(message_) <= time_.latest(step_.at);
+        if (gives_up(step_))
+            return is_at_sender() && ledger_.end_of_sender(message_) <= time_.latest(step_.at);
         if (kind == ObservationKind::drop || kind == ObservationKind::discard)
             return time_.earliest(step_.at) <= std::exchange(message_.answer_delayed, std::nullopt);
         if (kind == ObservationKind::acknowledge)
-            return step_.part == Part::acknowledgement && message_.is_acknowledged && is_at_sender();
+            return step_.part == Part::acknowledgement && message_.is_acknowledged() && is_at_sender();
         return entry(kind).object == "address" && ledger_.partners.accept_late_answer(instance_, step_);
     }
 
@@ -224,7 +228,7 @@ private:
         for (auto const& move : moves)
             if (move.objection && move.matches(step_))
                 return {{id(move.objection->rule)}, std::string(move.objection->reason)};
-        if (step_.kind == ObservationKind::expire && !gives_up_expired())
+        if (step_.kind == ObservationKind::expire && !gives_up_expired(time_, message_.key, step_))
             return {{id(RuleOverTime::loop_2)}, "the conversation's lifetime is not over"};
         if (step_.kind == ObservationKind::error && step_.part == Part::message)
             return {{id(RuleOverTime::forward_2)},
@@ -262,8 +266,9 @@ private:
             return {{id(RuleOverTime::ack_1)}, "no acknowledgement of this message is at the instance"};
         if (is_at_sender())
             return {{id(RuleOverTime::ack_1)},
-                    message_.is_acknowledged ? "the message has already been acknowledged"
-                                             : "the message has left, and the timeline turns resending off"};
+                    message_.is_acknowledged()
+                        ? "the message has already been acknowledged"
+                        : "the message has left, and the timeline turns resending off"};
         return {
             {step_.kind == ObservationKind::deliver && !message_.receipts.empty() ? id(RuleOverTime::order_1)
                                                                                   : in_transit},
@@ -338,7 +343,8 @@ private:
         return std::nullopt;
     }
 
-    // The sender of a reply may have been reached only by a held message that was not logged.
+    // The sender of a reply may have been reached only by a held message that was not logged, even one that
+    // another target has received.
     void assume_target(MessageKey reply, InstanceNumber instance) {
         auto const& chronology = ledger_.chronology;
         auto const conversation = chronology.send(reply).conversation;
@@ -348,15 +354,14 @@ private:
             for (auto next = ledger_.messages.lower_bound({event, 1});
                  next != ledger_.messages.end() && next->first.event == event; ++next)
                 for (auto& copies : next->second.copies)
-                    if (next->second.receipts.empty())
-                        assume_arrival(ledger_, next->second, copies, instance, chronology.latest(at));
+                    assume_arrival(ledger_, next->second, copies, instance, chronology.latest(at));
     }
 
-    // A target whose side has ended may log an error for a `send` event.
+    // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.
     [[nodiscard]] bool rejects_reply(MessageKey key, Observation const& step) const {
-        return step.part == Part::message && step.kind == ObservationKind::error &&
-               ledger_.has_ended_side(ledger_.chronology.send(key).conversation,
-                                      ledger_.chronology.latest(step.at));
+        auto const& time = ledger_.chronology;
+        return gives_up_expired(time, key, step) ||
+               (gives_up(step) && ledger_.has_ended_side(time.send(key).conversation, time.latest(step.at)));
     }
 
     std::optional<Violation> finish_copies(MessageRecord& message) {

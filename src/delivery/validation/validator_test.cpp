@@ -296,6 +296,18 @@ TEST_F(TwoRepliesTest, RequiresAnUnpinnedInitiatorToAcceptBothReplies) {
     EXPECT_THAT(verdict(joined({sent, replies, {own, other(Kind::drop)}})), StartsWith("7 "));
 }
 
+TEST_F(TwoRepliesTest, LetsTheNextTargetFinishTheBurstOfARefusedOne) {
+    set_up_replies({event(20, Acknowledge{"n"})},
+                   {event(40, SendMessage{"burst", 0, SentBy::target, std::nullopt, 2}), end(50)});
+    History const pinned_to_depot = {answer(20, "depot", Kind::send, "shop", "n"),
+                                     answer(20, "shop", Kind::pin, guid_2, "n")};
+    History const burst = {
+        step(40, "store", "burst-1", Kind::send, "shop"), step(40, "shop", "burst-1", Kind::refuse, guid_1),
+        step(40, "depot", "burst-2", Kind::send, "shop"), step(40, "shop", "burst-2", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({sent, pinned_to_depot, replies, {own, other(Kind::deliver, "Shop")}, burst})),
+              "permitted");
+}
+
 TEST_F(TwoRepliesTest, KeepsTheConversationWithTheFirstTargetAfterARefusal) {
     set_up_replies({acknowledgement}, {reply(40, "more", at_store), end(50)});
     auto const refused = joined({pinned, replies, {own, other(Kind::refuse, guid_2)}});
@@ -456,6 +468,23 @@ TEST_F(ValidatorTest, LetsAReplyWaitAtEitherOfTwoPrincipals) {
     with_two_principals({send(0, "m"), down(5, at_spare), reply, up(20, at_spare), end(300)});
     EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
 
+    // The deadline counts from the first step, because the reply may have been at the spare until then.
+    with_two_principals({send(0, "m"), down(5, at_spare), reply,
+                         event(200, RoleChanged{at_store, MirrorRole::principal}), end(300)});
+    parts.events.insert(parts.events.begin(), event(0, RouteAltered{{at_store, "Parts"},
+                                                                    route("Back")
+                                                                        .to("Orders")
+                                                                        .with(guid_3)
+                                                                        .at(address_of("shop"))
+                                                                        .mirrored_at(address_of("hub"))}));
+    parts.instances[at_shop].role = MirrorRole::principal;
+    EXPECT_EQ(
+        verdict(joined(
+            {direct(0),
+             {step(200, "store", "r", Kind::denies, "hub"), step(200, "store", "r", Kind::claims, "shop"),
+              step(200, "store", "r", Kind::send, "shop"), step(200, "shop", "r", Kind::deliver, "Shop")}})),
+        "permitted");
+
     // The failed attempt shows that the reply is at the store.
     with_two_principals(
         {send(0, "m"), down(5, at_spare), down(5, at_shop), reply, up(20, at_shop), end(300)});
@@ -495,6 +524,47 @@ TEST_F(ValidatorTest, LetsTheOtherPrincipalAcknowledgeAnUnloggedDuplicate) {
     EXPECT_EQ(verdict(joined({history, {answer(0, "spare", Kind::send, "shop")}})), "6 ACK-1");
 }
 
+TEST_F(ValidatorTest, AcceptsALateAcknowledgementOfAnUnloggedLocalResend) {
+    set_up({}, {send(0, "m"), end(300)});
+    parts.parameters = {};
+    parts.instances = {instance(
+        "shop", {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route("Local")}),
+                 target(guid_1).routing_by({route("Local")})})};
+    parts.events.insert(
+        parts.events.end() - 1,
+        event(25, RouteCreated{{at_shop, "Parts"}, route("Back").to("Orders").at(address_of("nowhere"))}));
+    auto const repeated_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), answer(20, "shop", Kind::pin, guid_1),
+                        answer(when, "shop", Kind::drop)});
+    };
+    EXPECT_EQ(repeated_at(110), "permitted");
+    EXPECT_EQ(repeated_at(112), "2 ACK-1");
+    parts.parameters.resend_after = {};
+    EXPECT_EQ(repeated_at(110), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, JudgesAnUnloggedLocalHoldByTheIdentifierAtItsTime) {
+    auto const with_second_message = [&](Seconds sent_at, History const& first_attempt) {
+        set_up({}, {send(0, "m"), send(sent_at, "n"), down(40, at_store)});
+        parts.parameters = {};
+        parts.instances[at_shop] = instance(
+            "shop", {database("Shop")
+                         .identified_by(guid_3)
+                         .offering({"Orders"})
+                         .routing_by({route("There").to("OrderParts").with(guid_1).at(address_of("store")),
+                                      route("Here").to("OrderParts").with(guid_2)}),
+                     target(guid_2).routing_by({route("Local")})});
+        return verdict(
+            joined({direct(0),
+                    first_attempt,
+                    {answer(20, "store", Kind::send, "shop"), answer(20, "shop", Kind::pin, guid_1),
+                     answer(30, "shop", Kind::refuse, guid_2, "n")}}));
+    };
+    EXPECT_EQ(with_second_message(10, {}), "permitted");
+    EXPECT_EQ(with_second_message(10, direct(10, "n")), "permitted");
+    EXPECT_EQ(with_second_message(25, {}), "4 SEND-1");
+}
+
 TEST_F(ValidatorTest, AQueryDoesNotShortenTheDeadlineOfADelay) {
     set_up({}, {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, mirrored_route()}), end(160)});
     parts.parameters.resend_after = {4};
@@ -507,7 +577,7 @@ TEST_F(ValidatorTest, AQueryDoesNotShortenTheDeadlineOfADelay) {
     EXPECT_EQ(retried_at(151), "1 DELAY-1");
 }
 
-TEST_F(ValidatorTest, ReleasesAnUnloggedHeldMessageAfterAFailover) {
+TEST_F(ValidatorTest, AnUnloggedHeldMessageSurvivesAFailover) {
     set_up({route_to("store")}, {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
                                  event(20, RoleChanged{at_spare, MirrorRole::principal}),
                                  event(20, RouteAltered{{at_shop, "Shop"}, route_to("spare")}), end(30)});
@@ -518,6 +588,11 @@ TEST_F(ValidatorTest, ReleasesAnUnloggedHeldMessageAfterAFailover) {
     auto const second = step(25, "spare", "n", Kind::deliver, "Parts");
     EXPECT_EQ(verdict(joined({before, {first, second}})), "permitted");
     EXPECT_EQ(verdict(joined({before, {second, first}})), "3 ORDER-1");
+
+    parts.parameters.resend_after = {15};
+    History const resent = {step(25, "shop", "n", Kind::send, "spare"),
+                            step(25, "spare", "n", Kind::duplicate, "Parts")};
+    EXPECT_EQ(verdict(joined({before, resent, {first, second}})), "permitted");
 }
 
 TEST_F(ValidatorTest, RestartsTheTimeoutAtTheEndOfAFruitlessRequest) {
@@ -905,6 +980,31 @@ TEST_F(ValidatorTest, HoldsAMessageWhosePredecessorCoincidedWithARestore) {
     EXPECT_EQ(verdict(held), "permitted");
     EXPECT_EQ(verdict(joined({held, direct(4), {delivery(4, "n")}})), "permitted");
     EXPECT_EQ(verdict(joined({held, {delivery(4, "n")}})), "4 ORDER-1");
+}
+
+TEST_F(ValidatorTest, AnUnloggedHoldOfAResentMessageStartsANewTarget) {
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n"), restore(10),
+                                 event(30, SendMessage{"reply", 0, SentBy::target}), end(40)});
+    parts.parameters.resend_after = {20};
+    auto const before = joined({direct(0), direct(0, "n")});
+    History const reply = {step(30, "store", "reply", Kind::send, "shop"),
+                           step(30, "shop", "reply", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({before, {step(20, "shop", "n", Kind::send, "store")}, reply})), "permitted");
+    EXPECT_EQ(verdict(joined({before, reply})), "4 ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsAnUnloggedTargetRejectAReplyAfterTheLifetime) {
+    set_up({route_to("store")}, {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
+                                 event(30, SendMessage{"reply", 0, SentBy::target})});
+    auto const rejected_as = [&](Kind kind, Seconds lifetime) {
+        parts.conversations.front().lifetime = lifetime;
+        return verdict({step(0, "shop", "m", Kind::unreachable, "store"),
+                        step(10, "shop", "n", Kind::send, "store"), step(30, "store", "reply", kind)});
+    };
+    for (auto const kind : {Kind::expire, Kind::error, Kind::discard, Kind::drop}) {
+        EXPECT_EQ(rejected_as(kind, 20), "permitted") << entry(kind).word;
+        EXPECT_THAT(rejected_as(kind, 40), StartsWith("2 ")) << entry(kind).word;
+    }
 }
 
 TEST_F(ValidatorTest, RequiresARestoredTargetToStartANewSequence) {
