@@ -68,6 +68,7 @@ public:
           copies_(*move_.copies),
           step_(step),
           logged_(logged),
+          was_tried_here_(copies_.has_logged_attempt() && copies_.at == move_.at),
           was_fresh_(!copies_.fresh.empty() &&
                      copies_.fresh.begin()->first <= ledger.chronology.latest(step.at)) {}
 
@@ -182,7 +183,7 @@ private:
         copies_.may_be_held = true;
         // A repeated attempt that could have moved the copy on does not postpone the deadline.
         bool const keeps_deadline =
-            is_open && copies_.retry && copies_.has_logged_attempt() && !ends_fruitless_request(service);
+            is_open && copies_.retry && was_tried_here_ && !ends_fruitless_request(service);
         auto const since = keeps_deadline ? copies_.retry->since : step_.at;
         bool const follows_delay = keeps_deadline ? copies_.retry->follows_delay : is_delay();
         auto const failure = move_.partner ? Retry::After::mirror_failure : Retry::After::failure;
@@ -319,7 +320,9 @@ private:
         auto& receipts = message_.receipts;
         auto known = std::find_if(receipts.begin(), receipts.end(),
                                   [&](Receipt const& one) { return one.database == database; });
-        if (known == receipts.end()) known = receipts.insert(known, receipt);
+        auto const is_later = [&](Receipt const& one) { return arrived < one.arrived; };
+        if (known == receipts.end())
+            known = receipts.insert(std::find_if(receipts.begin(), receipts.end(), is_later), receipt);
         if (step_.kind == ObservationKind::deliver && logged_ == Logged::yes) {
             known->is_delivery_in_doubt = is_one_of_several && !known->delivered;
             known->delivered = step_.at;
@@ -396,6 +399,7 @@ private:
     Copies& copies_;
     Observation const& step_;
     Logged logged_;
+    bool was_tried_here_;
     bool was_fresh_;
 };
 

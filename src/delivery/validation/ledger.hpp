@@ -98,6 +98,7 @@ struct MessageRecord {
     UtcTime acknowledged_at = never();
     /// A list, because a step adds copies while it refers to others.
     std::list<Copies> copies = {};
+    /// In the order of arrival, which for an omitted step is not the order of discovery.
     std::vector<Receipt> receipts = {};
     /// How many of its `acknowledge` events have been applied.
     std::size_t acknowledge_events = 0;

@@ -371,10 +371,16 @@ void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, Inst
     // A copy that an outage might have lost may instead have been held when it arrived.
     if (moves.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 && copies.last_arrival)
         moves = optional_moves(ledger, message, copies, *copies.last_arrival, is_wanted);
-    // A retry may have arrived within the instance before the conversation was pinned or its routes changed.
-    if (moves.empty() && copies.is_senders() && copies.waiting > 0)
-        moves = optional_moves(ledger, message, copies, std::max(copies.last_seen, now.after_seconds(-grace)),
-                               is_wanted);
+    // A retry within the instance may have arrived in any recent state of the network.
+    if (copies.waiting > 0 && (copies.origin || copies.may_be_held)) {
+        auto const since = std::max(copies.last_seen, now.after_seconds(-grace));
+        auto const& phases = ledger.chronology.phases();
+        auto next = std::partition_point(phases.begin(), phases.end(),
+                                         [&](Phase const& one) { return one.begin <= since; });
+        if (moves.empty()) moves = optional_moves(ledger, message, copies, since, is_wanted);
+        for (; moves.empty() && next != phases.end() && next->begin < now; ++next)
+            moves = optional_moves(ledger, message, copies, next->begin, is_wanted);
+    }
     if (!moves.empty()) record_step(ledger, message, moves, moves.front().step, Logged::no);
 }
 

@@ -565,6 +565,51 @@ TEST_F(ValidatorTest, JudgesAnUnloggedLocalHoldByTheIdentifierAtItsTime) {
     EXPECT_EQ(with_second_message(25, {}), "4 SEND-1");
 }
 
+TEST_F(ValidatorTest, InfersAnUnloggedHoldAtARetryBetweenTwoChanges) {
+    auto const acknowledged_at = [&](Seconds when) {
+        set_up({}, {send(0, "m"), send(0, "n"), event(10, RouteCreated{{at_shop, "Shop"}, route("Local")}),
+                    event(20, RouteDropped{{at_shop, "Shop"}, "Local"}), end(200)});
+        parts.parameters = {};
+        parts.instances = {instance("shop", {database("Shop").identified_by(guid_3).offering({"Orders"}),
+                                             target(guid_1).routing_by({return_route()})})};
+        return verdict({step(0, "shop", "m", Kind::delay), step(0, "shop", "n", Kind::delay),
+                        answer(when, "shop", Kind::pin, guid_1, "n")});
+    };
+    // The pin lets MATCH-6 deliver the first message, which these histories leave out.
+    EXPECT_EQ(acknowledged_at(30), "missing DELAY-1");
+    EXPECT_EQ(acknowledged_at(120), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, CountsTheRetryDeadlineAnewAfterAFailover) {
+    auto const back =
+        route("Back").to("Orders").with(guid_3).at(address_of("shop")).mirrored_at(address_of("hub"));
+    set_up({route_to("store")},
+           {event(0, RouteAltered{{at_store, "Parts"}, back}), send(0, "m"), down(5, at_shop),
+            event(10, SendMessage{"r", 0, SentBy::target}), down(15, at_store), up(20, at_shop),
+            event(300, RoleChanged{at_spare, MirrorRole::principal})});
+    parts.instances[at_shop].role = MirrorRole::principal;
+    parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
+    EXPECT_EQ(
+        verdict(joined(
+            {direct(0),
+             {step(10, "store", "r", Kind::no_answer, "shop"), step(300, "spare", "r", Kind::claims, "shop"),
+              step(300, "spare", "r", Kind::send, "shop"), step(300, "shop", "r", Kind::deliver, "Shop")}})),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, CountsAnUnloggedHoldAsTheFirstSideReached) {
+    set_up({route_to("store")},
+           {down(0, at_store), send(0, "first"), up(5, at_store), send(10, "m"),
+            event(15, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), event(30, Acknowledge{"m"})});
+    parts.parameters.resend_after = {10};
+    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    EXPECT_EQ(verdict({step(0, "shop", "first", Kind::unreachable, "store"),
+                       step(10, "shop", "m", Kind::send, "store"), step(20, "shop", "m", Kind::send, "depot"),
+                       step(20, "depot", "m", Kind::hold, "Parts"), answer(30, "store", Kind::send, "shop"),
+                       answer(30, "shop", Kind::pin, guid_1)}),
+              "permitted");
+}
+
 TEST_F(ValidatorTest, AQueryDoesNotShortenTheDeadlineOfADelay) {
     set_up({}, {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, mirrored_route()}), end(160)});
     parts.parameters.resend_after = {4};
