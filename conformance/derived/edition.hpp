@@ -12,6 +12,7 @@ namespace ssbroute::embedded {
 std::string edition_1();
 std::string edition_2();
 std::string edition_3();
+std::string edition_4();
 
 }  // namespace ssbroute::embedded
 

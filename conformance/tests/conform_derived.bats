@@ -69,8 +69,9 @@ FAULTS
 }
 
 @test "released cases keep their ids and scenarios" {
-    "$golden/pin_edition.py" check "$SSBROUTE" "$golden/edition-2.txt"
-    "$golden/pin_edition.py" check "$SSBROUTE" "$golden/edition-3.txt"
+    for edition in "$golden"/edition-[2-9].txt; do
+        "$golden/pin_edition.py" check "$SSBROUTE" "$edition"
+    done
     diff /dev/null <(grep -v '^#' "$golden/edition-1.txt" | grep -vxFf <(cut -d' ' -f1 "$golden/edition-2.txt"))
 }
 
