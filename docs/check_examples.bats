@@ -12,6 +12,6 @@ check() {
     [[ $output == *$'\nok 2 '* ]]
     check docs/pictures/map.svg 'stale text'
     [[ $output == *'not ok 2 '*'OrderParts from Sales'* ]]
-    check docs/pictures/going-back.svg
-    [[ $output == *'not ok 2 '*'going-back.svg is out of date'* ]]
+    check docs/pictures/network-route.svg
+    [[ $output == *'not ok 2 '*'network-route.svg is out of date'* ]]
 }
