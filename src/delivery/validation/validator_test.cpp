@@ -411,6 +411,16 @@ TEST_F(ValidatorTest, RejectsAnArrivalAfterTheLifetimeAndTheTolerance) {
     EXPECT_EQ(arrives(12, "o", Kind::hold), "3 LOOP-2");
 }
 
+TEST_F(ValidatorTest, RejectsAForwardBeyondTheLimit) {
+    set_up({route_to("hub")}, {send(0, "m")});
+    History const forwarded = {step(0, "shop", "m", Kind::send, "hub"),
+                               step(0, "hub", "m", Kind::forward, "store"), delivery(0)};
+    parts.parameters.forward_limit = 1;
+    EXPECT_EQ(verdict(forwarded), "permitted");
+    parts.parameters.forward_limit = 0;
+    EXPECT_EQ(verdict(forwarded), "1 LOOP-2");
+}
+
 TEST_F(ValidatorTest, DiscardsACopyThatWaitsForARequestOnlyForItsLifetime) {
     profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
     set_up({route_to("hub")}, {send(0, "m"), end(30)});
