@@ -188,6 +188,10 @@ std::string Implementation::silence(std::string_view instead_of) {
     process_->finish_input();
     if (read(patience) != Waited::line)
         return fmt::format("wrote nothing for {} s instead of {}", time, instead_of);
+    // Earlier answers were flushed, so this one may only have been slow.
+    if (has_ever_answered_)
+        return fmt::format("spent more than {} s {}; increase --timeout, or flush standard output", time,
+                           instead_of);
     // The next question would fare no better.
     given_up_after_ = Fault{Lost::timeout,
                             "answered only when its input was closed: its output is buffered; flush standard "

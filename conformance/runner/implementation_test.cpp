@@ -98,6 +98,13 @@ TEST_F(ImplementationTest, SilenceIsATimeout) {
     EXPECT_EQ(told.faults.at(7).kind, Lost::timeout);
 }
 
+TEST_F(ImplementationTest, ContinuesAfterAnAnswerThatFollowsTheEndOfInput) {
+    auto const told = asked(speaking("case $line in *'scenario\": 7}') cat >/dev/null;; esac; " + drop), 20,
+                            {milliseconds(500)});
+    ASSERT_THAT(numbers(told.faults), ElementsAre(7U));
+    EXPECT_THAT(told.faults.at(7).why, HasSubstr("increase --timeout"));
+}
+
 TEST_F(ImplementationTest, OneThatNeverAnswersIsGivenUp) {
     auto const told = asked(speaking("continue"), 1000, {milliseconds(20)});
     EXPECT_EQ(told.faults.size(), 1000U);
