@@ -50,6 +50,10 @@ public:
         return Case::draw(seed_of(number), options_.with_optional).question();
     }
     void put(Number number, OrFault<Response> const& answer, double /*seconds*/) {
+        if (!answer && !answer.error().was_asked) {
+            result_.abandoned = answer.error().why;
+            return;
+        }
         auto drawn = Case::draw(seed_of(number), options_.with_optional);
         result_.asked = std::max(result_.asked, number + 1);
         auto [judgement, evidence] = drawn.assess(options_.declared, answer);
@@ -75,7 +79,9 @@ private:
     };
 
     std::uint64_t seed_of(Number number) const { return seeds_.at(number % seeds_.size()); }
-    bool is_over() const { return has_found_enough() || (deadline_ && Clock::now() >= *deadline_); }
+    bool is_over() const {
+        return result_.abandoned || has_found_enough() || (deadline_ && Clock::now() >= *deadline_);
+    }
     bool has_found_enough() const {
         return options_.after_disagreement == FuzzOptions::AfterDisagreement::stop &&
                !result_.disagreements.empty();

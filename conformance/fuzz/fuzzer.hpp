@@ -55,6 +55,8 @@ struct FuzzResult {
     std::vector<Disagreement> disagreements;
     /// Cases are named by their seeds.
     ReadingProfile profile;
+    /// Why the run ended early, as a phrase that follows "the implementation".
+    std::optional<std::string> abandoned;
 };
 
 struct FuzzWatcher {

@@ -67,6 +67,13 @@ fuzz() {
     [ "$status" -eq 2 ]
 }
 
+@test "fuzz stops when it abandons an implementation, and counts only the requests that it sent" {
+    fuzz --impl "$misbehaving silent 1" --cases 5000 --seed 1 --timeout 2
+    [ "$status" -eq 1 ]
+    shows ': 3 scenarios asked, 3 answers wrong'
+    shows '^stopped early: the implementation was abandoned after it wrote nothing for 2 s'
+}
+
 @test "fuzz says how many scenarios were not answered" {
     fuzz --impl "$(always '{"unsupported": "everything"}')" --cases 30 --seed 1
     [ "$status" -eq 0 ]

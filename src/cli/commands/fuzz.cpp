@@ -54,6 +54,8 @@ std::string totals_text(conformance::FuzzResult const& result, conformance::Subj
                             printable(result.implementation.name), printable(result.implementation.version),
                             result.asked, id(subject), result.wrong, result.disagreements.size());
     if (result.unsupported > 0) text += fmt::format("; {} not answered (unsupported)", result.unsupported);
+    if (result.abandoned)
+        text += fmt::format("\nstopped early: the implementation {}", printable(*result.abandoned));
     if (subject == conformance::Subject::timeline)
         text += fmt::format("\nlevel: {}", conformance::level_in_words(result.implementation.level));
     return text;
