@@ -61,7 +61,7 @@ if get_option('default_library') != 'static'
         install: true,
     )
 endif
-# What a program that links the library includes. The other headers are the rules' own.
+# Installed headers include each other by relative path, so that a user's own model/route.hpp cannot replace ours.
 install_headers(
     'model/address.hpp',
     'model/ascii.hpp',
@@ -100,7 +100,7 @@ install_headers(
     'oracle/trace.hpp',
     subdir: 'ssbroute/oracle',
 )
-install_headers('ssbroute/ssbroute.hpp', subdir: 'ssbroute')
+install_headers('ssbroute.hpp', subdir: 'ssbroute')
 
 ssbroute_dep = declare_dependency(
     link_with: ssbroute_library,

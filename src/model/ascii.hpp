@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/hashing.hpp"
+#include "hashing.hpp"
 
 namespace ssbroute::ascii {
 

@@ -9,11 +9,11 @@
 #include <string_view>
 #include <vector>
 
-#include "model/address.hpp"
-#include "model/broker_identifier.hpp"
-#include "model/error.hpp"
-#include "model/routing_table.hpp"
-#include "model/service_name.hpp"
+#include "address.hpp"
+#include "broker_identifier.hpp"
+#include "error.hpp"
+#include "routing_table.hpp"
+#include "service_name.hpp"
 
 namespace ssbroute {
 

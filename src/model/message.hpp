@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "model/broker_identifier.hpp"
-#include "model/service_name.hpp"
-#include "model/utc_time.hpp"
+#include "broker_identifier.hpp"
+#include "service_name.hpp"
+#include "utc_time.hpp"
 
 namespace ssbroute {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-#include "model/address.hpp"
+#include "address.hpp"
 
 namespace ssbroute {
 

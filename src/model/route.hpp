@@ -4,10 +4,10 @@
 #include <optional>
 #include <string>
 
-#include "model/address.hpp"
-#include "model/broker_identifier.hpp"
-#include "model/service_name.hpp"
-#include "model/utc_time.hpp"
+#include "address.hpp"
+#include "broker_identifier.hpp"
+#include "service_name.hpp"
+#include "utc_time.hpp"
 
 namespace ssbroute {
 

@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "model/route.hpp"
+#include "route.hpp"
 
 namespace ssbroute {
 

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "model/error.hpp"
-#include "model/route.hpp"
-#include "model/route_set.hpp"
+#include "error.hpp"
+#include "route.hpp"
+#include "route_set.hpp"
 
 namespace ssbroute {
 

@@ -3,10 +3,10 @@
 
 #include <optional>
 
-#include "model/error.hpp"
-#include "model/instance.hpp"
-#include "model/message.hpp"
-#include "model/utc_time.hpp"
+#include "error.hpp"
+#include "instance.hpp"
+#include "message.hpp"
+#include "utc_time.hpp"
 
 namespace ssbroute {
 

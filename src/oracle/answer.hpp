@@ -3,11 +3,11 @@
 
 #include <vector>
 
-#include "model/outcome.hpp"
-#include "oracle/exploration.hpp"
-#include "oracle/profile.hpp"
-#include "oracle/trace.hpp"
-#include "routing/routing_process.hpp"
+#include "../model/outcome.hpp"
+#include "../routing/routing_process.hpp"
+#include "exploration.hpp"
+#include "profile.hpp"
+#include "trace.hpp"
 
 namespace ssbroute {
 

@@ -6,13 +6,13 @@
 #include <functional>
 #include <vector>
 
-#include "model/error.hpp"
-#include "model/outcome.hpp"
-#include "oracle/limits.hpp"
-#include "oracle/picks.hpp"
-#include "oracle/profile.hpp"
-#include "routing/observer.hpp"
-#include "routing/routing_process.hpp"
+#include "../model/error.hpp"
+#include "../model/outcome.hpp"
+#include "../routing/observer.hpp"
+#include "../routing/routing_process.hpp"
+#include "limits.hpp"
+#include "picks.hpp"
+#include "profile.hpp"
 
 namespace ssbroute {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "routing/arbiter.hpp"
+#include "../routing/arbiter.hpp"
 
 namespace ssbroute {
 

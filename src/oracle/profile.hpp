@@ -6,7 +6,7 @@
 #include <bit>
 #include <cstdint>
 
-#include "routing/reading.hpp"
+#include "../routing/reading.hpp"
 
 namespace ssbroute {
 

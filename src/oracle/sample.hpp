@@ -3,12 +3,12 @@
 
 #include <cstdint>
 
-#include "model/hashing.hpp"
-#include "model/outcome.hpp"
-#include "oracle/picks.hpp"
-#include "oracle/profile.hpp"
-#include "routing/arbiter.hpp"
-#include "routing/routing_process.hpp"
+#include "../model/hashing.hpp"
+#include "../model/outcome.hpp"
+#include "../routing/arbiter.hpp"
+#include "../routing/routing_process.hpp"
+#include "picks.hpp"
+#include "profile.hpp"
 
 namespace ssbroute {
 

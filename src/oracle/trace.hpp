@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "routing/observer.hpp"
+#include "../routing/observer.hpp"
 
 namespace ssbroute {
 

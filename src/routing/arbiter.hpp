@@ -3,8 +3,8 @@
 
 #include <cstddef>
 
-#include "routing/reading.hpp"
-#include "routing/rule.hpp"
+#include "reading.hpp"
+#include "rule.hpp"
 
 namespace ssbroute {
 

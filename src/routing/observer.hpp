@@ -8,10 +8,10 @@
 #include <utility>
 #include <variant>
 
-#include "model/address.hpp"
-#include "model/instance.hpp"
-#include "model/route_set.hpp"
-#include "routing/rule.hpp"
+#include "../model/address.hpp"
+#include "../model/instance.hpp"
+#include "../model/route_set.hpp"
+#include "rule.hpp"
 
 namespace ssbroute {
 

@@ -3,10 +3,10 @@
 
 #include <memory>
 
-#include "model/outcome.hpp"
-#include "model/scenario.hpp"
-#include "routing/arbiter.hpp"
-#include "routing/observer.hpp"
+#include "../model/outcome.hpp"
+#include "../model/scenario.hpp"
+#include "arbiter.hpp"
+#include "observer.hpp"
 
 namespace ssbroute {
 
