@@ -87,6 +87,7 @@ if for_browsers
 endif
 subdir('src/generation')
 subdir('conformance/derived')
+subdir('conformance/verdicts')
 subdir('conformance')
 subdir('conformance/exhaustive')
 subdir('conformance/sql_server')

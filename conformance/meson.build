@@ -5,10 +5,8 @@ conformance_library = static_library(
     files(
         'reports/comparison.cpp',
         'runner/error_case.cpp',
-        'verdicts/evidence.cpp',
         'exhaustive/exhaustive_run.cpp',
         'exhaustive/scope.cpp',
-        'verdicts/generated_case.cpp',
         'fuzz/fuzzer.cpp',
         'fuzz/subjects.cpp',
         'reports/history_html.cpp',
@@ -22,12 +20,9 @@ conformance_library = static_library(
         'reports/json_members.cpp',
         'reports/likely_cause.cpp',
         'reports/majority.cpp',
-        'protocol/outcome_text.cpp',
         'reports/printable.cpp',
         'protocol/process.cpp',
         'verdicts/profile.cpp',
-        'verdicts/reading_fit.cpp',
-        'verdicts/readings.cpp',
         'reports/question_html.cpp',
         'protocol/reply.cpp',
         'reports/report.cpp',
@@ -36,7 +31,6 @@ conformance_library = static_library(
         'reports/report_junit.cpp',
         'reports/report_tap.cpp',
         'reports/scenario_text.cpp',
-        'reports/expected_steps.cpp',
         'reports/decision_html.cpp',
         'runner/distribution.cpp',
         'runner/investigation.cpp',
@@ -46,15 +40,14 @@ conformance_library = static_library(
         'runner/suite_case.cpp',
         'verdicts/timeline_verdict.cpp',
         'reports/usual_mistakes.cpp',
-        'verdicts/verdict.cpp',
     ),
     include_directories: include_directories('..'),
-    dependencies: [derived_dep, formats_dep, picture_dep, pugixml, dependency('threads'), generation_dep, system_dep],
+    dependencies: [verdicts_dep, formats_dep, picture_dep, pugixml, dependency('threads'), generation_dep, system_dep],
 )
 conformance_dep = declare_dependency(
     link_with: conformance_library,
     include_directories: include_directories('..'),
-    dependencies: [derived_dep, formats_dep, dependency('threads'), generation_dep, system_dep],
+    dependencies: [verdicts_dep, formats_dep, dependency('threads'), generation_dep, system_dep],
 )
 
 if not with_tests

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Generates the data that is embedded in the program: bundle.py GOLDEN SRC CORPUS CODE DEPFILE.
+"""Generates data to embed: bundle.py corpus|rules FOLDER OUTPUT DEPFILE.
 
-CORPUS gets two lines for each golden file: its path and its minified JSON. CODE gets a JSON object that maps each rule id to the source
-locations of the comments that begin with it.
+`corpus` writes two lines for each golden file: its path and its minified JSON. `rules` writes a JSON object that maps each rule id to
+the source locations of the comments that begin with it.
 """
 import json
 import pathlib
@@ -30,12 +30,12 @@ def places_of_rules(sources: pathlib.Path) -> dict[str, list[str]]:
 
 
 def main() -> None:
-    golden, sources, corpus, code, depfile = map(pathlib.Path, sys.argv[1:])
-    corpus.write_text("\n".join(corpus_lines(golden)) + "\n", encoding="utf-8")
-    code.write_text(json.dumps(places_of_rules(sources)), encoding="utf-8")
+    folder, output, depfile = map(pathlib.Path, sys.argv[2:])
+    text = "\n".join(corpus_lines(folder)) if sys.argv[1] == "corpus" else json.dumps(places_of_rules(folder))
+    output.write_text(text + "\n", encoding="utf-8")
     # Directories are dependencies too, so that a new file triggers a rebuild.
-    read = [golden, *golden.rglob("*"), sources, *sources.rglob("*")]
-    depfile.write_text(f"{corpus}: {' '.join(map(str, read))}\n", encoding="utf-8")
+    read = [path for path in [folder, *folder.rglob("*")] if "__pycache__" not in path.parts]
+    depfile.write_text(f"{output}: {' '.join(map(str, read))}\n", encoding="utf-8")
 
 
 if __name__ == "__main__":

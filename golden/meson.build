@@ -13,9 +13,9 @@ endif
 corpus_test = executable(
     'corpus-test',
     'corpus_test.cpp',
-    dependencies: [formats_dep, gtest_without_main],
+    dependencies: [decision_formats_dep, gtest_without_main],
 )
-test('golden', corpus_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units'])
+test('golden', corpus_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units', 'specification'])
 
 timeline_test = executable(
     'timeline-test',

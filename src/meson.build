@@ -108,14 +108,13 @@ ssbroute_dep = declare_dependency(
     dependencies: [expected, fmt, test_build_dep],
 )
 meson.override_dependency('ssbroute', ssbroute_dep)
-if not whole
+if not json.found()
     subdir_done()
 endif
 
 # Writes texts into C++ files.
 embed = files('embed.py')
-
-subdir('delivery')
+bundle = files('../golden/bundle.py')
 
 # JSON is above the library: model, routing and oracle know none.
 formats_sources = files(
@@ -130,27 +129,42 @@ formats_sources = files(
     'files/source.cpp',
     'files/text_encoding.cpp',
 )
-# Files, the protocol, and what the conformance kit reads.
 if not for_browsers
-    formats_sources += files(
-        'json/corpus.cpp',
-        'files/files.cpp',
-        'json/golden_json.cpp',
-        'json/golden_timeline_json.cpp',
-        'json/history_json.cpp',
-        'json/json_patch.cpp',
-        'json/protocol_json.cpp',
-        'json/recording_json.cpp',
-        'json/timeline_json.cpp',
-        'json/write_timeline.cpp',
-    )
+    formats_sources += files('files/files.cpp', 'json/corpus.cpp', 'json/golden_json.cpp', 'json/json_patch.cpp')
 endif
-formats_library = static_library(
-    'ssbroute-formats',
-    formats_sources,
-    dependencies: [delivery_dep, json],
+formats_library = static_library('ssbroute-formats', formats_sources, dependencies: [ssbroute_dep, json], build_by_default: whole)
+decision_formats_dep = declare_dependency(link_with: formats_library, dependencies: [ssbroute_dep, json])
+
+decision_words_library = static_library(
+    'ssbroute-decision-words',
+    'picture/decision_words.cpp',
+    dependencies: ssbroute_dep,
+    build_by_default: whole,
 )
-formats_dep = declare_dependency(link_with: formats_library, dependencies: [delivery_dep, json])
+if not whole
+    subdir_done()
+endif
+
+subdir('delivery')
+
+# The formats that need the rules over time.
+formats_dep = decision_formats_dep
+if not for_browsers
+    timeline_formats_library = static_library(
+        'ssbroute-timeline-formats',
+        files(
+            'json/golden_timeline_json.cpp',
+            'json/history_json.cpp',
+            'json/protocol_json.cpp',
+            'json/recording_json.cpp',
+            'json/timeline_corpus.cpp',
+            'json/timeline_json.cpp',
+            'json/write_timeline.cpp',
+        ),
+        dependencies: [decision_formats_dep, delivery_dep],
+    )
+    formats_dep = declare_dependency(link_with: timeline_formats_library, dependencies: [decision_formats_dep, delivery_dep])
+endif
 
 # What each file of these floors does, beside the file; formats and cli test themselves.
 unit_tests = executable(
@@ -193,4 +207,4 @@ unit_tests = executable(
     # What tests do is short; compiling them is not.
     override_options: 'optimization=0',
 )
-test('unit', unit_tests, protocol: 'gtest', suite: ['units', 'model', 'routing', 'oracle'])
+test('unit', unit_tests, protocol: 'gtest', suite: ['units', 'model', 'routing', 'oracle', 'specification'])

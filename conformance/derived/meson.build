@@ -7,9 +7,28 @@ released_editions = custom_target(
         ['edition_1=@INPUT0@', 'edition_2=@INPUT1@', 'edition_3=@INPUT2@', 'edition_4=@INPUT3@'],
     ],
 )
+bundled_corpus = custom_target(
+    output: 'golden-corpus.txt',
+    depfile: 'golden-corpus.d',
+    command: [python, bundle, 'corpus', meson.project_source_root() / 'golden', '@OUTPUT@', '@DEPFILE@'],
+)
+embedded_corpus = custom_target(
+    output: 'golden_corpus.cpp',
+    input: bundled_corpus,
+    command: [python, embed, 'conformance/derived/built_in_cases.hpp', '@OUTPUT@', 'golden_corpus=@INPUT@'],
+)
+# A library of its own, so that editing a golden file recompiles nothing else.
+corpus_library = static_library(
+    'ssbroute-corpus',
+    embedded_corpus,
+    include_directories: include_directories('../..'),
+    dependencies: decision_formats_dep,
+    build_by_default: whole,
+)
 derived_library = static_library(
     'ssbroute-derived',
     files(
+        'built_in_cases.cpp',
         'catalog_probes.cpp',
         'contexts.cpp',
         'decoy_routes.cpp',
@@ -27,10 +46,11 @@ derived_library = static_library(
     ),
     released_editions,
     include_directories: include_directories('../..'),
-    dependencies: [formats_dep, generation_dep],
+    dependencies: [decision_formats_dep, scenario_generation_dep],
+    build_by_default: whole,
 )
 derived_dep = declare_dependency(
-    link_with: derived_library,
+    link_with: [derived_library, corpus_library],
     include_directories: include_directories('../..'),
-    dependencies: [formats_dep, generation_dep],
+    dependencies: [decision_formats_dep, scenario_generation_dep],
 )

@@ -1,15 +1,11 @@
 #include "conformance/fuzz/subjects.hpp"
 
-#include <array>
 #include <fmt/format.h>
 #include <utility>
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/verdicts/timeline_verdict.hpp"
-#include "generation/conventions.hpp"
 #include "generation/drawing.hpp"
-#include "generation/simpler.hpp"
-#include "generation/substitution.hpp"
 #include "generation/timelines.hpp"
 #include "json/timeline_json.hpp"
 #include "model/phrases.hpp"
@@ -26,24 +22,7 @@ OrderedJson found_case(Judgement const& judgement) {
 }  // namespace
 
 FuzzedScenario FuzzedScenario::draw(std::uint64_t seed, bool with_optional) {
-    using enum generation::ScenarioList;
-    constexpr std::array lists = {routes, routes, databases, services, pending_requests, own_addresses};
-    generation::SeededDice dice(seed);
-    FuzzedScenario fuzzed{seed, {}, {}, with_optional};
-    do {
-        fuzzed.unpadded = generation::draw_scenario(dice);
-        if (dice.percent(70)) generation::use_real_values(dice, fuzzed.unpadded);
-        if (!with_optional) avoid_conventions(fuzzed.unpadded);
-        fuzzed.padding = dice.percent(5) ? generation::draw_padding(dice, lists.at(dice.below(lists.size())))
-                                         : generation::Padding();
-    } while (!with_optional && !convention_of(fuzzed.parts()).empty());
-    return fuzzed;
-}
-
-generation::ScenarioParts FuzzedScenario::parts() const {
-    auto padded = unpadded;
-    padding.apply(padded);
-    return padded;
+    return {seed, generation::PaddedScenario::draw(seed, with_optional), with_optional};
 }
 
 std::string FuzzedScenario::question() const { return formats::to_line(request_json(parts())); }
@@ -54,13 +33,7 @@ Assessment FuzzedScenario::assess(PartialProfile const& declared, OrFault<Respon
 
 std::vector<FuzzedScenario> FuzzedScenario::simpler() const {
     std::vector<FuzzedScenario> all;
-    for (auto const side : {&generation::Padding::before, &generation::Padding::after})
-        for (auto removed = padding.*side; removed > 0; removed /= 2)
-            all.emplace_back(*this).padding.*side -= removed;
-    bool const is_optional = !convention_of(unpadded).empty();
-    for (auto& one : generation::simpler(unpadded))
-        if (is_optional || convention_of(one).empty())
-            all.push_back({seed, std::move(one), padding, with_optional});
+    for (auto& one : drawn.simpler()) all.push_back({seed, std::move(one), with_optional});
     return all;
 }
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conformance/verdicts/generated_case.hpp"
-#include "generation/padding.hpp"
+#include "generation/padded_scenario.hpp"
 #include "generation/scenario_parts.hpp"
 #include "json/golden_timeline_json.hpp"
 
@@ -15,16 +15,13 @@ namespace ssbroute::conformance {
 
 struct FuzzedScenario {
     std::uint64_t seed;
-    generation::ScenarioParts unpadded;
-    /// Kept apart, so that it shrinks by bisection.
-    generation::Padding padding = {};
+    generation::PaddedScenario drawn;
     bool with_optional = false;
 
     static FuzzedScenario draw(std::uint64_t seed, bool with_optional);
-    [[nodiscard]] generation::ScenarioParts parts() const;
+    [[nodiscard]] generation::ScenarioParts parts() const { return drawn.parts(); }
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
-    /// A required scenario stays required.
     [[nodiscard]] std::vector<FuzzedScenario> simpler() const;
     /// The rules that distinguish this failure from others with the same verdict.
     [[nodiscard]] std::vector<std::string_view> rules(Judgement const& judgement) const;

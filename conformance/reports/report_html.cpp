@@ -9,13 +9,13 @@
 
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/decision_html.hpp"
-#include "conformance/reports/expected_steps.hpp"
 #include "conformance/reports/history_html.hpp"
 #include "conformance/reports/html.hpp"
 #include "conformance/reports/json_members.hpp"
 #include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/question_html.hpp"
 #include "conformance/reports/scenario_text.hpp"
+#include "conformance/verdicts/expected_steps.hpp"
 #include "model/phrases.hpp"
 
 namespace ssbroute::conformance {
@@ -82,7 +82,7 @@ std::string smallest_failure_section(Report const& report, Summary const& summar
         example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
         escaped(scenario_text(example->scenario)), escaped(example->explanation));
     for (auto const& note : example->notes) text += fmt::format("<p>{}</p>\n", escaped(note));
-    auto const steps = expected_steps(*example, report.declared);
+    auto const steps = expected_steps(example->scenario, report.declared);
     if (steps.applied.empty()) return text;
     text += fmt::format("<h2>Expected steps to {}</h2>\n<dl>\n", escaped(steps.outcome));
     for (auto const& step : steps.applied)

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "conformance/protocol/implementation.hpp"
+#include "conformance/protocol/fault.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/verdicts/evidence.hpp"
 #include "json/golden_json.hpp"

@@ -5,8 +5,6 @@
 
 namespace ssbroute::embedded {
 
-/// The golden corpus. Each file takes two lines: its path, then its JSON.
-std::string golden_corpus();
 /// conformance/runner/error_cases.json.
 std::string error_cases();
 /// The source locations of each rule: `{"MATCH-2": ["src/routing/finding_matching_routes.cpp:38"]}`.

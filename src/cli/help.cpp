@@ -116,42 +116,90 @@ std::string sorted_names(std::set<CLI::Option*> const& options) {
     return fmt::to_string(fmt::join(names, ", "));
 }
 
-// Replaces CLI11's type annotations, such as `FILE TEXT ... REQUIRED`, with plain words.
-class HelpFormatter : public CLI::Formatter {
+// A long term has its description on the next line.
+std::string help_entry(std::string term, std::string const& description) {
+    constexpr std::size_t column = 30;
+    term.insert(0, "  ");
+    if (term.size() >= column) return fmt::format("{}\n{:{}}{}\n", term, "", column, description);
+    return fmt::format("{:{}}{}\n", term, column, description);
+}
+
+std::string option_term(CLI::Option const& option) {
+    if (!option.nonpositional())
+        return option.get_name(true, false) + (option.get_expected_max() > 1 ? "..." : "");
+    auto names = option.get_name(false, true);
+    if (option.get_type_size() == 0) return names;
+    // A validator's description follows the type, as in `FLOAT:SECONDS` or `FORMAT:{text,json}`.
+    auto const type = option.get_type_name();
+    return names + " " + type.substr(type.find(':') + 1);
+}
+
+std::string option_description(CLI::Option const& option) {
+    auto text = option.get_description();
+    if (option.nonpositional() && option.get_required()) text += " [required]";
+    if (auto const needed = option.get_needs(); !needed.empty())
+        text += fmt::format(" [needs {}]", sorted_names(needed));
+    if (auto const excluded = option.get_excludes(); !excluded.empty())
+        text += fmt::format(" [not with {}]", sorted_names(excluded));
+    return text;
+}
+
+std::string option_entries(CLI::App const& command, bool positional) {
+    std::string text;
+    for (auto const* option : command.get_options())
+        if (option->nonpositional() != positional)
+            text += help_entry(option_term(*option), option_description(*option));
+    return text;
+}
+
+// The program's own commands are grouped by audience.
+std::string command_entries(CLI::App const& parent) {
+    auto const commands = parent.get_subcommands({});
+    std::string text;
+    if (parent.get_parent() != nullptr) {
+        for (auto const* command : commands)
+            text += help_entry(command->get_name(), command->get_description());
+        return text;
+    }
+    std::string_view audience;
+    for (auto const& help : command_help) {
+        auto const command = std::find_if(commands.begin(), commands.end(), [&](CLI::App const* one) {
+            return one->get_name() == help.command;
+        });
+        if (command == commands.end()) continue;
+        if (help.audience != audience) text += fmt::format(" {}\n", help.audience);
+        audience = help.audience;
+        text += help_entry((*command)->get_name(), (*command)->get_description());
+    }
+    return text;
+}
+
+std::string usage_arguments(CLI::App const& command) {
+    std::string text = "[OPTIONS]";
+    auto const add = [&](std::string const& term, bool is_required) {
+        text += is_required ? " " + term : " [" + term + "]";
+    };
+    for (auto const* option : command.get_options())
+        if (!option->nonpositional()) add(option_term(*option), option->get_required());
+    if (!command.get_subcommands({}).empty()) add("SUBCOMMAND", command.get_require_subcommand_min() > 0);
+    return text;
+}
+
+// CLI11's own layout changes between versions. The man page, the completion and docs/commands.md are made
+// from this one.
+class HelpFormatter : public CLI::FormatterBase {
 public:
-    std::string make_option_opts(CLI::Option const* option) const override {
-        if (!option->nonpositional()) return option->get_expected_max() > 1 ? "..." : "";
-        if (option->get_type_size() == 0) return "";
-        // A validator's description follows the type, as in `FLOAT:SECONDS` or `FORMAT:{text,json}`.
-        auto const type = option->get_type_name();
-        return " " + type.substr(type.find(':') + 1);
-    }
-
-    std::string make_option_desc(CLI::Option const* option) const override {
-        auto text = option->get_description();
-        if (option->nonpositional() && option->get_required()) text += " [required]";
-        if (auto const needed = option->get_needs(); !needed.empty())
-            text += fmt::format(" [needs {}]", sorted_names(needed));
-        if (auto const excluded = option->get_excludes(); !excluded.empty())
-            text += fmt::format(" [not with {}]", sorted_names(excluded));
-        return text;
-    }
-
-    std::string make_subcommands(CLI::App const* app, CLI::AppFormatMode mode) const override {
-        if (app->get_parent() != nullptr) return Formatter::make_subcommands(app, mode);
-        auto const commands = app->get_subcommands({});
-        std::string text = "\nSubcommands:\n";
-        std::string_view audience;
-        for (auto const& help : command_help) {
-            auto const command = std::find_if(commands.begin(), commands.end(), [&](CLI::App const* one) {
-                return one->get_name() == help.command;
-            });
-            if (command == commands.end()) continue;
-            if (help.audience != audience) text += fmt::format(" {}\n", help.audience);
-            audience = help.audience;
-            text += make_subcommand(*command);
-        }
-        return text;
+    std::string make_help(CLI::App const* command, std::string name, CLI::AppFormatMode) const override {
+        auto text =
+            fmt::format("{}\nUsage: {} {}\n\n", command->get_description(), name, usage_arguments(*command));
+        auto const add_section = [&](std::string_view heading, std::string const& entries) {
+            if (!entries.empty()) text += fmt::format("{}:\n{}\n", heading, entries);
+        };
+        add_section("Positionals", option_entries(*command, true));
+        add_section("Options", option_entries(*command, false));
+        add_section("Subcommands", command_entries(*command));
+        auto const footer = command->get_footer();
+        return footer.empty() ? text : text + footer + '\n';
     }
 };
 

@@ -41,35 +41,25 @@ if for_browsers
     subdir_done()
 endif
 
-bundle = custom_target(
-    'bundle',
-    output: ['bundled-corpus.txt', 'code-of-rules.json'],
-    depfile: 'bundle.d',
-    command: [
-        python,
-        files('../../golden/bundle.py'),
-        meson.project_source_root() / 'golden',
-        meson.project_source_root() / 'src',
-        '@OUTPUT0@',
-        '@OUTPUT1@',
-        '@DEPFILE@',
-    ],
+code_of_rules = custom_target(
+    output: 'code-of-rules.json',
+    depfile: 'code-of-rules.d',
+    command: [python, bundle, 'rules', meson.project_source_root() / 'src', '@OUTPUT@', '@DEPFILE@'],
 )
 bundled = custom_target(
     'bundled.cpp',
     output: 'bundled.cpp',
-    input: [bundle, error_cases, files('../../spec/errata.md', '../../spec/sources.md')],
+    input: [code_of_rules, error_cases, files('../../spec/errata.md', '../../spec/sources.md')],
     depend_files: embed,
     command: [
         python,
         embed,
         'cli/bundled.hpp',
         '@OUTPUT@',
-        'golden_corpus=@INPUT0@',
-        'code_of_rules=@INPUT1@',
-        'error_cases=@INPUT2@',
-        'errata=@INPUT3@',
-        'sources=@INPUT4@',
+        'code_of_rules=@INPUT0@',
+        'error_cases=@INPUT1@',
+        'errata=@INPUT2@',
+        'sources=@INPUT3@',
     ],
 )
 
@@ -90,7 +80,6 @@ cli_library = static_library(
         'commands/rules.cpp',
         'commands/serve.cpp',
         'commands/simulate.cpp',
-        'corpus.cpp',
         'help.cpp',
         'interrupts.cpp',
         'options/diagram_file.cpp',

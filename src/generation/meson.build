@@ -4,21 +4,30 @@ generation_library = static_library(
     files(
         'conventions.cpp',
         'drawing.cpp',
-        'networks.cpp',
         'padding.cpp',
+        'padded_scenario.cpp',
         'real_addresses.cpp',
         'real_identifiers.cpp',
         'real_names.cpp',
         'real_times.cpp',
         'scenario_parts.cpp',
         'simpler.cpp',
-        'simpler_timelines.cpp',
         'substitution.cpp',
-        'timelines.cpp',
     ),
-    dependencies: delivery_dep,
+    dependencies: ssbroute_dep,
+    build_by_default: whole,
 )
-generation_dep = declare_dependency(link_with: generation_library, dependencies: delivery_dep)
+scenario_generation_dep = declare_dependency(link_with: generation_library, dependencies: ssbroute_dep)
+if not whole
+    subdir_done()
+endif
+
+timeline_generation_library = static_library(
+    'ssbroute-timeline-generation',
+    files('networks.cpp', 'simpler_timelines.cpp', 'timelines.cpp'),
+    dependencies: [scenario_generation_dep, delivery_dep],
+)
+generation_dep = declare_dependency(link_with: timeline_generation_library, dependencies: [scenario_generation_dep, delivery_dep])
 
 if with_tests
     # For property-tests/mutation.

@@ -93,10 +93,6 @@ Expected<std::pair<ProfileOverTime, std::vector<ReadingOverTime>>> read_readings
     return result;
 }
 
-bool is_timeline_group(Json const& value) {
-    return value.is_object() && value.contains("group") && value.contains("timeline");
-}
-
 Expected<std::vector<GoldenTimeline>> read_timeline_group(Json const& value) {
     ObjectReader reader(value, {"group", "source", "timeline", "cases"});
     auto name = reader.required_text("group");

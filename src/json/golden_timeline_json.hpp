@@ -39,7 +39,9 @@ struct GoldenTimeline {
 };
 
 /// Whether a document is a group of golden timelines, and not one of golden decisions.
-bool is_timeline_group(Json const& value);
+inline bool is_timeline_group(Json const& value) {
+    return value.is_object() && value.contains("group") && value.contains("timeline");
+}
 /// The cases of a group; an Error's place is the pointer inside it.
 Expected<std::vector<GoldenTimeline>> read_timeline_group(Json const& value);
 

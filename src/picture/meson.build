@@ -1,7 +1,6 @@
 # Pictures of decisions and histories: above the library, without JSON and files.
 picture_sources = files(
     'decision_picture.cpp',
-    'decision_words.cpp',
     'dot.cpp',
     'escape.cpp',
     'flowchart.cpp',
@@ -14,7 +13,7 @@ if not for_browsers
     picture_sources += files('sequence_diagram.cpp')
 endif
 picture_library = static_library('ssbroute-picture', picture_sources, dependencies: delivery_dep)
-picture_dep = declare_dependency(link_with: picture_library, dependencies: delivery_dep)
+picture_dep = declare_dependency(link_with: [picture_library, decision_words_library], dependencies: delivery_dep)
 
 picture_tests = executable(
     'picture-tests',

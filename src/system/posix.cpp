@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fnmatch.h>
+#include <mutex>
 #include <poll.h>
 #include <spawn.h>
 #include <sys/ioctl.h>
@@ -18,6 +19,10 @@
 
 #include "system/child.hpp"
 #include "system/system.hpp"
+
+// POSIX does not require any header to declare this.
+extern "C" char**
+    environ;  // NOLINT(readability-redundant-declaration,cppcoreguidelines-avoid-non-const-global-variables)
 
 namespace ssbroute::system {
 
@@ -96,10 +101,11 @@ struct PipeEnds {
     Pipe writing;
 };
 
-// O_CLOEXEC keeps other children from inheriting the pipe, which would prevent end of file.
+// FD_CLOEXEC keeps other children from inheriting the pipe, which would prevent end of file.
 Expected<PipeEnds> open_pipe() {
     std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) return tl::unexpected(fault("cannot open a pipe", errno));
+    if (::pipe(ends.data()) != 0) return tl::unexpected(fault("cannot open a pipe", errno));
+    for (int const end : ends) fcntl(end, F_SETFD, FD_CLOEXEC);
     return PipeEnds{Pipe(ends[0]), Pipe(ends[1])};
 }
 
@@ -188,6 +194,9 @@ Child::~Child() = default;
 Expected<Child> Child::start(std::string const& command) { return start("/bin/sh", {"-c", command}); }
 
 Expected<Child> Child::start(std::string const& program, std::vector<std::string> arguments) {
+    // No other thread may start a child between the creation of a pipe and its FD_CLOEXEC.
+    static std::mutex starting;
+    std::lock_guard const lock(starting);
     auto input = open_pipe();
     if (!input) return tl::unexpected(input.error());
     auto output = open_pipe();

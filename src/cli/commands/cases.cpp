@@ -2,8 +2,8 @@
 
 #include <cstdio>
 
-#include "cli/corpus.hpp"
 #include "cli/text/output.hpp"
+#include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/request_json.hpp"
 #include "conformance/runner/runner.hpp"
@@ -98,13 +98,15 @@ ExitStatus Cases::run() const {
         return timelines_ ? complain({"--timelines", "cannot be used with --format tsql"}) : print_script();
     if (cleanup_ || instance_wide_)
         return complain({cleanup_ ? "--cleanup" : "--instance-wide", "requires --format tsql"});
-    if (timelines_) return print_case_lines(matching_cases(formats::timelines_of(golden_corpus()), globs_));
-    return print_case_lines(matching_cases(built_in_decisions(derived_.value_or(true), globs_), globs_));
+    if (timelines_)
+        return print_case_lines(matching_cases(formats::timelines_of(conformance::golden_corpus()), globs_));
+    return print_case_lines(
+        matching_cases(conformance::built_in_decisions(derived_.value_or(true), globs_), globs_));
 }
 
 ExitStatus Cases::print_script() const {
     using conformance::sql_server::Reach;
-    auto corpus = built_in_decisions(derived_.value_or(cleanup_), globs_);
+    auto corpus = conformance::built_in_decisions(derived_.value_or(cleanup_), globs_);
     // Staging a case on a server replaces its names, hosts and times, which are the point of a value case.
     if (corpus) std::erase_if(*corpus, [](auto const& one) { return conformance::is_value_case(one.id); });
     auto const cases = matching_cases(std::move(corpus), globs_);

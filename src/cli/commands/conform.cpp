@@ -12,12 +12,12 @@
 
 #include "cli/bundled.hpp"
 #include "cli/commands/conform_laws.hpp"
-#include "cli/corpus.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
+#include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/fingerprint.hpp"
@@ -86,11 +86,11 @@ Expected<std::vector<ErrorCase>> built_in_error_cases() {
 
 // Of all suites, because they can share one list of known failures.
 conformance::CaseIds built_in_ids(bool with_derived) {
-    auto const sources = golden_corpus();
+    auto const sources = conformance::golden_corpus();
     conformance::CaseIds all;
     for (auto const& ids :
-         {ids_of(built_in_decisions(with_derived).value()), ids_of(formats::timelines_of(sources).value()),
-          ids_of(built_in_error_cases().value())})
+         {ids_of(conformance::built_in_decisions(with_derived).value()),
+          ids_of(formats::timelines_of(sources).value()), ids_of(built_in_error_cases().value())})
         all.insert(ids.begin(), ids.end());
     return all;
 }
@@ -184,10 +184,10 @@ ExitStatus Conform::run() const {
         return corpus ? run(*corpus) : complain(corpus.error());
     }
     if (!timelines_ && paths_.empty()) {
-        auto const corpus = built_in_decisions(derived_.value_or(results_.empty()), globs_);
+        auto const corpus = conformance::built_in_decisions(derived_.value_or(results_.empty()), globs_);
         return corpus ? run(*corpus) : complain(corpus.error());
     }
-    auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(golden_corpus())
+    auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
                                         : formats::read_sources(paths_);
     if (!sources) return complain(sources.error());
     if (timelines_) {

@@ -6,10 +6,10 @@
 #include <optional>
 #include <utility>
 
-#include "cli/corpus.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/text/decision_text.hpp"
 #include "cli/text/output.hpp"
+#include "conformance/derived/built_in_cases.hpp"
 #include "files/files.hpp"
 #include "files/text_encoding.hpp"
 #include "json/corpus.hpp"
@@ -110,7 +110,7 @@ Expected<std::vector<Question>> questions_in(formats::Source source) {
 
 Expected<std::vector<Question>> built_in_question(std::string const& id) {
     if (id.empty()) return tl::unexpected(Error{"FILE", "no input; give a file or --case ID"});
-    auto found = built_in_decision(id);
+    auto found = conformance::built_in_decision(id);
     if (!found)
         return tl::unexpected(
             Error{"--case " + id, "no such built-in case; `ssbroute conform --list` lists them"});

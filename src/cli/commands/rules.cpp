@@ -11,9 +11,9 @@
 #include "api/catalogue.hpp"
 #include "api/embedded.hpp"
 #include "cli/bundled.hpp"
-#include "cli/corpus.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/suggestion.hpp"
+#include "conformance/derived/built_in_cases.hpp"
 #include "json/corpus.hpp"
 #include "json/golden_timeline_json.hpp"
 #include "json/json_text.hpp"
@@ -89,7 +89,7 @@ Expected<std::string> text_of(CatalogueEntry const& entry) {
     auto const code = formats::parse_json(embedded::code_of_rules()).value();
     text += listed("Code", code.value(entry.id, std::vector<std::string>()));
 
-    auto const sources = golden_corpus();
+    auto const sources = conformance::golden_corpus();
     auto const decided = formats::decisions_of(sources).map(decisions);
     if (!decided) return tl::unexpected(decided.error());
     auto const over_time = formats::timelines_of(sources).map(timelines);

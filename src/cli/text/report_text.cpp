@@ -14,11 +14,11 @@
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "conformance/derived/derived_id.hpp"
-#include "conformance/reports/expected_steps.hpp"
 #include "conformance/reports/json_members.hpp"
 #include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/printable.hpp"
 #include "conformance/reports/scenario_text.hpp"
+#include "conformance/verdicts/expected_steps.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::cli {
@@ -71,7 +71,7 @@ std::string smallest_failure_text(Report const& report, Summary const& summary) 
                             indented(conformance::scenario_text(example->scenario)),
                             styled(printable(example->explanation), Style::bold));
     for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));
-    return text + "\n" + expected_steps_text(expected_steps(*example, report.declared), summary);
+    return text + "\n" + expected_steps_text(expected_steps(example->scenario, report.declared), summary);
 }
 
 std::string examples_text(Report const& report) {

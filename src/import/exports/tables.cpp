@@ -129,7 +129,7 @@ private:
 
     void check_rows(std::string_view json, std::vector<Table> const& tables, Position position) {
         auto const cut = find_cut_rows(json, tables);
-        if (cut) (cut->is_certain ? found_.end : found_.warning) = {position, cut->message};
+        if (cut) (cut->is_certain ? found_.end : found_.warning) = Fault{position, cut->message};
     }
 
     bool read_server_group() {

@@ -1,11 +1,12 @@
-// The correct decision for a failing scenario, worded for the terminal and the HTML report.
+// The correct decision for a failing scenario, in words.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "conformance/reports/report.hpp"
+#include "conformance/verdicts/readings.hpp"
+#include "json/json_text.hpp"
 
 namespace ssbroute::conformance {
 
@@ -24,6 +25,6 @@ struct ExpectedSteps {
     std::vector<std::string> not_taken = {};
 };
 
-ExpectedSteps expected_steps(SmallestFailure const& failure, PartialProfile const& declared);
+ExpectedSteps expected_steps(formats::OrderedJson const& scenario_json, PartialProfile const& declared);
 
 }  // namespace ssbroute::conformance

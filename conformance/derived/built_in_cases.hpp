@@ -1,4 +1,4 @@
-// The golden corpus that is embedded in the program.
+// The embedded golden corpus, and the cases derived from it.
 #pragma once
 
 #include <optional>
@@ -8,7 +8,14 @@
 #include "files/source.hpp"
 #include "json/golden_json.hpp"
 
-namespace ssbroute::cli {
+namespace ssbroute::embedded {
+
+/// The golden corpus. Each file takes two lines: its path, then its JSON.
+std::string golden_corpus();
+
+}  // namespace ssbroute::embedded
+
+namespace ssbroute::conformance {
 
 /// The files of the corpus, named by their relative paths.
 std::vector<formats::Source> golden_corpus();
@@ -21,4 +28,4 @@ Expected<std::vector<formats::GoldenCase>> built_in_decisions(bool with_derived,
 /// The golden or derived case with this id.
 std::optional<formats::GoldenCase> built_in_decision(std::string const& id);
 
-}  // namespace ssbroute::cli
+}  // namespace ssbroute::conformance

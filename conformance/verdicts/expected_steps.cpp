@@ -1,4 +1,4 @@
-#include "conformance/reports/expected_steps.hpp"
+#include "conformance/verdicts/expected_steps.hpp"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,9 @@
 
 namespace ssbroute::conformance {
 
-ExpectedSteps expected_steps(SmallestFailure const& failure, PartialProfile const& declared) {
+ExpectedSteps expected_steps(formats::OrderedJson const& scenario_json, PartialProfile const& declared) {
     constexpr std::size_t max_routes = 3;
-    auto const scenario = formats::read_scenario(formats::Json(failure.scenario));
+    auto const scenario = formats::read_scenario(formats::Json(scenario_json));
     if (!scenario) return {};
     RoutingProcess process(*scenario);
     auto const first = follow(process, {}, profile_of(declared.answers)).value();

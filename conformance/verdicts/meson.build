@@ -1,0 +1,16 @@
+# The verdict on one decision, for both `conform` and the testing library. It needs no processes, reports or timelines.
+verdicts_library = static_library(
+    'ssbroute-verdicts',
+    files(
+        '../protocol/outcome_text.cpp',
+        'evidence.cpp',
+        'expected_steps.cpp',
+        'generated_case.cpp',
+        'reading_fit.cpp',
+        'readings.cpp',
+        'verdict.cpp',
+    ),
+    dependencies: derived_dep,
+    build_by_default: whole,
+)
+verdicts_dep = declare_dependency(link_with: [verdicts_library, decision_words_library], dependencies: derived_dep)
