@@ -60,6 +60,7 @@ cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', depen
 conformance_tests = executable(
     'conformance-tests',
     files(
+        'verdicts/decision_verdict_test.cpp',
         'verdicts/evidence_test.cpp',
         'runner/implementation_test.cpp',
         'reports/known_failures_test.cpp',
@@ -104,6 +105,7 @@ conformance_command_tests = files(
     'tests/conform_misbehaving.bats',
     'tests/conform_reports.bats',
     'tests/conform_timelines.bats',
+    'tests/conform_tolerated.bats',
     'tests/fuzz.bats',
     'tests/fuzz_timelines.bats',
     'tests/harness.bats',

@@ -35,10 +35,11 @@ public:
 
     void put(std::size_t index, OrFault<Response> const& answer, double /*seconds*/) {
         auto const parts = scope_.scenario(numbers_[index]);
-        auto assessment = assess(parts.built(), options_.declared, answer);
-        bool const is_excused = !options_.requires_optional && !generation::convention_of(parts).empty();
-        auto& verdict = assessment.judgement.verdict;
-        if (is_excused && is_failure(verdict)) verdict = Verdict::differs;
+        auto assessment = assess(parts.built(), options_.declared, answer, options_.conventions());
+        auto const convention = options_.requires_optional ? "" : generation::convention_of(parts);
+        bool const is_excused = !convention.empty();
+        assessment.judgement = excused(std::move(assessment.judgement), convention);
+        auto const verdict = assessment.judgement.verdict;
         std::lock_guard const lock(mutex_);
         if (!is_excused && verdict == Verdict::unsupported) has_unsupported_required_case_ = true;
         auto const earlier = std::exchange(verdicts_[index], verdict);

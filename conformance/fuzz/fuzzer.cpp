@@ -58,6 +58,7 @@ public:
         result_.asked = std::max(result_.asked, number + 1);
         auto [judgement, evidence] = drawn.assess(options_.declared, answer);
         if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;
+        if (judgement.verdict == Verdict::differs) ++result_.tolerated;
         if (evidence) note_evidence(number, std::move(*evidence));
         if (is_failure(judgement.verdict))
             disagree({std::move(drawn), std::move(judgement), answer ? "" : answer.error().error_tail});

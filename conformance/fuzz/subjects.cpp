@@ -28,7 +28,7 @@ FuzzedScenario FuzzedScenario::draw(std::uint64_t seed, bool with_optional) {
 std::string FuzzedScenario::question() const { return formats::to_line(request_json(parts())); }
 
 Assessment FuzzedScenario::assess(PartialProfile const& declared, OrFault<Response> const& answer) const {
-    return conformance::assess(parts().built(), declared, answer);
+    return conformance::assess(parts().built(), declared, answer, conventions_required_if(with_optional));
 }
 
 std::vector<FuzzedScenario> FuzzedScenario::simpler() const {

@@ -10,6 +10,7 @@
 #include "conformance/delta_debugging.hpp"
 #include "conformance/derived/request_json.hpp"
 #include "conformance/laws/law_scenarios.hpp"
+#include "conformance/verdicts/evidence.hpp"
 #include "generation/conventions.hpp"
 
 namespace ssbroute::conformance {
@@ -21,9 +22,17 @@ std::string question_of(generation::ScenarioParts const& parts) {
 
 bool is_optional_scenario(generation::ScenarioParts const& parts) { return !convention_of(parts).empty(); }
 
+// Returns nullopt for `unsupported`.
+Expected<std::optional<Outcomes>> permitted_set_in(Response const& reply) {
+    if (std::holds_alternative<Unsupported>(reply)) return std::nullopt;
+    if (auto const* whole = std::get_if<WholeSet>(&reply)) return outcomes_of(whole->outcomes);
+    return tl::unexpected(Error{"", "--laws needs answers that list all permitted outcomes, but got " +
+                                        formats::to_line(write_response(reply))});
+}
+
 class LawTester {
 public:
-    LawTester(Law const& law, Profile const& profile, AskIfSupported const& ask, bool with_optional)
+    LawTester(Law const& law, Profile const& profile, AskForReply const& ask, bool with_optional)
         : law_(law), profile_(profile), ask_(ask), with_optional_(with_optional) {}
 
     // Adds the result to `tally`, unless the law says nothing about the scenario.
@@ -37,18 +46,23 @@ public:
         if (!with_optional_ &&
             (is_optional_scenario(parts) || std::ranges::any_of(prediction.scenarios, is_optional_scenario)))
             return {};
-        bool is_unsupported = false;
+        std::size_t* skip_count = nullptr;
+        auto const skip = [&](std::size_t& count) {
+            skip_count = &count;
+            return tl::unexpected(Error{"", "skipped"});
+        };
         auto const ask = [&](generation::ScenarioParts const& scenario) -> Expected<Outcomes> {
-            auto outcomes = ask_(scenario);
+            auto const reply = ask_(scenario);
+            if (reply && is_tolerated(scenario, *reply)) return skip(tally.tolerated);
+            auto outcomes = reply.and_then(permitted_set_in);
             if (!outcomes) return tl::unexpected(outcomes.error());
-            if (*outcomes) return std::move(**outcomes);
-            is_unsupported = true;
-            return tl::unexpected(Error{"", "unsupported"});
+            if (!*outcomes) return skip(tally.skipped);
+            return std::move(**outcomes);
         };
         auto const answer = ask(parts);
         auto const predicted = answer ? evaluate(prediction, ask) : answer;
-        if (is_unsupported)
-            ++tally.skipped;
+        if (skip_count != nullptr)
+            ++*skip_count;
         else if (!predicted)
             return tl::unexpected(predicted.error());
         else if (*predicted == *answer)
@@ -76,9 +90,16 @@ public:
     }
 
 private:
+    [[nodiscard]] bool is_tolerated(generation::ScenarioParts const& parts, Response const& reply) const {
+        if (with_optional_) return false;
+        Expectation const expectation(parts.built());
+        return !expectation.is_right(reply, answers_in(delivery::ProfileOverTime{profile_})) &&
+               !expectation.tolerance(reply, {}).empty();
+    }
+
     Law law_;
     Profile profile_;
-    std::reference_wrapper<AskIfSupported const> ask_;
+    std::reference_wrapper<AskForReply const> ask_;
     bool with_optional_;
 };
 
@@ -172,40 +193,37 @@ std::vector<ReadingProbe> reading_probes() {
 
 }  // namespace
 
-AskIfSupported asking(Implementation& implementation) {
-    return [&implementation](generation::ScenarioParts const& parts) -> Expected<std::optional<Outcomes>> {
+AskForReply asking(Implementation& implementation) {
+    return [&implementation](generation::ScenarioParts const& parts) -> Expected<Response> {
         auto const response = implementation.ask(question_of(parts));
         if (!response) return tl::unexpected(Error{"", "the implementation " + response.error().why});
         if (!*response) return tl::unexpected(Error{"", "interrupted"});
-        if (std::holds_alternative<Unsupported>(**response)) return std::nullopt;
-        if (auto const* whole = std::get_if<WholeSet>(&**response)) return outcomes_of(whole->outcomes);
-        return tl::unexpected(Error{"", "--laws needs answers that list all permitted outcomes, but got " +
-                                            formats::to_line(write_response(**response))});
+        return **response;
     };
 }
 
-Expected<std::vector<Control>> failed_controls(AskIfSupported const& ask) {
+Expected<std::vector<Control>> failed_controls(AskForReply const& ask) {
     std::vector<Control> failed;
     for (auto& control : controls()) {
-        auto const outcomes = ask(control.scenario);
+        auto const outcomes = ask(control.scenario).and_then(permitted_set_in);
         if (!outcomes) return tl::unexpected(outcomes.error());
         if (*outcomes && **outcomes != outcomes_of({control.outcome})) failed.push_back(std::move(control));
     }
     return failed;
 }
 
-Expected<Profile> probe_readings(AskIfSupported const& ask, bool with_optional) {
+Expected<Profile> probe_readings(AskForReply const& ask, bool with_optional) {
     Profile profile;
     for (auto const& probe : reading_probes()) {
         if (!with_optional && is_optional_scenario(probe.scenario)) continue;
-        auto const outcomes = ask(probe.scenario);
+        auto const outcomes = ask(probe.scenario).and_then(permitted_set_in);
         if (!outcomes) return tl::unexpected(outcomes.error());
         if (*outcomes && (*outcomes)->contains(probe.outcome)) profile.prefer(probe.reading, 1);
     }
     return profile;
 }
 
-Expected<LawResult> check_law(Law const& law, Profile const& profile, AskIfSupported const& ask,
+Expected<LawResult> check_law(Law const& law, Profile const& profile, AskForReply const& ask,
                               bool with_optional) {
     LawTester const tester(law, profile, ask, with_optional);
     LawResult result{law};

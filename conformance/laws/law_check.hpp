@@ -11,11 +11,10 @@
 
 namespace ssbroute::conformance {
 
-/// Like Ask, but returns nothing for an unsupported scenario.
-using AskIfSupported = std::function<Expected<std::optional<Outcomes>>(generation::ScenarioParts const&)>;
+using AskForReply = std::function<Expected<Response>(generation::ScenarioParts const&)>;
 
-/// Queries an implementation. An answer other than a `permitted` set or `unsupported` is an Error.
-AskIfSupported asking(Implementation& implementation);
+/// Queries an implementation. A crash, timeout or protocol mistake is an Error.
+AskForReply asking(Implementation& implementation);
 
 /// A scenario that has the same single outcome under all readings.
 struct Control {
@@ -24,10 +23,10 @@ struct Control {
 };
 
 /// A constant answer obeys every law, so control cases come first. Returns those with a wrong answer.
-Expected<std::vector<Control>> failed_controls(AskIfSupported const& ask);
+Expected<std::vector<Control>> failed_controls(AskForReply const& ask);
 
 /// Finds the implementation's answers to the readings that the laws depend on.
-Expected<Profile> probe_readings(AskIfSupported const& ask, bool with_optional = true);
+Expected<Profile> probe_readings(AskForReply const& ask, bool with_optional = true);
 
 struct Counterexample {
     generation::ScenarioParts scenario;
@@ -42,12 +41,14 @@ struct LawResult {
     /// The number of scenarios in which the law held, and the number skipped as unsupported.
     std::size_t held = 0;
     std::size_t skipped = 0;
+    /// The number skipped because of a tolerated reply.
+    std::size_t tolerated = 0;
     /// Shrunk by removing routes, databases and services.
     std::optional<Counterexample> counterexample = std::nullopt;
 };
 
-/// The scenarios are the same in every run. Optional ones are sent only if `with_optional` is set.
-Expected<LawResult> check_law(Law const& law, Profile const& profile, AskIfSupported const& ask,
+/// The scenarios are the same in every run. `with_optional` adds optional ones and tolerates no reply.
+Expected<LawResult> check_law(Law const& law, Profile const& profile, AskForReply const& ask,
                               bool with_optional = true);
 
 }  // namespace ssbroute::conformance

@@ -18,14 +18,14 @@ using generation::ScenarioParts;
 using Distortion = std::function<void(ScenarioParts&)>;
 
 // The oracle, given a scenario as a faulty router would see it.
-AskIfSupported router(
+AskForReply router(
     Profile const& profile, Distortion const& distort = [](ScenarioParts& /*parts*/) {}) {
-    return [=](ScenarioParts parts) -> Expected<std::optional<Outcomes>> {
+    return [=](ScenarioParts parts) -> Expected<Response> {
         distort(parts);
         auto const scenario = parts.build();
-        if (!scenario) return std::nullopt;
+        if (!scenario) return Unsupported{};
         RoutingProcess process(*scenario);
-        return outcomes_of(answer(process, profile, OtherReadings::left_out).permitted);
+        return WholeSet{answer(process, profile, OtherReadings::left_out).permitted};
     };
 }
 

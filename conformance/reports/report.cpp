@@ -161,8 +161,9 @@ bool is_required(Report const& report, CaseReport const& one) {
 void excuse_optional_failures(Report& report) {
     for (auto& one : report.cases) {
         if (!is_failure(one.verdict) || is_required(report, one) || !one.was_asked) continue;
-        one.verdict = Verdict::differs;
-        one.explanation += fmt::format("; the case is optional ({})", one.convention);
+        auto judgement = excused({one.verdict, one.explanation}, one.convention);
+        one.verdict = judgement.verdict;
+        one.explanation = std::move(judgement.explanation);
     }
 }
 

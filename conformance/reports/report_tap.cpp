@@ -27,7 +27,8 @@ std::string case_line(Report const& report, CaseReport const& one, std::size_t n
     bool const failed = is_failure(one.verdict) || fails(report, one);
     auto line = fmt::format("{}ok {} - {}", failed ? "not " : "", number, for_tap(one.id));
     if (one.verdict == Verdict::unsupported && !failed) line += " # SKIP unsupported";
-    if (one.verdict == Verdict::differs) line += " # SKIP optional";
+    if (one.verdict == Verdict::differs)
+        line += one.convention.empty() ? " # SKIP tolerated" : " # SKIP optional";
     // In TAP, TODO marks a test that is expected to fail.
     if (one.known == Known::yes && failed) line += fmt::format(" # TODO known: {}", id(one.verdict));
     line += "\n";

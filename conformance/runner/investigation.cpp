@@ -57,7 +57,7 @@ public:
         if (!answer)
             return Observed{judge(expected, options_.declared, answer.error()), true, expected.rules, {}};
         if (!*answer) return std::nullopt;
-        Expectation const expectation(*scenario);
+        Expectation const expectation(*scenario, options_.conventions());
         Observed seen{judge(expected, expectation, options_.declared, **answer), true, expected.rules,
                       write_response(**answer)};
         if (is_failure(seen.judgement.verdict)) return seen;

@@ -29,6 +29,8 @@ struct RunOptions {
     std::optional<std::size_t> most_failures;
     std::set<std::string, std::less<>> known;
     bool requires_optional = false;
+
+    [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
 };
 
 /// The places of the ids that match one of the globs (any, if there are none), of these every N-th for a

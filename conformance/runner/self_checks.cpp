@@ -95,7 +95,7 @@ OrFault<SelfChecks> run_self_checks(std::string const& command, Implementation::
         return run_with(TimelineCase(golden, {}), implementation, stop);
     }
     auto const golden = canary_case();
-    return run_with(DecisionCase(golden, {}, Traces::left_out), implementation, stop);
+    return run_with(DecisionCase(golden, {}, Conventions::required, Traces::left_out), implementation, stop);
 }
 
 }  // namespace ssbroute::conformance

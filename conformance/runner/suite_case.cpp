@@ -52,14 +52,16 @@ OrderedJson write_readings(delivery::ProfileOverTime const& profile) {
 
 // ---- decisions
 
-DecisionCase::DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Traces traces)
+DecisionCase::DecisionCase(formats::GoldenCase const& golden, PartialProfile declared,
+                           Conventions conventions, Traces traces)
     : golden_(golden),
       question_(formats::to_line(golden.scenario_json)),
       declared_(declared),
+      conventions_(conventions),
       traces_(traces) {}
 
 Expectation const& DecisionCase::expectation() const {
-    std::call_once(once_, [this] { expectation_.emplace(golden_.scenario); });
+    std::call_once(once_, [this] { expectation_.emplace(golden_.scenario, conventions_); });
     return *expectation_;
 }
 

@@ -49,7 +49,8 @@ enum class Traces : std::uint8_t { left_out, told, on_failure };
 /// A decision. `golden` must live as long as this.
 class DecisionCase final : public SuiteCase {
 public:
-    DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Traces traces);
+    DecisionCase(formats::GoldenCase const& golden, PartialProfile declared, Conventions conventions,
+                 Traces traces);
 
     [[nodiscard]] std::string question() const override { return question_; }
     [[nodiscard]] std::string_view convention() const override { return convention_of(golden_); }
@@ -66,6 +67,7 @@ private:
     formats::GoldenCase const& golden_;
     std::string question_;
     PartialProfile declared_;
+    Conventions conventions_;
     Traces traces_;
     // Explored for the first answer.
     mutable std::once_flag once_;

@@ -15,6 +15,7 @@ Answers readings_met(RoutingProcess& process) {
     explore(process, {}, OtherReadings::explored, nobody, [&](WayTaken const& taken) {
         for (auto const& reading : readings)
             if (taken.deviations.contains(reading.reading)) met |= bit(reading.reading);
+        met |= readings_of_tolerance(process.scenario().instance(), taken.outcome);
     });
     return met;
 }
@@ -52,12 +53,14 @@ Fit fit_of(std::optional<Claim> const& claim, std::vector<std::string> const& pe
 
 }  // namespace
 
-Expectation::Expectation(Scenario const& scenario) {
+Expectation::Expectation(Scenario const& scenario, Conventions conventions) {
     RoutingProcess process(scenario);
     met_ = readings_met(process);
     for (auto const answers : combinations_of(met_)) {
         auto const permitted = answer(process, profile_of(answers), OtherReadings::left_out).permitted;
-        combinations_.push_back({answers, canonical_set(permitted)});
+        combinations_.push_back({answers, canonical_set(permitted), {}});
+        if (conventions == Conventions::optional)
+            combinations_.back().tolerated = tolerated_replies(scenario.instance(), permitted, answers);
     }
 }
 
@@ -74,6 +77,38 @@ bool Expectation::is_right(Response const& response, Answers answers) const {
 ReadingFit Expectation::fit(Response const& response) const {
     auto const claim = claim_of(response);
     return {met_, [&](Answers answers) { return fit_of(claim, under(answers).canonical); }};
+}
+
+std::optional<Evidence> Expectation::evidence(Response const& response) const {
+    auto const claim = claim_of(response);
+    auto const fit_under = [&](Answers answers) {
+        auto const& one = under(answers);
+        return one.tolerance(response).empty() ? fit_of(claim, one.canonical) : Fit::right;
+    };
+    return ReadingFit(met_, fit_under).evidence();
+}
+
+std::string_view Expectation::Under::tolerance(Response const& response) const {
+    for (auto const& reply : tolerated)
+        if (reply.matches(response)) return reply.reason;
+    return {};
+}
+
+std::string_view Expectation::tolerance(Response const& response, PartialProfile const& profile) const {
+    for (auto const& one : combinations_) {
+        auto const reason = one.tolerance(response);
+        if (!reason.empty() && profile.conflicts_with({met_, one.answers}) == 0) return reason;
+    }
+    return {};
+}
+
+std::vector<Response> Expectation::tolerated() const {
+    std::vector<Response> replies;
+    for (auto const& one : combinations_)
+        for (auto const& reply : one.tolerated)
+            if (std::find(replies.begin(), replies.end(), reply.response) == replies.end())
+                replies.push_back(reply.response);
+    return replies;
 }
 
 std::vector<std::vector<Outcome>> contested_sets(Scenario const& scenario) {

@@ -7,6 +7,7 @@
 
 #include "conformance/protocol/reply.hpp"
 #include "conformance/verdicts/reading_fit.hpp"
+#include "conformance/verdicts/tolerance.hpp"
 #include "model/scenario.hpp"
 
 namespace ssbroute::conformance {
@@ -16,7 +17,7 @@ namespace ssbroute::conformance {
 /// the readings' doing alone.
 class Expectation {
 public:
-    explicit Expectation(Scenario const& scenario);
+    explicit Expectation(Scenario const& scenario, Conventions conventions = Conventions::optional);
 
     /// The readings that the process meets on any way.
     [[nodiscard]] Answers met() const { return met_; }
@@ -25,15 +26,21 @@ public:
     [[nodiscard]] bool is_right(Response const& response, Answers answers) const;
     [[nodiscard]] ReadingFit fit(Response const& response) const;
     /// Nothing where the answer tells nothing: it is right whatever is followed, or wrong whatever is
-    /// followed.
-    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const {
-        return fit(response).evidence();
-    }
+    /// followed. A tolerated reply counts as right.
+    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const;
+
+    /// Why the reply is tolerated under some answers that agree with `profile`. Empty if it is not.
+    [[nodiscard]] std::string_view tolerance(Response const& response, PartialProfile const& profile) const;
+    /// The distinct replies that are tolerated under any answers.
+    [[nodiscard]] std::vector<Response> tolerated() const;
 
 private:
     struct Under {
         Answers answers;
         std::vector<std::string> canonical;  // sorted
+        std::vector<ToleratedReply> tolerated;
+
+        [[nodiscard]] std::string_view tolerance(Response const& response) const;
     };
     [[nodiscard]] Under const& under(Answers answers) const;
 

@@ -19,10 +19,10 @@ formats::GoldenCase generated_case(Scenario const& scenario) {
     return golden;
 }
 
-Assessment assess(Scenario const& scenario, PartialProfile const& declared,
-                  OrFault<Response> const& response) {
+Assessment assess(Scenario const& scenario, PartialProfile const& declared, OrFault<Response> const& response,
+                  Conventions conventions) {
     if (!response) return {judge(generated_case(scenario), declared, response.error()), std::nullopt};
-    Expectation const expectation(scenario);
+    Expectation const expectation(scenario, conventions);
     return {expectation.is_right(*response, declared.answers)
                 ? Judgement{Verdict::conforms, ""}
                 : judge(generated_case(scenario), expectation, declared, *response),

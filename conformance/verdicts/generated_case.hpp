@@ -17,7 +17,7 @@ struct Assessment {
     std::optional<Evidence> evidence;
 };
 
-Assessment assess(Scenario const& scenario, PartialProfile const& declared,
-                  OrFault<Response> const& response);
+Assessment assess(Scenario const& scenario, PartialProfile const& declared, OrFault<Response> const& response,
+                  Conventions conventions);
 
 }  // namespace ssbroute::conformance

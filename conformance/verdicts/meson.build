@@ -3,11 +3,13 @@ verdicts_library = static_library(
     'ssbroute-verdicts',
     files(
         '../protocol/outcome_text.cpp',
+        'decision_verdict.cpp',
         'evidence.cpp',
         'expected_steps.cpp',
         'generated_case.cpp',
         'reading_fit.cpp',
         'readings.cpp',
+        'tolerance.cpp',
         'verdict.cpp',
     ),
     dependencies: derived_dep,

@@ -63,12 +63,9 @@ Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation
     return other;
 }
 
-// The measure is what the case lists.
-Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectation,
-                          PartialProfile const& declared, Response const& response) {
-    auto const explanation =
-        fmt::format("{}, got {} ({})", expected(golden), text(response, golden.permitted),
-                    text(std::span<Rule const>(golden.rules)));
+Judgement judge_strictly(GoldenCase const& golden, Expectation const& expectation,
+                         PartialProfile const& declared, Response const& response,
+                         std::string const& explanation) {
     return std::visit(Match{[&](Unsupported const&) -> Judgement {
                                 return {Verdict::unsupported, explanation};
                             },
@@ -88,12 +85,36 @@ Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectati
                       response);
 }
 
+// The measure is what the case lists.
+Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectation,
+                          PartialProfile const& declared, Response const& response) {
+    auto const explanation =
+        fmt::format("{}, got {} ({})", expected(golden), text(response, golden.permitted),
+                    text(std::span<Rule const>(golden.rules)));
+    auto judgement = judge_strictly(golden, expectation, declared, response, explanation);
+    if (judgement.verdict == Verdict::conforms) return judgement;
+    // A contested reply stays contested unless it is tolerated without changing any reading.
+    auto profile = declared;
+    if (judgement.verdict == Verdict::contested) profile.fixed |= expectation.met();
+    auto const reason = expectation.tolerance(response, profile);
+    if (reason.empty()) return judgement;
+    return {Verdict::differs, fmt::format("{}; tolerated because {}", explanation, reason)};
+}
+
 }  // namespace
 
 std::optional<Verdict> verdict_with_id(std::string_view wanted) {
     auto const found = std::find(verdicts.begin(), verdicts.end(), wanted);
     if (found == verdicts.end()) return std::nullopt;
     return static_cast<Verdict>(found - verdicts.begin());
+}
+
+Judgement excused(Judgement judgement, std::string_view convention) {
+    if (is_failure(judgement.verdict) && !convention.empty()) {
+        judgement.verdict = Verdict::differs;
+        judgement.explanation += fmt::format("; the case is optional ({})", convention);
+    }
+    return judgement;
 }
 
 Judgement contested_under(PartialProfile const& needed, std::string const& explanation) {

@@ -21,7 +21,7 @@ enum class Verdict : std::uint8_t {
     conforms,
     /// Permitted only under another reading.
     contested,
-    /// An optional case failed, in a run that does not require it.
+    /// A tolerated reply, or a failure of an optional case, in a run that does not require our conventions.
     differs,
     /// The implementation said that it does not cover this.
     unsupported,
@@ -63,6 +63,9 @@ struct Judgement {
     std::optional<WrongStep> wrong_step = std::nullopt;
 };
 
+/// Turns a failure into `differs` if a convention makes the case optional.
+Judgement excused(Judgement judgement, std::string_view convention);
+
 /// The verdict for a response that needs these readings.
 Judgement contested_under(PartialProfile const& needed, std::string const& explanation);
 /// Judges a response that the case does not list. Nothing if no reading permits it.
@@ -73,7 +76,7 @@ std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile
 formats::GoldenCase under(PartialProfile const& declared, formats::GoldenCase golden);
 
 /// Judges an answer to a golden case. What the case lists is the measure, or with `declared` readings what it
-/// lists under them.
+/// lists under them. A reply that `expectation` tolerates gets `differs`.
 Judgement judge(formats::GoldenCase const& golden, Expectation const& expectation,
                 PartialProfile const& declared, Response const& response);
 Judgement judge(formats::GoldenCase const& documented, PartialProfile const& declared, Fault const& fault);

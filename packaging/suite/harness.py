@@ -89,7 +89,15 @@ def read_answer(line: str, request_id: int) -> Json:
     return reply
 
 
-def verdict(case: Json, reply: Json) -> str:
+def is_tolerated(case: Json, reply: Json) -> bool:
+    """The text of an error does not matter."""
+    return any(one.keys() <= reply.keys() and comparable(outcomes_of(one)) == comparable(outcomes_of(reply))
+               for one in case.get("tolerated", []))
+
+
+def verdict(case: Json, reply: Json, requires_optional: bool) -> str:
+    if not requires_optional and is_tolerated(case, reply):
+        return "differs"
     if "unsupported" in reply:
         return "unsupported"
     answer = comparable(outcomes_of(reply))
@@ -119,7 +127,7 @@ def shake_hands(adapter: "subprocess.Popen[str]") -> None:
         sys.exit(f"invalid reply to the handshake: {problem}\n    got {line!a}")
 
 
-def run(cases: list[Json], command: tuple[str, ...]) -> Iterator[tuple[Json, str, str]]:
+def run(cases: list[Json], command: tuple[str, ...], requires_optional: bool) -> Iterator[tuple[Json, str, str]]:
     """Yields each case, its verdict and the reply. After an invalid reply, the adapter is restarted."""
     remaining = collections.deque(enumerate(cases, 1))
     while remaining:
@@ -136,7 +144,7 @@ def run(cases: list[Json], command: tuple[str, ...]) -> Iterator[tuple[Json, str
                 except ValueError as problem:
                     yield case, "invalid", f"an invalid reply: {problem}: {line.strip()!a}"
                     break
-                yield case, verdict(case, reply), json.dumps(reply)
+                yield case, verdict(case, reply, requires_optional), json.dumps(reply)
 
 
 def main(path: str, *command: str, requires_optional: bool) -> int:
@@ -145,7 +153,7 @@ def main(path: str, *command: str, requires_optional: bool) -> int:
     if any("timeline" in case for case in cases):
         sys.exit("this harness cannot judge timelines; see README.md")
     counts: collections.Counter[str] = collections.Counter()
-    for case, result, reply in run(cases, command):
+    for case, result, reply in run(cases, command, requires_optional):
         if result in ("fails", "invalid") and case.get("optional") and not requires_optional:
             result = "differs"
         if result == "invalid":

@@ -107,9 +107,11 @@ OrderedJson scenario_as_written(Json const& golden, Json const& instance) {
 }
 
 Expected<GoldenCase> read_case(Json const& value, Group const& group) {
-    ObjectReader reader(value, {"id", "title", "given", "now", "message", "rules", "permitted", "contested"});
+    ObjectReader reader(
+        value, {"id", "title", "transcribes", "given", "now", "message", "rules", "permitted", "contested"});
     auto id = reader.made("id", reader.require("id"), read_case_id);
     auto title = reader.required_text("title");
+    auto transcribes = reader.text("transcribes").value_or("");
     auto const given = reader.made("given", reader.find("given"), read_json_patch);
     auto const now = reader.time("now");
     auto message = reader.made("message", reader.require("message"), read_message);
@@ -129,8 +131,9 @@ Expected<GoldenCase> read_case(Json const& value, Group const& group) {
                                          : Error{"", fmt::format("{}: {}", error.where, error.message)});
     }
     auto scenario_json = scenario_as_written(value, instance->json);
-    GoldenCase golden{group.name + "/" + *id,   std::move(title), group.source,         std::move(*scenario),
-                      std::move(scenario_json), std::move(rules), std::move(permitted), std::move(contested)};
+    GoldenCase golden{group.name + "/" + *id, std::move(title),         group.source,
+                      std::move(*scenario),   std::move(scenario_json), std::move(rules),
+                      std::move(permitted),   std::move(contested),     std::move(transcribes)};
     if (golden.rules.empty())
         return tl::unexpected(Error{"/rules", "expected at least one rule, found none"});
     if (auto const fault = fault_of_lists(golden)) return tl::unexpected(*fault);
@@ -163,12 +166,13 @@ Expected<std::vector<GoldenCase>> read_golden_group(Json const& value) {
 }
 
 Expected<GoldenCase> read_flat(Json const& value) {
-    // `contested_sets` and `optional` are for other harnesses. They follow from the scenario.
+    // `contested_sets`, `tolerated` and `optional` are for other harnesses. They follow from the scenario.
     ObjectReader reader(value, {"id", "title", "source", "scenario", "rules", "permitted", "contested",
-                                "contested_sets", "optional"});
+                                "contested_sets", "tolerated", "optional", "transcribes"});
     auto id = reader.made("id", reader.require("id"), read_flat_id);
     auto title = reader.text("title").value_or("");
     auto source = reader.text("source").value_or("");
+    auto transcribes = reader.text("transcribes").value_or("");
     auto scenario = reader.made("scenario", reader.require("scenario"), read_scenario);
     auto rules = reader.list("rules", reader.find("rules"), read_rule);
     auto permitted = reader.list("permitted", reader.require("permitted"), read_outcome);
@@ -183,7 +187,8 @@ Expected<GoldenCase> read_flat(Json const& value) {
                       scenario_as_written(written, written["instance"]),
                       std::move(rules),
                       std::move(permitted),
-                      std::move(contested)};
+                      std::move(contested),
+                      std::move(transcribes)};
     if (auto const fault = fault_of_lists(golden)) return tl::unexpected(*fault);
     return golden;
 }
@@ -196,6 +201,7 @@ OrderedJson write_flat(GoldenCase const& golden) {
                          {"rules", OrderedJson::array()},
                          {"permitted", OrderedJson::array()},
                          {"contested", OrderedJson::array()}};
+    if (!golden.transcribes.empty()) value["transcribes"] = golden.transcribes;
     for (auto const rule : golden.rules) value["rules"].push_back(id(rule));
     for (auto const& outcome : golden.permitted) value["permitted"].push_back(write_outcome(outcome));
     for (auto const& contested : golden.contested)

@@ -23,6 +23,8 @@ struct GoldenCase {
     std::vector<Rule> rules;
     std::vector<Outcome> permitted;
     std::vector<ContestedOutcomeRead> contested;
+    /// The passage of `source` that states this case and its outcome. Empty for a case of our own.
+    std::string transcribes = {};
 };
 
 /// Whether a document is a golden group rather than a scenario.

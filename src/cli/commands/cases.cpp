@@ -8,6 +8,7 @@
 #include "conformance/derived/request_json.hpp"
 #include "conformance/runner/runner.hpp"
 #include "conformance/sql_server/suite_script.hpp"
+#include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/evidence.hpp"
 #include "json/answer_json.hpp"
 #include "json/corpus.hpp"
@@ -39,6 +40,8 @@ formats::OrderedJson flat_case(formats::GoldenCase const& golden) {
         auto& outcomes = flat["contested_sets"].emplace_back();
         for (auto const& outcome : set) outcomes.push_back(formats::write_outcome(outcome));
     }
+    for (auto const& reply : conformance::tolerated_replies(golden))
+        flat["tolerated"].push_back(conformance::write_response(reply));
     return with_convention(conformance::convention_of(golden), std::move(flat));
 }
 

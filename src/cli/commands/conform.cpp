@@ -59,23 +59,24 @@ std::string fingerprint(std::vector<Case> const& corpus) {
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
-                                                   conformance::PartialProfile const& declared,
+                                                   conformance::RunOptions const& options,
                                                    ReportOptions const& reports) {
     using conformance::Traces;
     auto traces = Traces::left_out;
     if (reports.show_traces())
         traces = conformance::is_derived(golden.id) ? Traces::on_failure : Traces::told;
-    return std::make_unique<conformance::DecisionCase>(golden, declared, traces);
+    return std::make_unique<conformance::DecisionCase>(golden, options.declared, options.conventions(),
+                                                       traces);
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
-                                                   conformance::PartialProfile const& declared,
+                                                   conformance::RunOptions const& options,
                                                    ReportOptions const& /*reports*/) {
-    return std::make_unique<conformance::TimelineCase>(golden, declared);
+    return std::make_unique<conformance::TimelineCase>(golden, options.declared);
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
-                                                   conformance::PartialProfile const& /*declared*/,
+                                                   conformance::RunOptions const& /*options*/,
                                                    ReportOptions const& /*reports*/) {
     return std::make_unique<conformance::RefusalCase>(input);
 }
@@ -157,7 +158,7 @@ Conform::Conform(CLI::App& program)
         ->excludes(known);
     command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
     command_->add_flag("--optional", optional_,
-                       "Also require the cases that depend on ssbroute's conventions");
+                       "Also require the optional cases, and fail on tolerated replies");
     command_
         ->add_option("--profile", profile_,
                      "Require the readings (answers to open questions) in this JSON file")
@@ -271,7 +272,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
     for (auto const place : places)
-        cases.push_back({place, corpus[place].id, suite_case(corpus[place], options->declared, reports_)});
+        cases.push_back({place, corpus[place].id, suite_case(corpus[place], *options, reports_)});
 
     std::vector<Report> reports;
     if constexpr (std::is_same_v<Case, GoldenCase>) {

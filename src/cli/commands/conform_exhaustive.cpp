@@ -31,6 +31,7 @@ ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size
 ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool is_strict) {
     auto const& progress = result.progress;
     auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
+    auto const differing = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::differs)];
     bool const passed = progress.done == progress.all && progress.failures == 0 &&
                         result.profile.is_consistent() &&
                         (!is_strict || !result.has_unsupported_required_case);
@@ -42,7 +43,7 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool
     }
     output.write(readings_text(conformance::decision_readings, result.profile));
     output.write(counts_text(result.implementation, result.by_verdict, progress.all));
-    output.line(result_line(passed, result.profile, unsupported, progress.done));
+    output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     return passed ? ExitStatus::done : ExitStatus::failure;
 }

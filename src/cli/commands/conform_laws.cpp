@@ -34,32 +34,34 @@ void print_counterexample(conformance::Law const& law, conformance::Counterexamp
 }
 
 // The run fails if no law could be tested.
-Expected<bool> obeys_laws(conformance::AskIfSupported const& ask, Profile const& profile, bool is_strict,
+Expected<bool> obeys_laws(conformance::AskForReply const& ask, Profile const& profile, bool is_strict,
                           bool with_optional, Output& output) {
     std::size_t passed = 0;
     std::size_t failed = 0;
     std::size_t held = 0;
     std::size_t skipped = 0;
+    std::size_t tolerated = 0;
     for (auto const& law : conformance::laws()) {
         auto const result = conformance::check_law(law, profile, ask, with_optional);
         if (!result) return tl::unexpected(result.error());
         held += result->held;
         skipped += result->skipped;
+        tolerated += result->tolerated;
         if (auto const& example = result->counterexample) {
             ++failed;
             print_counterexample(law, *example, output);
         } else if (result->held > 0) {
             ++passed;
         } else {
-            output.line(
-                fmt::format("{}: not tested, because every check had an unsupported scenario", law.name));
+            output.line(fmt::format("{}: not tested, because every check was skipped", law.name));
         }
         output.flush();
     }
     output.write(fmt::format("{} laws passed, {} failed", passed, failed));
-    if (skipped > 0)
-        output.write(
-            fmt::format("; {} of {} checks skipped as unsupported", skipped, held + skipped + failed));
+    auto const checks = held + skipped + tolerated + failed;
+    if (skipped > 0) output.write(fmt::format("; {} of {} checks skipped as unsupported", skipped, checks));
+    if (tolerated > 0)
+        output.write(fmt::format("; {} of {} checks skipped for a tolerated reply", tolerated, checks));
     output.write("\n");
     return failed == 0 && passed > 0 && (!is_strict || skipped == 0);
 }

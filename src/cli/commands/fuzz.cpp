@@ -54,6 +54,7 @@ std::string totals_text(conformance::FuzzResult const& result, conformance::Subj
                             printable(result.implementation.name), printable(result.implementation.version),
                             result.asked, id(subject), result.wrong, result.disagreements.size());
     if (result.unsupported > 0) text += fmt::format("; {} not answered (unsupported)", result.unsupported);
+    if (result.tolerated > 0) text += fmt::format("; {} tolerated", result.tolerated);
     if (result.abandoned)
         text += fmt::format("\nstopped early: the implementation {}", printable(*result.abandoned));
     if (subject == conformance::Subject::timeline)
@@ -81,7 +82,7 @@ Fuzz::Fuzz(CLI::App& program)
     command_->add_option("--time", time_, "Stop after this many seconds")->check(seconds_up_to(a_year));
     command_->add_flag("--first", first_, "Stop at the first disagreement");
     command_->add_flag("--strict", strict_, "Fail if any case is unsupported");
-    command_->add_flag("--optional", optional_, "Also draw scenarios that depend on ssbroute's conventions")
+    command_->add_flag("--optional", optional_, "Also draw optional scenarios, and fail on tolerated replies")
         ->excludes("--timelines");
     command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
         ->check(seconds_up_to(a_day));
@@ -138,9 +139,10 @@ ExitStatus Fuzz::run() const {
     output.line(totals_text(*result, options.subject));
     bool const passed =
         result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
-    bool const is_untested = result->asked > 0 && result->unsupported == result->asked;
+    bool const is_untested = result->asked > 0 && result->unsupported + result->tolerated == result->asked;
     if (!passed || is_untested)
-        output.line(result_line(passed, result->profile, result->unsupported, result->asked));
+        output.line(
+            result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
     if (result->asked == 0 && interrupt.requested()) return complain({"", "interrupted"});

@@ -247,7 +247,7 @@ std::string counts_text(conformance::Identity const& implementation, conformance
         if (counts[i] > 0) text += fmt::format(", {} {}", counts[i], conformance::verdicts[i]);
     if (auto const differing = counts[static_cast<std::size_t>(Verdict::differs)]; differing > 0)
         text += fmt::format(
-            "\noptional cases that differ from ssbroute's conventions: {} (--optional makes them failures)",
+            "\noptional cases that differ and tolerated replies: {} (--optional makes them failures)",
             differing);
     if (cases < selected) text += fmt::format("\nended after {} of {} cases", cases, selected);
     return text + "\n";

@@ -1,0 +1,40 @@
+#!/usr/bin/env bats
+# Tolerated replies fail a run only with --optional, in every judge.
+
+load conform
+
+emulator() { echo "python3 $here/test_implementations/emulator.py $*"; }
+both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
+
+@test "conform and harness.py tolerate the same replies" {
+    local harness=(python3 "$root/packaging/suite/harness.py") options counts
+    "$SSBROUTE" cases --no-derived | grep -v '"optional"' >cases.jsonl
+    for options in rejects-mirror drops-loop 'drops-loop --answer permitted --reading no-match-incoming=drop'; do
+        run -0 conform --strict --cases cases.jsonl --impl "$(emulator --deviate "$options")"
+        counts=$(grep -oE ' [0-9]+ conforms, .* differs' <<<"$output")
+        run -0 "${harness[@]}" cases.jsonl sh -c "$(emulator --deviate "$options")"
+        shows "$counts"
+        run -1 conform --optional --cases cases.jsonl --impl "$(emulator --deviate "$options")"
+        run -1 "${harness[@]}" --optional cases.jsonl sh -c "$(emulator --deviate "$options")"
+    done
+}
+
+@test "rejecting the route of example 3 does not hide a mirroring bug" {
+    run -1 conform --no-derived --impl "$(both --deviate choose-1-left-out)"
+    run -1 conform --no-derived --impl "$(both --deviate send-1-without-mirror)"
+}
+
+@test "fuzz and --exhaustive count tolerated replies" {
+    run -0 "$SSBROUTE" fuzz --strict --seed 1 --cases 300 --impl "$(both)"
+    shows '; [0-9]+ tolerated'
+    run -1 "$SSBROUTE" fuzz --optional --seed 1 --first --impl "$(both)"
+    run -0 conform --exhaustive --every 2000 --impl "$(both)"
+    shows ' differs'
+    run -1 conform --exhaustive --every 2000 --optional --impl "$(both)"
+}
+
+@test "--laws skips the checks with a tolerated reply" {
+    run -0 conform --laws --strict --timeout 60 --impl "$(both --answer permitted)"
+    shows '[0-9]+ checks skipped for a tolerated reply'
+    run -2 conform --laws --optional --impl "$(both --answer permitted)"
+}
