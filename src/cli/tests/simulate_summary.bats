@@ -10,7 +10,7 @@ guid=aaaaaaaa-aaaa-4aaa-8aaa-aaaaaaaaaaaa
 vary() {
     python3 - "$BATS_TEST_DIRNAME/../../../docs/guide/over-time.md" >timeline.json <<PYTHON
 import json, sys
-timeline = json.loads(open(sys.argv[1]).read().split(chr(96) * 3 + "json")[1].split(chr(96))[0])
+timeline = json.loads(open(sys.argv[1]).read().split("## Timelines")[1].split(chr(96) * 3 + "json")[1].split(chr(96))[0])
 shop, depot = (one["instance"] for one in timeline["instances"])
 (sales, _), (parts, msdb), events = shop["databases"], depot["databases"], timeline["events"]
 route, conversation, guid = sales["routes"][0], timeline["conversations"][0], "$guid"
@@ -114,9 +114,22 @@ timeline["instances"][1]["mirrored_databases"] = [{"name": "Parts", "mirror_role
     [[ $stderr == 'ssbroute: conversation c2: not checked: it already fails'* ]]
     vary 'route["address"] = "LOCAL"; sales["services"].append("Stock")'
     prints 'no conversation uses a link between instances' ssbroute trace-route --what-if link-down timeline.json
-    run -2 ssbroute trace-route --what-if link-down --to Stock timeline.json
+}
+
+# bats test_tags=diagnosis
+@test "--what-if warns that it ignores --to" {
+    vary
+    run -0 --separate-stderr ssbroute trace-route --what-if link-down --to Other timeline.json
+    contains 'shop - depot: stops c1'
+    [[ $stderr == *'--to: ignored'* ]]
+}
+
+# bats test_tags=diagnosis
+@test "--what-if warns if the input has no conversation" {
     vary 'timeline.update(conversations=[], events=[])'
-    refused '--what-if: the input has no conversation' ssbroute trace-route --what-if link-down timeline.json
+    run -0 --separate-stderr ssbroute trace-route --what-if link-down timeline.json
+    [ -z "$output" ]
+    [[ $stderr == *'nothing was checked, because the input has no conversation'* ]]
 }
 
 # bats test_tags=diagnosis
@@ -129,8 +142,7 @@ timeline["instances"][1]["mirrored_databases"] = [{"name": "Parts", "mirror_role
 # bats test_tags=diagnosis
 @test "options for scripts are not silently ignored for a timeline" {
     vary
-    refused '--alias: this option applies only to scripts' ssbroute simulate --alias x=shop timeline.json
-    for option in --database=Sales --database-for=timeline.json=Sales --now=2026-01-01T00:00:00Z --lenient; do
+    for option in --alias=x=shop --database=Sales --database-for=timeline.json=Sales --now=2026-01-01T00:00:00Z --lenient; do
         run -0 --separate-stderr ssbroute simulate "$option" timeline.json
         [[ $stderr == *"${option%%=*}: ignored"* ]]
     done

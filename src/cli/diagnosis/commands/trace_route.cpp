@@ -139,8 +139,7 @@ TraceRoute::TraceRoute(CLI::App& program)
         ->type_name("FAILURE")
         ->check(CLI::IsMember({link_down}))
         ->excludes(conversation)
-        ->excludes(from)
-        ->excludes("--to");
+        ->excludes(from);
     command_->add_flag("--json", json_, "Print JSON: a line for each permitted path, or for each link");
     options_.add_to(*command_);
 }
@@ -185,10 +184,13 @@ Expected<delivery::Conversation> TraceRoute::conversation(delivery::Timeline con
 
 ExitStatus TraceRoute::print_failures(delivery::Timeline const& timeline, UtcTime at,
                                       delivery::ProfileOverTime const& profile) const {
-    if (timeline.conversations().empty())
-        return complain(
-            {"--what-if",
-             "the input has no conversation; add one to the timeline, or give a script with BEGIN DIALOG"});
+    if (!to_.empty()) complain({"--to", "ignored: --what-if checks every conversation of the input"});
+    if (timeline.conversations().empty()) {
+        complain({"--what-if",
+                  "nothing was checked, because the input has no conversation; add one to the timeline, or "
+                  "give a script with BEGIN DIALOG"});
+        return ExitStatus::done;
+    }
     auto const [links, unchecked] = link_failures(timeline, at, profile);
     Output output;
     for (auto const& failure : links)

@@ -35,11 +35,13 @@ bool is_timeline(formats::Source const& source) {
 
 // These options have no effect on a timeline. A pipeline may pass them with every input, so they are not
 // errors.
-void report_unused_options(ImportOptions const& options) {
+void report_unused_options(EstateOptions const& estate) {
+    auto const& options = estate.import;
     for (auto const& [name, is_given] :
          {std::pair("-v", !options.variables.empty()), std::pair("--database", options.database.has_value()),
           std::pair("--database-for", !options.scoped_databases.empty()),
-          std::pair("--now", options.now.has_value()), std::pair("--lenient", options.lenient)})
+          std::pair("--now", options.now.has_value()), std::pair("--lenient", options.lenient),
+          std::pair("--alias", !estate.aliases.empty())})
         if (is_given) complain({name, "ignored: this option applies only to scripts and exports"});
 }
 
@@ -72,11 +74,7 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::str
     if (!all) return tl::unexpected(all.error());
     auto const& sources = all->front().sources;
     if (sources.size() == 1 && import.files_of_instances.empty() && is_timeline(sources.front())) {
-        if (!estate_.aliases.empty())
-            return tl::unexpected(Error{"--alias",
-                                        "this option applies only to scripts and exports; in a timeline, use "
-                                        "the instance's addresses"});
-        report_unused_options(import);
+        report_unused_options(estate_);
         return timelines_in(sources.front(), part);
     }
     return network(*all, origin).map([](delivery::Timeline timeline) {
