@@ -85,6 +85,8 @@ constexpr std::array known_statuses = {
                 "the Service Broker transport is unavailable", check_the_endpoint},
     KnownStatus{9666, "transport is disabled or not configured", GoesWith::network,
                 "the Service Broker transport is disabled or not configured", check_the_endpoint},
+    KnownStatus{9666, "endpoint is in disabled or stopped state", GoesWith::network,
+                "the Service Broker endpoint is disabled or stopped", check_the_endpoint},
     KnownStatus{std::nullopt, "transport layer is unavailable", GoesWith::network,
                 "the Service Broker transport is unavailable", check_the_endpoint},
     KnownStatus{9751, "authentication failed with error", GoesWith::network, "endpoint authentication failed",

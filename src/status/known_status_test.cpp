@@ -19,6 +19,7 @@ int number_of(std::string_view text) {
 // The texts are those of sys.messages (spec/sources.md, ERR9 and ERR28), shortened.
 TEST(KnownStatus, ReturnsTheMessageNumber) {
     std::vector<std::pair<char const*, int>> const texts = {
+        {"The Service Broker endpoint is in disabled or stopped state.", 9666},
         {"The broker in the sender's database is in single user mode. Messages cannot be delivered ...",
          28075},
         {"Unable to route the incoming message. The system database msdb ... is in SINGLE USER mode.", 9790},

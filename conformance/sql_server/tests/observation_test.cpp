@@ -162,6 +162,8 @@ TEST_F(Observation, MissingTransportConfirmsASendToTheOnlyDestination) {
     Send const sent{Address("TCP://host2.Adventure-Works.com:4022/")};
     queue(no_transport);
     expect(one_destination, sent);
+    queue("The Service Broker endpoint is in disabled or stopped state.");
+    expect(one_destination, sent);
     classify({{"route_type", "Delayed"}, {"delayed_error_number", "9666"}});
     expect(one_destination, sent);
     queue("Der Transport ist deaktiviert.");
