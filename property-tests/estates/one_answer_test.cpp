@@ -124,9 +124,6 @@ TEST(OneAnswer, TheDiagnosisAgreesWithTheOracleAndTheSimulator) {
         // This is the network that `trace-route` runs for the same exports.
         auto const network =
             delivery::Timeline::create(diagnosis::simulated_network(found.estate).parts).value();
-        // If a mirrored route leads to a forwarder, a timeline can only make it the principal of every
-        // database.
-        for (auto const& server : network.instances()) RC_PRE(server.role == delivery::MirrorRole::none);
         auto const trip = simulate(deployment, deployment.waiting.front(), network);
         if (diagnosed.verdict == diagnosis::Verdict::arrives) RC_ASSERT(trip.works);
         if (diagnosed.verdict == diagnosis::Verdict::blocked) RC_ASSERT_FALSE(trip.works);

@@ -52,6 +52,18 @@ TEST_F(Diagnose, ANamesakeOnAMirroringPartnerIsNotThePrincipal) {
     EXPECT_EQ(result(), "cannot tell; not-given shop");
 }
 
+TEST_F(Diagnose, AForwarderIsNotThePrincipalOfAMirroredRoute) {
+    add_hub();
+    hosts["spare"] = {};
+    sales.routes = {route_via("Stock", "hub").with(guid_2).mirrored_at("TCP://depot:4022")};
+    EXPECT_EQ(result(), "arrives");
+    sales.routes = {route_via("Stock", "hub").with(guid_2).mirrored_at("TCP://spare:4022")};
+    EXPECT_EQ(result(), "cannot tell; not-given shop");
+    hosts["hub"].databases["Parts"] = {guid_2};
+    facts("hub", "Parts").role = {{ReplicaRole::mirror}};
+    EXPECT_EQ(result(), "cannot tell; not-given shop");
+}
+
 // LOCATE-3 applies to a message that comes back to its server, and LOCATE-2 to one that never leaves it.
 TEST_F(Diagnose, LocalDeliveryAssumesThatAnUnlistedDatabaseLacksTheService) {
     auto const assumes_full_list = [&] {

@@ -125,4 +125,13 @@ std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Addr
     return links;
 }
 
+bool only_forwards(Estate const& estate, ServerId server, Addressee const& addressee) {
+    if (estate.routing(server).message_forwarding() == MessageForwarding::disabled) return false;
+    auto const claim = claim_of(estate, server, addressee);
+    if (claim != Claim::standby && claim != Claim::disabled) return claim == Claim::forwarder;
+    // An inactive copy does not count if the database is active on another server.
+    auto const sites = destinations_of(estate, addressee).sites;
+    return any_of(sites, [&](Site const& site) { return estate.database(site).broker == Broker::enabled; });
+}
+
 }  // namespace ssbroute::diagnosis

@@ -44,4 +44,8 @@ struct Link {
 std::vector<Link> links_to(Estate const& estate, ServerId from, std::vector<Address> const& addresses,
                            Addressee const& addressee);
 
+/// Whether the server forwards messages and does not host the addressee. It cannot be the principal of a
+/// mirrored route (MIRROR-2).
+bool only_forwards(Estate const& estate, ServerId server, Addressee const& addressee);
+
 }  // namespace ssbroute::diagnosis

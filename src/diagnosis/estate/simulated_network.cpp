@@ -55,8 +55,10 @@ private:
         Addressee const addressee{route.remote_service_name.value_or(ServiceName("")), route.broker_instance};
         auto const addresses = network_addresses_of(route);
         for (auto const& address : addresses) add_link(table, route, address, addressee);
-        if (addresses.size() > 1)
-            assume_principal(links_to(estate_, table.server, addresses, addressee), addressee);
+        if (addresses.size() < 2) return;
+        if (route.remote_service_name) return assume_principal(table.server, addresses, addressee);
+        for (auto const& service : estate_.index().services)
+            assume_principal(table.server, addresses, {ServiceName(service.first), route.broker_instance});
     }
 
     void add_link(Site const& table, Route const& route, Address const& address, Addressee const& addressee) {
@@ -96,28 +98,28 @@ private:
         return any_of(estate_.routing(id).databases_with_service(addressee.service), gives_role);
     }
 
-    [[nodiscard]] bool may_accept_any_identifier(ServerId id) const {
-        auto const& instance = estate_.routing(id);
-        return instance.message_forwarding() == MessageForwarding::enabled ||
-               any_of(instance.databases(),
-                      [&](Database const& one) { return !estate_.server(id).knows_identifier(one.name); });
+    [[nodiscard]] bool may_be_addressee(ServerId id, Database const& database,
+                                        Addressee const& addressee) const {
+        if (auto const* known = identified(id, addressee)) return known->name == database.name;
+        if (addressee.identifier && estate_.server(id).knows_identifier(database.name))
+            return addressee.identifier == database.service_broker_guid;
+        return has_service(database, addressee.service);
     }
 
     // If the input gives no role, the partner that the walk follows is the principal.
-    void assume_principal(std::vector<Link> const& links, Addressee const& addressee) {
+    void assume_principal(ServerId from, std::vector<Address> const& addresses, Addressee const& addressee) {
+        auto const links = links_to(estate_, from, addresses, addressee);
         auto const gives_role = [&](Link const& link) {
             return link.to && has_role(link.to->server, addressee);
         };
         if (!links.front().to || any_of(links, gives_role)) return;
         auto const id = links.front().to->server;
-        auto& setup = network_.parts.instances[id];
-        if (auto const* database = identified(id, addressee)) {
-            if (!any_of(setup.mirrored_databases,
-                        [&](auto const& one) { return one.name == database->name; }))
-                setup.mirrored_databases.push_back({database->name, delivery::MirrorRole::principal});
-        } else if (!addressee.identifier || may_accept_any_identifier(id)) {
-            setup.role = delivery::MirrorRole::principal;
-        }
+        if (only_forwards(estate_, id, addressee)) return;
+        auto& mirrored = network_.parts.instances[id].mirrored_databases;
+        for (auto const& database : estate_.routing(id).databases())
+            if (may_be_addressee(id, database, addressee) &&
+                !any_of(mirrored, [&](auto const& one) { return one.name == database.name; }))
+                mirrored.push_back({database.name, delivery::MirrorRole::principal});
     }
 
     void add_conversation(Conversation const& one) {

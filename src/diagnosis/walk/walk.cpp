@@ -42,6 +42,15 @@ Gap principal_gap(Route const& route) {
             "principal's service_broker_guid."};
 }
 
+Gap forwarder_gap(Route const& route, Server const& forwarder) {
+    return {
+        fmt::format(
+            "Mirrored route {} leads to {}, a forwarder that is not known to host the target database. "
+            "A mirrored route sends only to a server that claims to be that database's principal.",
+            route.name, forwarder.name),
+        "Use the addresses of the mirroring partners, or a route without MIRROR_ADDRESS to the forwarder."};
+}
+
 class Walker {
 public:
     Walker(Estate const& estate, Walk& walk, Limits const& limits)
@@ -108,6 +117,11 @@ private:
             hop.gap.reset();
             hop.ending = connect(hop);
             if (hop.ending == Ending::undecided) hop.gap = principal_gap(*hop.decision.lookup.route);
+            if (hop.ending == Ending::none && addresses.size() > 1 &&
+                only_forwards(estate_, hop.link->to->server, walk_.addressee(hop))) {
+                hop.ending = Ending::undecided;
+                hop.gap = forwarder_gap(*hop.decision.lookup.route, estate_.server(hop.link->to->server));
+            }
             if (hop.ending == Ending::leaves) hop.link->to.reset();
             if (hop.ending == Ending::leaves && hop.link->given_replicas != ListenerRole::none) {
                 hop.ending = Ending::undecided;
