@@ -38,6 +38,7 @@ delivery_library = static_library(
         'validation/ledger.cpp',
         'validation/moves.cpp',
         'validation/obligations.cpp',
+        'validation/omitted_retries.cpp',
         'validation/partner_log.cpp',
         'validation/paths.cpp',
         'validation/request_log.cpp',

@@ -459,10 +459,17 @@ bug("delay-is-shared", "MATCH-1 MATCH-2 MATCH-3 DYNAMIC-1", "A new message is de
 
 # ---- State that outlives its side ----
 
+def acknowledge_for_removed_side(broker: Broker, event: Json) -> None:
+    message = broker.messages.get(event["message"])
+    if message and message.recipients:
+        side = message.recipients[0]
+        if side.identifier != side.database.identifier:
+            broker.acknowledge(message, replace(side, has_ended=False))
+
+
 bug("queue-survives-the-end", "ACK-1", "A side that has ended still sends its queued messages.",
     end=lambda broker, _, side: setattr(side, "has_ended", True))
 bug("sequence-survives-a-new-identifier", "ORDER-1", "A target remembers what it received before its new identifier.",
     inbox=lambda broker, _, side, sender: vars(side.database).setdefault("inboxes", {}).setdefault(sender, Inbox()))
-bug("acknowledges-after-the-end", "ACK-1 LOOP-2", "A side that has ended still acknowledges.",
-    is_expired=when(is_acknowledgement, returns(False)),
-    acknowledge=lambda broker, acknowledge, message, recipient: acknowledge(message, replace(recipient, has_ended=False)))
+bug("acknowledges-after-the-end", "ACK-1", "A side that a new identifier has ended still acknowledges.",
+    on_acknowledge=then(acknowledge_for_removed_side))

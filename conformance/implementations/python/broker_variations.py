@@ -25,11 +25,21 @@ def omitted(*steps: str) -> Replacement:
     return when(lambda broker, copy, what: what in steps)
 
 
+def is_slow(broker: Broker, copy: Copy) -> bool:
+    """Only a logged attempt postpones a deadline, so a broker that retries late has to log them all."""
+    return max(broker.match_interval(copy), broker.resend_interval(copy) or 0) > 90 * SECOND
+
+
+def omit_failed_retry(broker: Broker, attempt: Callable[..., None], copy: Copy, **options: bool) -> None:
+    is_retry, start = copy.part == "message" and copy in broker.waiting, len(broker.history)
+    attempt(copy, **options)
+    if is_retry and not is_slow(broker, copy) and all(step["what"] in FAILED_ATTEMPTS for step in broker.history[start:]):
+        del broker.history[start:]
+
+
 def log_each_failure_once(broker: Broker, log: Callable[..., None], copy: Copy, what: str, **members: str) -> None:
     logged = vars(copy).setdefault("logged_failures", [])
-    # Only a logged attempt postpones a deadline, so a broker that retries late has to log them all.
-    is_slow = max(broker.match_interval(copy), broker.resend_interval(copy) or 0) > 90 * SECOND
-    if what not in FAILED_ATTEMPTS or is_slow:
+    if what not in FAILED_ATTEMPTS or is_slow(broker, copy):
         logged.clear()
     elif (what, members) in logged:
         return
@@ -176,6 +186,8 @@ VARIATIONS = {
                                    resend_later=then(lambda broker, copy: setattr(copy, "retry_at", None)),
                                    on_link_up=then(retry_failed_attempts_now), on_instance_up=then(retry_failed_attempts_now)),
     "acknowledges-late": Change("An acknowledgement leaves after 20 seconds.", acknowledge=acknowledge_late),
+    "acknowledges-after-the-lifetime": Change("A side still acknowledges when the conversation has expired.",
+                                              is_expired=when(lambda broker, copy: copy.part == "acknowledgement", lambda *_: False)),
     "releases-late": Change("A held message is delivered 20 seconds after its predecessor.", release=release_late,
                             attempt=when(is_held, release_held), is_stored=when(is_held, lambda *_: True)),
     "latency": Change("Every step is logged 200 ms late.", run=add_latency),
@@ -215,6 +227,7 @@ VARIATIONS = {
 
     # Logging
     "logs-each-failure-once": Change("A retry that fails like an earlier one is not logged.", log=log_each_failure_once),
+    "omits-failed-retries": Change("No retry that fails is logged.", attempt=omit_failed_retry),
     "omits-hold": Change("A held message is logged only when it is delivered.", log=omitted("hold")),
     "omits-duplicate": Change("Duplicates are not logged.", log=omitted("duplicate")),
     "omits-repeated-acknowledgements": Change("Only the first acknowledgement of a message is logged when it arrives.",

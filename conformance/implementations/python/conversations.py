@@ -319,7 +319,7 @@ class Broker:
             self.expire(copy)
             return
         if copy.origin and copy.recipient and (copy.recipient.has_ended or self.is_expired(copy)):
-            return  # A side that has ended does not acknowledge.
+            return  # A side that has ended owes no acknowledgement.
         copy.is_delayed = False
         if copy.is_queued:
             copy.identifier = self.target_identifier(copy)

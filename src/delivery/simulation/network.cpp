@@ -28,7 +28,9 @@ void acknowledge(Moment& now, Acknowledge const& event) {
     for (auto const& [number, message] : now.state.messages) {
         if (message.id != event.message) continue;
         auto const by = find(message.received_by, now, event.by);
-        if (by && !now.is_removed(*by) && !now.is_expired(message)) acknowledge(now, number, *by);
+        if (!by || now.is_removed(*by)) return;
+        // No source says whether a side still acknowledges after the lifetime, so both are permitted.
+        if (!now.is_expired(message) || now.arbiter.pick(Rule::send_1, 2) == 1) acknowledge(now, number, *by);
         return;
     }
 }

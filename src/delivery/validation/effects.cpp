@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "delivery/rules/delay.hpp"
+#include "delivery/validation/omitted_retries.hpp"
 
 namespace ssbroute::delivery::validation {
 namespace {
@@ -158,10 +159,12 @@ private:
             return one.partner && move_.partner && one.partner->route == move_.partner->route &&
                    one.partner->side == move_.partner->side;
         });
+        auto version = move_.view.version;
+        for (auto const& one : moves_) version = std::min(version, one.view.version);
         for (auto const& one : moves_) {
             if (!one.partner) continue;
             if (one.effect == Effect::depart)
-                ledger_.partners.record_send(*one.partner, step_.at, is_certain);
+                ledger_.partners.record_send(*one.partner, {version, step_.at}, is_certain);
             if (one.effect == Effect::hear_claim) ledger_.partners.record_claim(*one.partner);
             if (one.effect == Effect::fail) ledger_.partners.record_failure(*one.partner);
         }
@@ -280,6 +283,7 @@ private:
                 } else {
                     ++there.waiting;
                     there.last_seen = step_.at;
+                    there.last_arrival = step_.at;
                 }
             }
             there.add(one.header);
@@ -376,9 +380,9 @@ private:
         message_.acknowledged_at = std::min(message_.acknowledged_at, step_.at);
         for (auto& one : message_.copies) {
             if (!one.is_senders()) continue;
-            if (one.is_delayed()) {
+            if (one.is_delayed() || first_omitted_retry(ledger_, message_, one, step_.at, Effect::delay)) {
                 auto& side = ledger_.side(message_);
-                --side.delayed_messages;
+                if (one.is_delayed()) --side.delayed_messages;
                 side.delayed_at = side.delayed_at.value_or(step_.at);
                 side.may_resume_silently = true;
             }

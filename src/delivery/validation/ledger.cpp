@@ -45,7 +45,7 @@ Ledger::Ledger(Timeline const& timeline, ProfileOverTime const& readings, Second
       chronology(timeline, tolerance),
       decisions(chronology, profile),
       requests(chronology),
-      partners(chronology, profile) {
+      partners(chronology, decisions, profile) {
     for (auto const& one : timeline.conversations())
         conversations_.push_back({{one.to_broker_instance}, timeline.start()});
 }

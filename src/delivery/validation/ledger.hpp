@@ -127,6 +127,8 @@ struct SideRecord {
     std::optional<UtcTime> last_departure = std::nullopt;
     bool has_error = false;
     bool has_logged_expiry = false;
+
+    [[nodiscard]] bool may_be_delayed() const { return delayed_at || delayed_messages > 0; }
 };
 
 /// A database that a message of the initiator has reached.

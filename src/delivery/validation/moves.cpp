@@ -191,7 +191,8 @@ private:
                 side,
                 pair[side].accepts,
                 pair[1 - side].address,
-                way.decided};
+                way,
+                view_.version};
     }
 
     void add_query(Way const& way, std::vector<NextInstance> const& pair, std::size_t side) {
@@ -325,7 +326,7 @@ private:
         if (advances && is_acknowledger_removed())
             return Objection{RuleOverTime::ack_1,
                              "a new broker identifier has ended the side that would acknowledge"};
-        if (advances && (is_message() || is_unsent_acknowledgement()) && time_.has_expired(message_.key, at_))
+        if (advances && is_message() && time_.has_expired(message_.key, at_))
             return Objection{RuleOverTime::loop_2, "the conversation's lifetime is over"};
         if (copies_.is_senders() && has_sender_ended())
             return Objection{RuleOverTime::ack_1, "the conversation has ended for the sender"};
@@ -347,18 +348,14 @@ private:
     [[nodiscard]] bool is_removed(Incarnation side) const {
         return side < time_.incarnation(side.database, view_);
     }
-    [[nodiscard]] bool is_unsent_acknowledgement() const {
-        return copies_.origin && copies_.part == Part::acknowledgement;
-    }
     [[nodiscard]] bool is_acknowledger_removed() const {
-        return is_unsent_acknowledgement() && is_removed(header_.acknowledger);
+        return copies_.origin && copies_.part == Part::acknowledgement && is_removed(header_.acknowledger);
     }
 
     // DELAY-1, delayed-conversation.
     [[nodiscard]] bool may_wait_with_side() const {
         if (!copies_.is_senders() || copies_.is_delayed()) return false;
-        auto const& side = ledger_.side(message_);
-        return (side.delayed_at || side.delayed_messages > 0) && reads(DelayedConversation::waits);
+        return ledger_.side(message_).may_be_delayed() && reads(DelayedConversation::waits);
     }
 
     [[nodiscard]] bool must_wait_with_side(ServiceName const& service) const {

@@ -23,6 +23,21 @@ PartnerLog::Knowledge PartnerLog::knowledge(Partner const& partner) const {
     return found == routes_.end() ? Knowledge{} : found->second;
 }
 
+// A sender can notice an outage without logging it: its connection breaks, or a failed retry is omitted.
+bool PartnerLog::has_other_stayed_available(Partner const& partner, std::size_t since_version) const {
+    auto const& phases = chronology_.phases();
+    auto const first_after = [&](std::size_t version) {
+        return std::partition_point(phases.begin(), phases.end(),
+                                    [&](Phase const& one) { return one.view.version <= version; });
+    };
+    auto const is_available = [&](Phase const& one) {
+        return decisions_.next_instances(partner.way, std::get<0>(partner.route), one.view)[1 - partner.side]
+            .accepts;
+    };
+    return partner.version <= since_version ||
+           std::all_of(first_after(since_version), first_after(partner.version), is_available);
+}
+
 std::optional<Objection> PartnerLog::may_send(Partner const& partner,
                                               std::vector<NextInstance> const& pair) const {
     auto const known = knowledge(partner);
@@ -53,6 +68,7 @@ std::optional<Objection> PartnerLog::may_query(Partner const& partner, std::vect
     auto const other = 1 - partner.side;
     if (known.in_use != other || !mirror_3(facts_for(other, pair, known.has_delivered))) return std::nullopt;
     if (chronology_.may_be_down(std::get<0>(partner.route), known.used_at, at)) return std::nullopt;
+    if (!has_other_stayed_available(partner, known.used_version)) return std::nullopt;
     return Objection{RuleOverTime::mirror_3,
                      "the mirror is not contacted while the principal accepts messages"};
 }
@@ -65,12 +81,13 @@ void PartnerLog::record_claim(Partner const& partner) {
 
 void PartnerLog::record_failure(Partner const& partner) { routes_[partner.route].in_use.reset(); }
 
-void PartnerLog::record_send(Partner const& partner, UtcTime at, bool is_certain) {
+void PartnerLog::record_send(Partner const& partner, View view, bool is_certain) {
+    auto const at = view.now;
     auto& known = routes_[partner.route];
     if (known.in_use != partner.side || !partner.is_principal) {
         auto& queries = open_queries_[{std::get<0>(partner.route), partner.other}];
         std::erase_if(queries, [&](auto const& one) { return chronology_.latest(one.second.at) < at; });
-        queries.insert_or_assign(partner.route, OpenQuery{at, partner.decided});
+        queries.insert_or_assign(partner.route, OpenQuery{at, partner.way.decided});
         known.in_use.reset();
     }
     known.has_delivered = true;
@@ -78,6 +95,7 @@ void PartnerLog::record_send(Partner const& partner, UtcTime at, bool is_certain
     known.has_claimed[1 - partner.side] = false;
     if (partner.is_principal) known.in_use = partner.side;
     known.used_at = at;
+    known.used_version = view.version;
 }
 
 bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& step) {

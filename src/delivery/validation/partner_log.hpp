@@ -28,7 +28,9 @@ struct Partner {
     bool is_principal;
     /// The other partner's address, and the decision that chose the route.
     Address other;
-    Decided decided;
+    Way way;
+    /// The version of the network that the decision saw.
+    std::size_t version;
 };
 
 /// Why a step on a mirrored route is forbidden.
@@ -41,8 +43,8 @@ struct Objection {
 /// A step can fit several routes. It is then recorded for each as uncertain, which never forbids anything.
 class PartnerLog {
 public:
-    PartnerLog(Chronology const& chronology, ProfileOverTime const& profile)
-        : chronology_(chronology), profile_(profile) {}
+    PartnerLog(Chronology const& chronology, Decisions const& decisions, ProfileOverTime const& profile)
+        : chronology_(chronology), decisions_(decisions), profile_(profile) {}
 
     /// `pair` is the true state of both partners.
     [[nodiscard]] std::optional<Objection> may_send(Partner const& partner,
@@ -52,7 +54,8 @@ public:
 
     void record_claim(Partner const& partner);
     void record_failure(Partner const& partner);
-    void record_send(Partner const& partner, UtcTime at, bool is_certain);
+    /// `view` has the time of the step, and the earliest version of the network that it can have seen.
+    void record_send(Partner const& partner, View view, bool is_certain);
     /// Accepts the mirror's answer to a query that was under way when the principal got its first message.
     bool accept_late_answer(InstanceNumber instance, Observation const& step);
 
@@ -64,6 +67,8 @@ private:
         /// The partner that accepted the last message, unless it has failed since.
         std::optional<std::size_t> in_use = std::nullopt;
         UtcTime used_at = never();
+        /// The earliest version of the network that the last message can have seen.
+        std::size_t used_version = 0;
     };
     struct OpenQuery {
         UtcTime at;
@@ -71,8 +76,10 @@ private:
     };
 
     [[nodiscard]] Knowledge knowledge(Partner const& partner) const;
+    [[nodiscard]] bool has_other_stayed_available(Partner const& partner, std::size_t since_version) const;
 
     Chronology const& chronology_;
+    Decisions const& decisions_;
     ProfileOverTime const& profile_;
     std::map<Partner::Route, Knowledge> routes_;
     std::map<std::pair<InstanceNumber, Address>, std::map<Partner::Route, OpenQuery>> open_queries_;

@@ -9,6 +9,7 @@
 #include "delivery/validation/ledger.hpp"
 #include "delivery/validation/moves.hpp"
 #include "delivery/validation/obligations.hpp"
+#include "delivery/validation/omitted_retries.hpp"
 
 namespace ssbroute::delivery::validation {
 namespace {
@@ -78,7 +79,13 @@ public:
             if (step_.kind != ObservationKind::drop) return std::nullopt;
         }
         if (auto const held = held_here()) return release(held->first, held->second);
+        if (step_.kind == ObservationKind::delay && is_first_attempt())
+            assume_delay(ledger_, message_, step_.at);
         if (take_move() || needs_no_copy()) return std::nullopt;
+        if (is_first_attempt()) {
+            assume_end_of_delay(ledger_, message_, step_.at);
+            if (take_move()) return std::nullopt;
+        }
         if (step_.part == Part::acknowledgement) {
             for (auto& copies : message_.copies)
                 assume_arrival(ledger_, message_, copies, instance_, step_.at);
@@ -107,6 +114,12 @@ private:
     }
     [[nodiscard]] bool is_at_sender() const {
         return ledger_.may_be_at(message_.sender.database, instance_, step_.at);
+    }
+    [[nodiscard]] bool is_first_attempt() const {
+        return step_.part == Part::message &&
+               std::any_of(message_.copies.begin(), message_.copies.end(), [&](Copies const& one) {
+                   return one.is_senders() && !one.has_logged_attempt() && is_here(one);
+               });
     }
 
     // Only this instance's log is known to be complete up to the step.

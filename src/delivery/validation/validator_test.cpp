@@ -1,4 +1,5 @@
 // The histories are derived from spec/histories.md, never recorded from the simulator.
+#include <algorithm>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <initializer_list>
@@ -1084,7 +1085,7 @@ TEST_F(ValidatorTest, RequiresARestoredTargetToStartANewSequence) {
     EXPECT_EQ(arrives(Kind::hold, Kind::hold), "6 ORDER-1");
 }
 
-TEST_F(ValidatorTest, NeitherRequiresNorAcceptsTheAcknowledgementOfAnEndedSide) {
+TEST_F(ValidatorTest, NeitherRequiresNorAcceptsTheAcknowledgementOfARemovedSide) {
     parts.parameters.acknowledgements = Acknowledgements::at_once;
     auto const late = joined({direct(0), {answer(20, "store", Kind::send, "shop")}});
     set_up({route_to("store")}, {send(0, "m"), restore(10), end(300)});
@@ -1094,12 +1095,20 @@ TEST_F(ValidatorTest, NeitherRequiresNorAcceptsTheAcknowledgementOfAnEndedSide) 
 
     set_up({route_to("store")}, {send(0, "m"), restore(100), end(300)});
     EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
-    parts.conversations[0].lifetime = 10;
-    EXPECT_EQ(verdict(direct(0)), "permitted");
-    EXPECT_EQ(verdict(late), "2 LOOP-2");
 }
 
-TEST_F(ValidatorTest, RejectsALocalAcknowledgementAfterTheLifetime) {
+TEST_F(ValidatorTest, AnAcknowledgementAfterTheLifetimeIsOptional) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    parts.conversations[0].lifetime = 10;
+    auto const late = joined({direct(0), {answer(20, "store", Kind::send, "shop")}});
+    set_up({route_to("store")}, {send(0, "m"), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    EXPECT_EQ(verdict(late), "permitted");
+    set_up({route_to("store")}, {send(0, "m"), restore(15), end(300)});
+    EXPECT_EQ(verdict(late), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsALocalAcknowledgementAfterTheLifetime) {
     set_up({}, {send(0, "m")});
     parts.instances = {instance(
         "shop", {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route("Local")}),
@@ -1108,7 +1117,7 @@ TEST_F(ValidatorTest, RejectsALocalAcknowledgementAfterTheLifetime) {
     parts.conversations[0].lifetime = 10;
     auto const delivered = step(0, "shop", "m", Kind::deliver, "Parts");
     EXPECT_EQ(verdict({delivered, answer(5, "shop", Kind::pin, guid_1)}), "permitted");
-    EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "1 LOOP-2");
+    EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "permitted");
 }
 
 TEST_F(ValidatorTest, DoesNotCountARemovedAcknowledgementAgainstAForwardersMemory) {
@@ -1126,6 +1135,71 @@ TEST_F(ValidatorTest, DoesNotCountARemovedAcknowledgementAgainstAForwardersMemor
                         direct(120),
                         {answer(120, "store", Kind::send, "hub"), answer(120, "hub", Kind::forward, "store"),
                          answer(120, "store", Kind::drop)}})),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsAQueryToTheMirrorOnlyIfThePrincipalWasUnavailableSinceItsLastMessage) {
+    auto const with = [&](Event const& failure, Event const& recovery) {
+        std::vector events = {failure, recovery, send(10, "m"), send(60, "n")};
+        std::stable_sort(events.begin(), events.end(),
+                         [](Event const& a, Event const& b) { return a.at < b.at; });
+        set_up({mirrored_route()}, events);
+        return verdict(joined({{step(10, "shop", "m", Kind::claims, "store")},
+                               direct(10),
+                               {step(60, "shop", "n", Kind::denies, "spare")},
+                               direct(60, "n")}));
+    };
+    EXPECT_EQ(with(down(20, at_store), up(30, at_store)), "permitted");
+    EXPECT_EQ(with(event(20, RoleChanged{at_spare, MirrorRole::principal}),
+                   event(30, RoleChanged{at_store, MirrorRole::principal})),
+              "permitted");
+    EXPECT_EQ(with(down(20, at_spare), up(30, at_spare)), "3 MIRROR-3");
+    EXPECT_EQ(with(down(0, at_store), up(10, at_store)), "3 MIRROR-3");
+    EXPECT_EQ(with(down(70, at_store), up(80, at_store)), "3 MIRROR-3");
+}
+
+TEST_F(ValidatorTest, AnOmittedRetryCanDelayTheConversation) {
+    std::vector events = {send(0, "m"), event(5, RouteDropped{{at_shop, "Shop"}, "Out"}),
+                          event(15, RouteCreated{{at_shop, "Shop"}, route_to("store")}), send(30, "n")};
+    History const delayed = {step(30, "shop", "n", Kind::delay)};
+    auto const acknowledged = [](Seconds when) {
+        return History{answer(when, "store", Kind::send, "shop"), answer(when, "shop", Kind::pin, guid_1)};
+    };
+    set_up({route_to("store")}, events);
+    EXPECT_THAT(verdict(joined({direct(0), delayed})), StartsWith("2 "));
+
+    parts.parameters.resend_after = {10};
+    EXPECT_EQ(verdict(joined({direct(0), delayed})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), direct(30, "n")})), "permitted");
+    EXPECT_THAT(verdict(joined({direct(0), direct(20, "m", Kind::duplicate), delayed})), StartsWith("4 "));
+
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    EXPECT_EQ(verdict(joined({direct(0), acknowledged(20), delayed})), "permitted");
+    EXPECT_THAT(verdict(joined({direct(0), acknowledged(2), delayed})), StartsWith("4 "));
+}
+
+TEST_F(ValidatorTest, AnOmittedRetryCanEndADelayOnlyIfItCanFail) {
+    auto const with_outage_of = [&](InstanceNumber stopped) {
+        set_up({},
+               {send(0, "m"), down(5, stopped), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}),
+                up(20, stopped), send(30, "n")});
+        return verdict(joined({{step(0, "shop", "m", Kind::delay)}, direct(30, "n", Kind::hold)}));
+    };
+    EXPECT_EQ(with_outage_of(at_store), "permitted");
+    EXPECT_EQ(with_outage_of(at_hub), "1 DELAY-1");
+}
+
+TEST_F(ValidatorTest, InfersAnOmittedHoldAtAListenersFailover) {
+    set_up({route_to("listener")},
+           {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
+            event(10, RoleChanged{at_spare, MirrorRole::principal}), event(30, Acknowledge{"n"})});
+    for (auto const replica : {at_store, at_spare})
+        parts.instances[replica].mirrored_databases.front().listener = Address(address_of("listener"));
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::unreachable, "listener"),
+                 step(10, "shop", "n", Kind::send, "listener"), step(20, "shop", "m", Kind::send, "listener"),
+                 step(20, "spare", "m", Kind::deliver, "Parts"), answer(30, "spare", Kind::send, "shop", "n"),
+                 answer(30, "shop", Kind::pin, guid_1, "n"), step(40, "spare", "n", Kind::deliver, "Parts")}),
         "permitted");
 }
 
