@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "conformance/sql_server/results.hpp"
@@ -27,6 +28,10 @@ constexpr std::string_view dynamic_routing_contract =
     "http://schemas.microsoft.com/SQL/ServiceBroker/BrokerConfigurationNotice";
 // Time for the broker to classify the message and for the events to reach the ring buffer.
 constexpr std::int64_t settling_seconds = 5;
+// A server tries to connect every 10 seconds, and waits 60 more after a failed attempt (Service Broker
+// Periodic Tasks).
+constexpr int one_connection_attempt_seconds = 15;
+constexpr int two_connection_attempts_seconds = 90;
 
 constexpr std::string_view error_text = "CONCAT(ERROR_NUMBER(), ': ', ERROR_MESSAGE())";
 
@@ -59,6 +64,15 @@ std::string print_case(formats::GoldenCase const& golden, std::string_view argum
                        scenario_fingerprint(golden), arguments);
 }
 
+// A case without a delivery waits until the deadline, so the long one is used only if a reading permits one.
+int delivery_deadline(formats::GoldenCase const& golden) {
+    auto const delivers = [](Outcome const& one) { return std::holds_alternative<Deliver>(one); };
+    bool const may_deliver = std::any_of(golden.permitted.begin(), golden.permitted.end(), delivers) ||
+                             std::any_of(golden.contested.begin(), golden.contested.end(),
+                                         [&](auto const& other) { return delivers(other.outcome); });
+    return may_deliver ? two_connection_attempts_seconds : one_connection_attempt_seconds;
+}
+
 // Writes the statements that run after the case's databases have been created.
 class CaseWriter {
 public:
@@ -70,7 +84,7 @@ public:
         check_encoding(golden);
         set_up();
         begin_dialog();
-        send_and_read();
+        send_and_read(golden);
         script_.add(print_case(golden, "@conversation, @databases, @events, @events_error"));
         std::vector<std::string> result;
         std::istringstream text(script_.text());
@@ -101,7 +115,7 @@ private:
         script_.use("master");
         start_event_session();
         script_.add(declare_create_key);
-        if (staged_.instance_changes) create_endpoint(staged_.instance_changes->forwarding);
+        if (staged_.instance_changes) create_endpoint(*staged_.instance_changes);
         declare_identifiers();
         for (auto const& database : staged_.databases) create_services(database);
         // SQL Server 2025 is reported to hold a remote message without this key, even with ENCRYPTION = OFF.
@@ -126,7 +140,7 @@ private:
 
     // Endpoints on Linux have no Windows authentication. The instance connects only to itself, so one
     // certificate serves both ends.
-    void create_endpoint(MessageForwarding forwarding) {
+    void create_endpoint(InstanceChanges const& changes) {
         script_.add_if(fmt::format("NOT {}", has_master_key),
                        fmt::format("BEGIN CREATE ROLE {}; EXEC (@create_key); END;", master_key_marker));
         script_.add(
@@ -136,8 +150,8 @@ private:
         script_.add(fmt::format(
             "CREATE ENDPOINT {} STATE = STARTED AS TCP (LISTENER_PORT = {}, LISTENER_IP = (127.0.0.1)) "
             "FOR SERVICE_BROKER (AUTHENTICATION = CERTIFICATE {});",
-            endpoint_name, loopback_port, certificate_name));
-        script_.add(sql::set_forwarding(std::string(endpoint_name), forwarding));
+            endpoint_name, changes.port, certificate_name));
+        script_.add(sql::set_forwarding(std::string(endpoint_name), changes.forwarding));
     }
 
     // The T-SQL variable that holds the server-assigned identifier, if this is a staged database's
@@ -215,9 +229,23 @@ private:
             "conversation_handle = @dialog);");
     }
 
-    void send_and_read() {
+    // A delivery creates the target's conversation endpoint, or returns an error to the initiator's.
+    void poll_for_delivery(int seconds) {
+        script_.add(
+            fmt::format("DECLARE @deadline datetime2 = DATEADD(SECOND, {}, SYSUTCDATETIME());", seconds));
+        script_.add("WHILE @deadline > SYSUTCDATETIME()");
+        for (auto const& database : staged_.databases)
+            script_.add(
+                fmt::format("    AND NOT EXISTS (SELECT * FROM {}.sys.conversation_endpoints WHERE "
+                            "conversation_id = @conversation AND (is_initiator = 0 OR state = 'ER'))",
+                            tsql_name(database.name)));
+        script_.add("    WAITFOR DELAY '00:00:01';");
+    }
+
+    void send_and_read(formats::GoldenCase const& golden) {
         script_.add("SEND ON CONVERSATION @dialog;");
         script_.use("master");
+        if (staged_.instance_changes) poll_for_delivery(delivery_deadline(golden));
         wait(settling_seconds);
         for (auto const& database : staged_.databases)
             script_.add(fmt::format("EXEC #ssbroute_read_database {}, @databases OUTPUT;",

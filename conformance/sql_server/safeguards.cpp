@@ -80,17 +80,18 @@ void refuse_existing_services(sql::Script& script, Footprint const& footprint) {
 }
 
 void refuse_instance_in_use(sql::Script& script) {
+    std::string const remedy = "Use an empty instance, or run cases.sql (ssbroute cases --format tsql).";
     refuse_if(script,
               has_row("sys.databases",
                       "name <> 'master' AND name <> 'model' AND name <> 'msdb' AND name <> 'tempdb'"),
-              "The instance has user databases. Use an empty instance, or omit --instance-wide.");
+              "The instance has user databases. " + remedy);
     refuse_if(script, "EXISTS (SELECT * FROM sys.service_broker_endpoints)",
-              "The instance has a Service Broker endpoint. Use an empty instance, or omit --instance-wide.");
+              "The instance has a Service Broker endpoint. " + remedy);
     refuse_if(script,
               fmt::format("{} OR NOT {}", has_row("msdb.sys.routes", "name <> 'AutoCreatedLocal'"),
                           has_row("msdb.sys.routes",
                                   "address = 'LOCAL' AND remote_service_name IS NULL AND lifetime IS NULL")),
-              "The routes in msdb are not the default. Use an empty instance, or omit --instance-wide.");
+              "The routes in msdb are not the default. " + remedy);
 }
 
 void restore_instance(sql::Script& script, Footprint const& footprint) {

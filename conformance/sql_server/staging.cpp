@@ -16,8 +16,6 @@ using generation::ScenarioParts;
 
 std::string prefixed(std::string_view name) { return fmt::format("{}{}", reserved_prefix, name); }
 
-Address loopback() { return Address(fmt::format("TCP://127.0.0.1:{}", loopback_port)); }
-
 // RFC 2606 reserves the top-level domain "example", and RFC 3849 the prefix 2001:db8.
 Address in_reserved_domain(Address const& address) {
     auto const host_and_port = Address::that_begins(address.text());
@@ -46,10 +44,11 @@ bool may_use_endpoint(Scenario const& scenario, ScenarioParts const& parts) {
 
 class Stager {
 public:
-    explicit Stager(Scenario const& scenario)
+    Stager(Scenario const& scenario, int port)
         : instance_(scenario.instance()),
           parts_(ScenarioParts::of(scenario)),
-          uses_endpoint_(may_use_endpoint(scenario, parts_)) {}
+          uses_endpoint_(may_use_endpoint(scenario, parts_)),
+          port_(port) {}
 
     Expected<StagedCase> run() {
         check_message();
@@ -127,6 +126,8 @@ private:
                               : ServiceName(prefixed(name));
     }
 
+    [[nodiscard]] Address loopback() const { return Address(fmt::format("TCP://127.0.0.1:{}", port_)); }
+
     [[nodiscard]] bool is_loopback(Address const& address) const {
         return uses_endpoint_ && address.is_network() && instance_.is_own_address(address);
     }
@@ -181,13 +182,13 @@ private:
         return result;
     }
 
-    static DatabaseParts outside_database() {
+    [[nodiscard]] DatabaseParts outside_database() const {
         return {.name = prefixed(outside),
                 .routes = {Route{prefixed("loopback"), {}, {}, {}, loopback(), {}}}};
     }
 
     InstanceChanges instance_changes() {
-        InstanceChanges result{parts_.message_forwarding};
+        InstanceChanges result{port_, parts_.message_forwarding};
         for (auto const& route : parts_.database("msdb").routes) {
             if (generation::is_to_dynamic_routing(route))
                 skip("a route request would be left behind in msdb");
@@ -199,13 +200,14 @@ private:
     Instance instance_;
     ScenarioParts parts_;
     bool uses_endpoint_;
+    int port_;
     std::vector<Destination> destinations_;
     std::optional<std::string> skip_reason_;
 };
 
 }  // namespace
 
-Expected<StagedCase> stage(Scenario const& scenario) { return Stager(scenario).run(); }
+Expected<StagedCase> stage(Scenario const& scenario, int port) { return Stager(scenario, port).run(); }
 
 Address unrecorded_address() { return Address("(address not recorded)"); }
 

@@ -17,7 +17,10 @@ namespace ssbroute::conformance::sql_server {
 inline constexpr std::string_view reserved_prefix = "ssbroute_case_";
 inline constexpr std::string_view sender_service = "ssbroute_case_sender";
 /// Not 4022, which another instance on the same computer is likely to use.
-inline constexpr int loopback_port = 14022;
+inline constexpr int first_loopback_port = 14022;
+/// A server suppresses a destination for up to 60 seconds after it loses the connection, so the cases take
+/// turns on this many ports. Each case lasts at least five seconds.
+inline constexpr int loopback_ports = 20;
 
 /// A staged case keeps the order of the scenario's times, not the intervals. These are its times, in
 /// seconds after the routes are created.
@@ -31,6 +34,7 @@ inline UtcTime at(std::int64_t seconds) { return UtcTime::from_unix_seconds(seco
 
 /// Settings for a message that passes through the instance's own endpoint.
 struct InstanceChanges {
+    int port = first_loopback_port;
     MessageForwarding forwarding = MessageForwarding::disabled;
     std::vector<Route> msdb_routes = {};
 };
@@ -51,8 +55,9 @@ struct StagedCase {
     std::vector<Destination> destinations = {};
 };
 
-/// If the case must be skipped, returns an Error with the reason.
-Expected<StagedCase> stage(Scenario const& scenario);
+/// If the case must be skipped, returns an Error with the reason. `port` is for the endpoint, if the case
+/// needs one.
+Expected<StagedCase> stage(Scenario const& scenario, int port = first_loopback_port);
 
 /// The address of a message that was routed to the network, if the evidence does not say where.
 Address unrecorded_address();

@@ -33,7 +33,8 @@ void write_introduction(sql::Script& script, Footprint const& footprint) {
         script.comment(
             "It also REPLACES THE ROUTES IN msdb and creates an endpoint, a certificate and, if master has "
             "none, a master key. It undoes these changes after each case.");
-    script.comment("  Run:       sqlcmd -S TEST -C -b -i cases.sql | tee results.txt");
+    script.comment(fmt::format("  Run:       sqlcmd -S TEST -C -b -i {} | tee results.txt",
+                               footprint.changes_instance ? "instance-wide.sql" : "cases.sql"));
     script.comment("  Judge:     ssbroute conform --results results.txt");
     script.comment(
         "  Clean up an interrupted run with cleanup.sql (ssbroute cases --format tsql --cleanup).");
@@ -87,8 +88,8 @@ void write_run(sql::Script& script, std::vector<RunnableCase> const& cases) {
 
 }  // namespace
 
-Expected<StagedCase> stage_within(Reach reach, Scenario const& scenario) {
-    auto staged = stage(scenario);
+Expected<StagedCase> stage_within(Reach reach, Scenario const& scenario, int port) {
+    auto staged = stage(scenario, port);
     if (staged && staged->instance_changes && reach == Reach::own_databases)
         return tl::unexpected(Error{"", "needs msdb and an endpoint (--instance-wide)"});
     return staged;
@@ -97,11 +98,16 @@ Expected<StagedCase> stage_within(Reach reach, Scenario const& scenario) {
 SuiteScript suite_script(std::span<GoldenCase const> cases, Reach reach) {
     std::vector<RunnableCase> runnable;
     std::vector<std::string> skipped;
+    int endpoints = 0;
     for (auto const& golden : cases) {
-        if (auto staged = stage_within(reach, golden.scenario))
-            runnable.push_back({&golden, std::move(*staged)});
-        else
+        auto staged =
+            stage_within(reach, golden.scenario, first_loopback_port + (endpoints % loopback_ports));
+        if (!staged) {
             skipped.push_back(fmt::format("Skipped {}: {}", golden.id, staged.error().message));
+            continue;
+        }
+        if (staged->instance_changes) ++endpoints;
+        runnable.push_back({&golden, std::move(*staged)});
     }
     sql::Script script(
         fmt::format("conformance cases ({} to run, {} skipped)", runnable.size(), skipped.size()));

@@ -16,7 +16,7 @@ namespace ssbroute::conformance::sql_server {
 enum class Reach : std::uint8_t { own_databases, instance_wide };
 
 /// Like `stage`, but also skips a case that needs more than `reach`.
-Expected<StagedCase> stage_within(Reach reach, Scenario const& scenario);
+Expected<StagedCase> stage_within(Reach reach, Scenario const& scenario, int port = first_loopback_port);
 
 struct SuiteScript {
     std::string text;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
+#include <map>
 #include <regex>
 #include <set>
 #include <sstream>
@@ -262,6 +263,50 @@ TEST(SuiteScript, DropsOnlyAMasterKeyThatItCreated) {
                 ::testing::ContainsRegex("'ssbroute_case_master_key'\\) AND [^\n]*\n *DROP MASTER KEY"));
     EXPECT_THAT(script_for(golden_case(local_case)),
                 Not(::testing::ContainsRegex("CERTIFICATE|DROP MASTER KEY")));
+}
+
+TEST(SuiteScript, ReusesAPortOnlyAfterItsSuppressionHasEnded) {
+    auto const script = suite_script(golden_cases(), Reach::instance_wide).text;
+    std::istringstream lines(script.substr(script.find("-- Case")));
+    std::map<int, int> last_used;
+    int port = 0;
+    int now = 0;
+    for (std::string line; std::getline(lines, line);) {
+        auto const number_after = [&](std::string_view prefix) {
+            auto const at = line.find(prefix);
+            return at == std::string::npos ? 0 : std::stoi(line.substr(at + prefix.size()));
+        };
+        // The wait in the polling loop may never run.
+        if (line.starts_with("    WAITFOR")) now += number_after("00:00:");
+        if (line == "-- Teardown" && port != 0) last_used[std::exchange(port, 0)] = now;
+        if (auto const opened = number_after("LISTENER_PORT = "); opened != 0) {
+            port = opened;
+            EXPECT_TRUE(!last_used.contains(port) || last_used[port] + 60 < now) << port;
+        }
+        EXPECT_THAT(number_after("TCP://127.0.0.1:"), ::testing::AnyOf(0, port)) << line;
+    }
+    EXPECT_GT(last_used.size(), 1U);
+}
+
+TEST(SuiteScript, PollsEveryDatabaseForADeliveryThroughTheEndpoint) {
+    auto const& golden = golden_case(incoming_case);
+    auto const script = script_for(golden);
+    auto const sent = script.find("SEND ON CONVERSATION");
+    auto const wait = script.substr(sent, script.find("EXEC #ssbroute_read_database", sent) - sent);
+    EXPECT_THAT(wait, ::testing::ContainsRegex("SECOND, 90,.*WHILE @deadline >"));
+    auto const staged = stage(golden.scenario).value();
+    for (auto const& database : staged.databases)
+        EXPECT_THAT(wait, HasSubstr(database.name + ".sys.conversation_endpoints"));
+    EXPECT_THAT(script_for(golden_case("readings/no-match-incoming/incoming-no-route")),
+                HasSubstr("SECOND, 15,"));
+    EXPECT_THAT(script_for(golden_case(local_case)), Not(HasSubstr("@deadline")));
+}
+
+TEST(SuiteScript, TheInstructionsNameTheScriptsOfTheArchive) {
+    EXPECT_THAT(script_for(golden_case(local_case)), HasSubstr("-i cases.sql"));
+    auto const script = script_for(golden_case(incoming_case));
+    EXPECT_THAT(script, HasSubstr("-i instance-wide.sql"));
+    EXPECT_THAT(script, Not(HasSubstr("--instance-wide")));
 }
 
 TEST(SuiteScript, EveryDocumentedExampleHasACase) {
