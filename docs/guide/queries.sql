@@ -153,7 +153,8 @@ SELECT
             CONVERT(nvarchar(128), SERVERPROPERTY('MachineName')) AS machine_name,
             CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion')) AS product_version,
             CONVERT(int, SERVERPROPERTY('EngineEdition')) AS engine_edition,
-            @is_sysadmin AS is_sysadmin
+            @is_sysadmin AS is_sysadmin,
+            GETUTCDATE() AS utc_time
      FOR JSON PATH) AS [server_properties],
     JSON_QUERY(CONCAT(N'[', STUFF(@all_databases, 1, 1, N''), N']')) AS [sys.databases],
     (SELECT b.name, b.is_message_forwarding_enabled, b.state_desc, t.port

@@ -56,6 +56,7 @@ auto json_members(DatabaseFacts const&) {
         json_member("has_service_list", &DatabaseFacts::has_service_list),
         json_member("group_id", &DatabaseFacts::group_id),
         json_member("is_offline", &DatabaseFacts::is_offline),
+        json_member("is_restoring", &DatabaseFacts::is_restoring),
         json_member("is_read_only", &DatabaseFacts::is_read_only),
         json_member("is_single_user", &DatabaseFacts::is_single_user),
         json_member("is_trustworthy", &DatabaseFacts::is_trustworthy),
@@ -67,7 +68,8 @@ auto json_members(DatabaseFacts const&) {
         json_member("doubted_routes", &DatabaseFacts::doubted_routes),
         json_member("doubted_routing", &DatabaseFacts::doubted_routing),
         json_member("dropped_services", &DatabaseFacts::dropped_services),
-        json_member("dropped_routing", &DatabaseFacts::dropped_routing));
+        json_member("dropped_routing", &DatabaseFacts::dropped_routing),
+        json_member("procedure_services", &DatabaseFacts::procedure_services));
 }
 
 auto json_members(ServerFacts const&) {
@@ -78,6 +80,7 @@ auto json_members(ServerFacts const&) {
         json_member("login_sees_everything", &ServerFacts::login_sees_everything),
         json_member("unnamed_scripts", &ServerFacts::unnamed_scripts),
         json_member("listener_groups", &ServerFacts::listener_groups),
+        json_member("exported_at", &ServerFacts::exported_at),
         json_member("endpoint", &ServerFacts::endpoint), json_member("databases", &ServerFacts::databases));
 }
 
@@ -94,7 +97,9 @@ auto json_members(DialogFacts const&) {
 auto json_names(EndpointState) { return std::array{"started", "stopped", "disabled"}; }
 auto json_names(MessageForwarding) { return std::array{"disabled", "enabled"}; }
 auto json_names(Broker) { return std::array{"disabled", "enabled"}; }
-auto json_names(ReplicaRole) { return std::array{"principal", "mirror", "primary", "secondary"}; }
+auto json_names(ReplicaRole) {
+    return std::array{"principal", "mirror", "primary", "secondary", "resolving"};
+}
 auto json_names(MessageSource) {
     return std::array{"question", "dialog", "event_notification", "transmission_queue"};
 }

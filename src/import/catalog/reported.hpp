@@ -22,6 +22,9 @@ enum class Certainty : std::uint8_t { certain, assumed };
 /// How the remark on a dialog with a run-time target begins.
 inline constexpr std::string_view dialog_not_evaluated = "dialog not evaluated: ";
 
+/// Part of the remark on an ALTER ROUTE whose route was not given.
+inline constexpr std::string_view alter_not_applied = ", so ALTER ROUTE could not be applied";
+
 /// A remark on an input.
 struct Reported {
     Place place;

@@ -54,6 +54,26 @@ std::string as_message(Refusal const& refusal) {
     return refusal.message_number ? numbered(*refusal.message_number, text) : text;
 }
 
+std::vector<std::string> definition_errors(std::vector<Refusal> const& refused,
+                                           RouteDefinition const& definition, UtcTime now) {
+    std::vector<std::string> messages;
+    for (auto const& refusal : refused) messages.push_back(as_message(refusal));
+    // The definition alone cannot tell: it depends on the clock.
+    if (definition.lifetime && !later(now, *definition.lifetime))
+        messages.push_back(
+            fmt::format("LIFETIME {} gives an expiration date that is out of range", *definition.lifetime));
+    return messages;
+}
+
+// DEFINE-3 and DEFINE-4 require options that the existing route may already have.
+std::vector<Refusal> refusals_for_any_route(RouteDefinition const& change) {
+    auto refused = refusals(change);
+    std::erase_if(refused, [](Refusal const& one) {
+        return one.rule == DefinitionRule::define_3 || one.rule == DefinitionRule::define_4;
+    });
+    return refused;
+}
+
 std::string second_route(std::string_view route, std::string_view database) {
     return fmt::format("message 2714: {}: route {} already exists in database {}",
                        id(DefinitionRule::define_11), in_quotes(route), in_quotes(database));
@@ -317,11 +337,7 @@ Complaints Server::drop_service(std::string_view database, std::string_view serv
 
 Server::Judgment Server::judge(std::string_view route, RouteDefinition const& definition, UtcTime now) const {
     Judgment judgment;
-    for (auto const& refusal : refusals(definition)) judgment.messages.push_back(as_message(refusal));
-    // The definition alone cannot tell: it depends on the clock.
-    if (definition.lifetime && !later(now, *definition.lifetime))
-        judgment.messages.push_back(
-            fmt::format("LIFETIME {} gives an expiration date that is out of range", *definition.lifetime));
+    judgment.messages = definition_errors(refusals(definition), definition, now);
     judgment.has_effect = judgment.messages.empty() || strictness_ == Strictness::lenient;
     // There is nothing that could be taken.
     if (!definition.address) judgment.forbid(fmt::format("route {} has no ADDRESS", in_quotes(route)));
@@ -371,10 +387,18 @@ Complaints Server::alter_unknown_route(DatabaseEntry& entry, std::string_view ro
                                        RouteDefinition const& definition, UtcTime now) {
     bool const may_be_there = !entry.knows_routes && !entry.routes.was_removed(route);
     auto complaints = without_effect_unless(may_be_there, no_route(route, entry.name));
-    bool const says_enough = definition.service_name && definition.address;
-    if (!may_be_there || !says_enough) return complaints;
-    if (judge(route, definition, now).has_effect)
-        entry.routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    if (!may_be_there) return complaints;
+    Judgment own;
+    own.messages = definition_errors(refusals_for_any_route(definition), definition, now);
+    own.has_effect = own.messages.empty() || strictness_ == Strictness::lenient;
+    if (!own.has_effect) return own.complaints();
+    bool const says_enough = definition.service_name && judge(route, definition, now).has_effect;
+    if (says_enough) entry.routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    complaints.front()
+        .message.append(alter_not_applied)
+        .append(says_enough ? "; assuming a route with only these options"
+                            : "; list an export or the script that creates the route first");
+    for (auto& one : own.complaints()) complaints.push_back(std::move(one));
     return complaints;
 }
 

@@ -337,7 +337,7 @@ private:
         auto const state = row.text(Column::state_desc);
         if (state && !ascii::equal_without_case(*state, "STARTED"))
             report(
-                row.position(Column::state_desc), Severity::warning,
+                row.position(), Severity::warning,
                 fmt::format(
                     "the Service Broker endpoint is {}, so this server cannot exchange messages with others",
                     shortened(*state)));

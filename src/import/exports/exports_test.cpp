@@ -338,7 +338,7 @@ TEST(ExportedEndpoints, MayKnowTheirPortAndTheComputer) {
 
 TEST(ExportedEndpoints, ThatAreNotStartedAreTold) {
     EXPECT_THAT(faults_of_export("is_message_forwarding_enabled,state_desc\n0,STOPPED\n"),
-                ElementsAre(HasSubstr("2:3 warning: the Service Broker endpoint is STOPPED")));
+                ElementsAre(HasSubstr("2:1 warning: the Service Broker endpoint is STOPPED")));
     EXPECT_THAT(faults_of_export("is_message_forwarding_enabled,state_desc\n0,STARTED\n"), IsEmpty());
 }
 

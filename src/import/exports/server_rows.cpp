@@ -71,6 +71,7 @@ private:
         update(facts.version, rows_.properties.version);
         update(facts.is_managed_instance, rows_.properties.is_managed_instance);
         update(facts.login_sees_everything, rows_.properties.is_sysadmin);
+        if (rows_.properties.utc_time) facts.exported_at = rows_.properties.utc_time;
         for (auto const& name : {rows_.name(), rows_.machine_name.value_or("")})
             if (auto const host = ServerIdentity::parse(name).host; !is_this_computer(host))
                 server_.add_host(host);
@@ -107,6 +108,7 @@ private:
         auto& facts = server_.facts(row.name);
         facts.place = row.facts.place;
         facts.is_unreadable = row.read_error.has_value();
+        facts.is_restoring = row.facts.is_restoring;
         // The flag of a database that is not running says nothing about its state after recovery or failover.
         if (!row.read_error && !is_standby(row)) update(facts.broker, row.facts.broker);
         update(facts.is_offline, row.facts.is_offline);

@@ -81,13 +81,18 @@ Fact<bool> can_open_master_key(FactReader& read) {
     return read.bit(Column::is_master_key_encrypted_by_server);
 }
 
+bool has_database_state(RowValues const& row, std::string const& state) {
+    return ascii::equal_without_case(row.text(Column::state_desc).value_or(""), state) ||
+           row.text(Column::read_error) == "The database is " + state + ".";
+}
+
 // The collection query gives the state as the reason for not reading a database. RESTORING is the normal
 // state of a mirror, so it counts only there, where a mirror would have a role.
 std::optional<bool> is_offline(RowValues const& row, DatabaseFacts const& facts) {
     auto const state = row.text(Column::state_desc).value_or("");
     auto const reason = row.text(Column::read_error).value_or("");
     for (std::string const word : {"OFFLINE", "SUSPECT", "EMERGENCY", "RECOVERY_PENDING", "RECOVERING"})
-        if (ascii::equal_without_case(state, word) || reason == "The database is " + word + ".") return true;
+        if (has_database_state(row, word)) return true;
     if (reason == "The database is RESTORING." && !facts.role) return true;
     return ascii::equal_without_case(state, "ONLINE") ? std::optional(false) : std::nullopt;
 }
@@ -98,7 +103,8 @@ Read<PropertiesRow> properties_row(RowValues const& row, Place const& place) {
     constexpr unsigned managed_instance = 8;
     FactReader read(row, place);
     PropertiesRow result{.version = read.text(Column::product_version),
-                         .is_sysadmin = read.bit(Column::is_sysadmin)};
+                         .is_sysadmin = read.bit(Column::is_sysadmin),
+                         .utc_time = row.time(Column::utc_time).value_or(std::nullopt)};
     if (auto const edition = read.take(row.count(Column::engine_edition)))
         result.is_managed_instance = {*edition == managed_instance, place};
     return read.result(std::move(result));
@@ -116,7 +122,8 @@ Read<DatabaseRow> database_row(RowValues const& row, Place const& place) {
         .role = read.one_of<ReplicaRole>(Column::role_desc, {{"PRINCIPAL", ReplicaRole::principal},
                                                              {"MIRROR", ReplicaRole::mirror},
                                                              {"PRIMARY", ReplicaRole::primary},
-                                                             {"SECONDARY", ReplicaRole::secondary}}),
+                                                             {"SECONDARY", ReplicaRole::secondary},
+                                                             {"RESOLVING", ReplicaRole::resolving}}),
         .is_read_only = read.bit(Column::is_read_only),
         .is_single_user =
             read.one_of<bool>(Column::user_access_desc,
@@ -126,6 +133,7 @@ Read<DatabaseRow> database_row(RowValues const& row, Place const& place) {
         .is_trustworthy = read.bit(Column::is_trustworthy_on),
         .has_valid_owner = read.bit(Column::has_valid_owner)};
     if (auto const offline = is_offline(row, facts)) facts.is_offline = {*offline, place};
+    facts.is_restoring = has_database_state(row, "RESTORING");
     facts.group_id = ascii::lower(row.text(Column::group_id).value_or(""));
     return read.result(DatabaseRow{std::move(name), std::move(guid), std::move(facts),
                                    row.text(Column::read_error), row.text(Column::queue_error)});
@@ -184,7 +192,7 @@ Read<ExportedMessage> message_row(RowValues const& row, Place const& place) {
     DialogFacts dialog{.source = MessageSource::transmission_queue,
                        .count = std::max(read.take(row.count(Column::message_count)).value_or(1), 1U),
                        .contract = row.text(Column::service_contract_name),
-                       // No verdict depends on the age, so an ambiguous date is not an error.
+                       // The age is optional, so an ambiguous date is not an error.
                        .enqueue_time = row.time(Column::enqueue_time).value_or(std::nullopt)};
     return read.result(ExportedMessage{std::move(message), row.text(Column::transmission_status), place,
                                        optional_of<ServiceName>(row.text(Column::from_service_name)),

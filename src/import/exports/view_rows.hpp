@@ -17,6 +17,7 @@ struct PropertiesRow {
     Fact<std::string> version = {};
     Fact<bool> is_managed_instance = {};
     Fact<bool> is_sysadmin = {};
+    std::optional<UtcTime> utc_time = {};
 };
 
 struct DatabaseRow {

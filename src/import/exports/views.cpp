@@ -56,6 +56,7 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::product_version, "product_version"},
     ColumnEntry{Column::engine_edition, "engine_edition"},
     ColumnEntry{Column::is_sysadmin, "is_sysadmin"},
+    ColumnEntry{Column::utc_time, "utc_time"},
     ColumnEntry{Column::is_read_only, "is_read_only"},
     ColumnEntry{Column::user_access_desc, "user_access_desc"},
     ColumnEntry{Column::is_trustworthy_on, "is_trustworthy_on"},

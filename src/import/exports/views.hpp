@@ -58,6 +58,7 @@ enum class Column : std::uint8_t {
     product_version,
     engine_edition,
     is_sysadmin,
+    utc_time,
     is_read_only,
     user_access_desc,
     is_trustworthy_on,

@@ -550,8 +550,9 @@ struct purpose
 struct something_of_endpoint : token {
     static constexpr std::string_view expected = "a value";
 };
-struct clause_of_endpoint : sor<authorization, seq<word<"STATE">, must<equals, state>>,
-                                seq<word<"AFFINITY">, must<equals, something_of_endpoint>>,
+struct setting_of_endpoint : sor<seq<word<"STATE">, must<equals, state>>,
+                                 seq<word<"AFFINITY">, must<equals, something_of_endpoint>>> {};
+struct clause_of_endpoint : sor<authorization, seq<setting_of_endpoint, opt<comma, setting_of_endpoint>>,
                                 seq<word<"AS">, must<transport, options_of_transport>>,
                                 seq<word<"FOR">, must<purpose>, opt<options_of_endpoint>>> {};
 struct create_endpoint : node<Kind::create_endpoint, word<"CREATE">, word<"ENDPOINT">, must<endpoint_name>,

@@ -536,6 +536,10 @@ void Interpreter::operator()(Module const& one) {
     }
     module_.reset();
     paths_.leave(std::move(outer));
+    if (one.procedure && mentions_broker_)
+        for (auto const& service : services_created_by(*one.procedure))
+            if (session_.server().has_database(scope().database))
+                session_.server().facts(scope().database).procedure_services[service] = place();
 }
 
 void Interpreter::look_up_identifiers(std::vector<Operand> const& operands) {

@@ -47,6 +47,15 @@ bool charge_parsing(Parsed const& parsed, Work& work) {
                                                      : parsed.elements * work_of_an_element);
 }
 
+std::vector<std::string> services_created_by(Procedure const& procedure) {
+    tsql::Tokens const tokens(procedure.text);
+    std::vector<std::string> services;
+    for (std::size_t at = 0; at + 2 < tokens.size(); ++at)
+        if (tokens.is(at, {"CREATE"}) && tokens.is(at + 1, {"SERVICE"}) && !has_unknown_text(tokens[at + 2]))
+            services.push_back(tokens.name(at + 2));
+    return services;
+}
+
 void Procedures::define(std::string const& server, Procedure procedure, bool is_certain) {
     auto& definitions = servers_.procedures(server, procedure.name);
     work_.take(definitions.size());

@@ -49,4 +49,7 @@ private:
     std::map<std::shared_ptr<Procedure const>, ProcedureBody> bodies_;
 };
 
+/// The services that the body names in CREATE SERVICE statements, outside dynamic SQL.
+std::vector<std::string> services_created_by(Procedure const& procedure);
+
 }  // namespace ssbroute::formats

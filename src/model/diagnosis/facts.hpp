@@ -64,7 +64,7 @@ struct ServiceFacts {
 };
 
 /// The role of a database in a mirroring session or an availability group.
-enum class ReplicaRole : std::uint8_t { principal, mirror, primary, secondary };
+enum class ReplicaRole : std::uint8_t { principal, mirror, primary, secondary, resolving };
 
 struct DatabaseFacts {
     Place place = {};
@@ -89,6 +89,8 @@ struct DatabaseFacts {
     std::string group_id = {};
     /// The input gives all of its services, as it does for a database that a script creates.
     bool has_service_list = false;
+    /// The export shows the state RESTORING.
+    bool is_restoring = false;
 
     // The Instance holds routes, services and identifiers. These members say which of them are in doubt.
 
@@ -103,6 +105,8 @@ struct DatabaseFacts {
     /// The locations of DROP SERVICE and DROP ROUTE statements. Both are keyed by service name.
     ByName<Place> dropped_services = {};
     ByName<Place> dropped_routing = {};
+    /// For each service that a procedure would create, the location of that procedure.
+    ByName<Place> procedure_services = {};
 
     friend bool operator==(DatabaseFacts const&, DatabaseFacts const&) = default;
 };
@@ -125,6 +129,8 @@ struct ServerFacts {
     ByName<DatabaseFacts> databases = {};
     /// The availability group of each listener, where the export gives it.
     ByName<std::string> listener_groups = {};
+    /// The server's UTC time when it was exported.
+    std::optional<UtcTime> exported_at = {};
 
     friend bool operator==(ServerFacts const&, ServerFacts const&) = default;
 };

@@ -253,7 +253,9 @@ void tell(std::vector<formats::Reported> const& reported) {
 
 void tell(std::vector<formats::Reported> const& reported, Severity least) {
     auto shown = reported;
-    std::erase_if(shown, [&](formats::Reported const& one) { return one.weight() < least; });
+    std::erase_if(shown, [&](formats::Reported const& one) {
+        return one.weight() < least && one.message.find(formats::alter_not_applied) == std::string::npos;
+    });
     tell(summarized(std::move(shown)));
 }
 
