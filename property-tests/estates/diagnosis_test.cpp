@@ -2,6 +2,7 @@
 // reproduce it.
 #include <algorithm>
 #include <gtest/gtest.h>
+#include <map>
 #include <rapidcheck.h>
 #include <set>
 #include <string>
@@ -11,6 +12,7 @@
 #include "api/diagnosis/imported_estate.hpp"
 #include "diagnosis/checks/lint.hpp"
 #include "diagnosis/diagnose.hpp"
+#include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/lookup.hpp"
 #include "estates/generator.hpp"
 #include "sql/fix_script.hpp"
@@ -142,6 +144,48 @@ TEST(Estates, TheScriptFixesTheFault) {
             for (auto& step : plan.steps) step.fix.grade = sql::Grade::verified;
         auto const after = updated(before, run_script(before, plan));
         RC_ASSERT(all_messages_arrive(after));
+    }));
+}
+
+// The statements of a plan, by the setting, or the table and service, that they change.
+std::map<std::string, std::set<std::string>> changes_by_subject(sql::FixPlan const& plan) {
+    std::map<std::string, std::set<std::string>> changes;
+    for (auto const& step : plan.steps) {
+        auto const statement = sql::statement(step.fix.change, now());
+        auto const* route = diagnosis::resulting_route(step.fix.change);
+        auto const subject =
+            route != nullptr && route->remote_service_name ? route->remote_service_name->text() : statement;
+        changes[step.server + "/" + std::string(sql::database_of(step.fix.change)) + "/" + subject].insert(
+            statement);
+    }
+    return changes;
+}
+
+TEST(Estates, WhereAndLintOfferTheSameWorkingChangeForOneFault) {
+    EXPECT_TRUE(rc::check([] {
+        auto const healthy = healthy_deployment();
+        auto const before = with_one_fault(healthy);
+        RC_PRE(!all_messages_arrive(before));
+        // A return route without an identifier can reach two tenants. To `lint`, that is a second fault.
+        RC_PRE(diagnosis::lint(diagnose_import(import_files(exports_of(healthy))).estate).plan.steps.empty());
+        auto found = diagnose_exports(before);
+        auto const report = diagnosis::lint(found.estate);
+        // `lint` can add changes for the routes of idle conversations.
+        auto of_lint = changes_by_subject(report.plan);
+        for (auto const& change : changes_by_subject(found.plan))
+            RC_ASSERT(of_lint[change.first] == change.second);
+        for (auto const& finding : report.findings)
+            if (finding.fix) RC_ASSERT(finding.server == finding.fix_server);
+
+        if (before.is_ambiguous) return;
+        for (auto& step : found.plan.steps) step.fix.grade = sql::Grade::verified;
+        auto const after = updated(before, run_script(before, found.plan));
+        for (auto dialog : before.waiting) {
+            for (std::size_t number = 0; number < healthy.databases.size(); ++number)
+                if (dialog.to_broker_instance == healthy.databases[number].guid)
+                    dialog.to_broker_instance = after.databases[number].guid;
+            RC_ASSERT(simulate(after, dialog).works);
+        }
     }));
 }
 

@@ -315,6 +315,18 @@ Deployment with_faults(Deployment deployment) {
     return deployment;
 }
 
+Deployment with_one_fault(Deployment deployment) {
+    if (!one_in(4)) {
+        add_fault(deployment);
+        return deployment;
+    }
+    std::vector<DeployedDatabase*> hosts;
+    for (auto& database : deployment.databases)
+        if (!database.services.empty()) hosts.push_back(&database);
+    one_of(hosts)->guid = guid_number(deployment.databases.size());
+    return deployment;
+}
+
 Deployment with_copy(Deployment deployment) {
     auto conversation = one_of(deployment.waiting);
     bool const copies_sender = !one_in(3);

@@ -11,6 +11,9 @@ Deployment healthy_deployment();
 /// Adds one to three faults. Not every fault affects a conversation.
 Deployment with_faults(Deployment deployment);
 
+/// Adds exactly one fault, which can also be NEW_BROKER in a database with services.
+Deployment with_one_fault(Deployment deployment);
+
 /// Adds a staging server with a copy of a sender or a target. A copied sender has a waiting message, and is
 /// fenced off in one of the usual ways.
 Deployment with_copy(Deployment deployment);

@@ -1,5 +1,6 @@
 #include "diagnosis/diagnose.hpp"
 
+#include <algorithm>
 #include <map>
 #include <numeric>
 #include <utility>
@@ -16,6 +17,7 @@
 #include "diagnosis/groups.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/question.hpp"
+#include "diagnosis/status/queue_evidence.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/open_questions.hpp"
@@ -36,7 +38,8 @@ public:
           trip_(round_trip(estate, conversation, question.limits)) {}
 
     // `given` is the estate before the fixes, which differs from the builder's own in a preview.
-    void build(std::vector<Diagnostic> causes, Estate const& given, Estate const& fixed) {
+    void build(std::vector<Diagnostic> causes, Estate const& given, Estate const& fixed,
+               QueueEvidence& evidence) {
         for (auto& cause : causes) report(std::move(cause));
         // Problems outside routing are checked on the path that the message takes after the fixes.
         auto const& later = trip_.is_blocked() ? fixed : estate_;
@@ -55,7 +58,15 @@ public:
         for (auto& one : others) report(std::move(one));
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
+        report_backlog(given);
         answer_.verdict = verdict();
+        if (auto const* failure = answer_.verdict == Verdict::arrives ||
+                                          (answer_.verdict == Verdict::cannot_tell && question_.message)
+                                      ? evidence.against(conversation_)
+                                      : nullptr) {
+            report(failure->warning);
+            if (!failure->is_explained) answer_.verdict = Verdict::cannot_tell;
+        }
         for (auto& one : failover_risks(later, later_trip)) report(std::move(one));
         if (auto sender = sender_assumption(estate_, conversation_);
             sender && answer_.verdict != Verdict::blocked)
@@ -69,6 +80,20 @@ private:
         for (auto const& one : diagnostic.assumptions) add_once(answer_.assumptions, one);
         answer_.diagnostics.push_back(std::move(diagnostic));
         return position->second;
+    }
+
+    // A backlog is a note on its cause, or else a warning of its own.
+    void report_backlog(Estate const& given) {
+        auto backlog = backlog_warning(estate_, conversation_);
+        if (!backlog || is_fixed(given)) return;
+        answer_.backlog_since = conversation_.dialog.enqueue_time;
+        auto& all = answer_.diagnostics;
+        auto const cause = std::find_if(
+            all.begin(), all.end(), [](Diagnostic const& one) { return one.severity == Severity::error; });
+        if (cause != all.end())
+            cause->notes.push_back(std::move(backlog->message));
+        else
+            report(std::move(*backlog));
     }
 
     // Whether a fix has changed this trip since SQL Server wrote the message's status.
@@ -128,6 +153,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
     Diagnosis found{question.after_fixes ? plan_fixes(estate, conversations, options).fixed : estate};
     auto plan = plan_fixes(found.estate, conversations, options);
     note_backlogs(plan, conversations);
+    QueueEvidence evidence(estate, found.estate);
     bool const has_waiting = any_of(conversations, is_waiting);
     found.answers.reserve(conversations.size());
     for (auto const& one : conversations) {
@@ -139,7 +165,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
         if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
             AnswerBuilder(found.estate, one, question, answer)
-                .build(std::move(plan.causes[index]), estate, plan.fixed);
+                .build(std::move(plan.causes[index]), estate, plan.fixed, evidence);
         } else {
             answer.error = outcomes.error();
         }

@@ -79,6 +79,8 @@ struct MessageAnswer {
     std::vector<Assumed> assumptions = {};
     /// The message's transmission_status, compared with the outcomes.
     std::optional<StatusComparison> status = {};
+    /// When the oldest message was sent, if it has waited for a day or more.
+    std::optional<UtcTime> backlog_since = {};
 
     static constexpr std::size_t most_explained = most_explained_outcomes;
 };

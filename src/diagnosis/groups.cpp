@@ -67,10 +67,20 @@ std::vector<MessageGroup> groups_of(std::vector<MessageAnswer> const& answers) {
 
     std::map<std::string, std::size_t> similar;
     for (auto const& group : groups) ++similar[result_key(answers[group.answers.front()])];
-    return merged_groups(groups, [&](std::size_t index) {
+    groups = merged_groups(groups, [&](std::size_t index) {
         auto key = result_key(answers[index]);
         return similar.at(key) > most_similar_groups ? key : service_key(index);
     });
+    // The oldest backlog is the example, so that a summary does not hide it.
+    auto const is_older = [&](std::size_t a, std::size_t b) {
+        auto const& first = answers[a].backlog_since;
+        auto const& second = answers[b].backlog_since;
+        return first && (!second || *first < *second);
+    };
+    for (auto& group : groups)
+        std::iter_swap(group.answers.begin(),
+                       std::min_element(group.answers.begin(), group.answers.end(), is_older));
+    return groups;
 }
 
 }  // namespace ssbroute::diagnosis

@@ -98,6 +98,7 @@ enum class Kind : std::uint8_t {
     cross_database_not_trusted,
     invalid_database_owner,
     reported_by_the_server,
+    message_backlog,
     // Reasons why the outcome is not known.
     status_disagrees,
     waiting_for_dynamic_routing,

@@ -27,6 +27,8 @@ struct Fix {
     /// For the DBA's decision: the databases that may be meant, a sentence each, and the question to settle.
     std::vector<std::string> candidates = {};
     std::string question = {};
+    /// The only candidate repeats the cause and the fix, so the terminal output omits it.
+    bool is_candidate_obvious = false;
 };
 
 struct FixStep {

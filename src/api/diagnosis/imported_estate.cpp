@@ -5,6 +5,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "diagnosis/lookup.hpp"
 #include "import/catalog/servers.hpp"
 #include "model/ascii.hpp"
 
@@ -56,6 +57,27 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
         for (auto& alias : resolved)
             if (is_reported_name(servers[local->second], alias.server)) alias.server = formats::local_server;
     return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved, now);
+}
+
+std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,
+                                                 std::vector<formats::Reported> reported) {
+    std::vector<Place> rows;
+    for (diagnosis::ServerId id = 0; id < estate.size(); ++id) {
+        auto const& server = estate.server(id);
+        if (server.standby_copies.empty()) continue;
+        for (auto const& name : server.standby_copies)
+            if (server.facts(name).is_restoring) rows.push_back(server.facts(name).place);
+        bool const needs_endpoint = diagnosis::any_of(server.instance.databases(), [&](Database const& one) {
+            return !server.standby_copies.contains(one.name) &&
+                   diagnosis::any_of(one.routes.as_given(),
+                                     [](Route const* route) { return !route->address.is_local(); });
+        });
+        if (!needs_endpoint && server.endpoint().state) rows.push_back(server.endpoint().state->place);
+    }
+    for (auto& one : reported)
+        if (one.severity == Severity::warning && diagnosis::is_one_of(one.place, rows))
+            one.severity = Severity::note;
+    return reported;
 }
 
 }  // namespace ssbroute::api

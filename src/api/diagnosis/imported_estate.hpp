@@ -18,4 +18,9 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
 /// `[SERVER/]DATABASE`.
 std::string imported_origin(diagnosis::Estate const& estate, std::string const& origin);
 
+/// A standby copy is normally unreadable, and a server with only such copies needs no endpoint. Lowers the
+/// warnings about those rows to notes.
+std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,
+                                                 std::vector<formats::Reported> reported);
+
 }  // namespace ssbroute::api

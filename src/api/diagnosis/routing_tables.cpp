@@ -82,8 +82,8 @@ Expected<std::string> lint(Input const& input, std::string_view options) {
     auto const import = import_input(input, reading);
     if (!import) return tl::unexpected(import.error());
     return estate_of(*import, aliases, reading.now).map([&](diagnosis::Estate const& estate) {
-        return formats::to_line(
-            write_findings(diagnosis::lint(estate, checks), import->reported, reading.now));
+        return formats::to_line(write_findings(diagnosis::lint(estate, checks),
+                                               excusing_standbys(estate, import->reported), reading.now));
     });
 }
 

@@ -6,10 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
+#include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/unseen.hpp"
@@ -22,8 +25,9 @@ Diagnostic endpoint_down(TripHop const& at, ServerId id) {
     auto const& endpoint = server.endpoint();
     Diagnostic found{Kind::endpoint_missing, Severity::error, server.name};
     if (is_known_to_be(endpoint.exists, false)) {
-        int const port =
-            id == at.hop.server ? usual_broker_port : *host_and_port(at.hop.link->address.text()).port;
+        auto const& routed = at.estate.index().routed_ports;
+        int port = id == at.hop.server ? usual_broker_port : *host_and_port(at.hop.link->address.text()).port;
+        if (routed.contains(id)) port = routed.at(id);
         found.message =
             "The server has no Service Broker endpoint, so it cannot exchange messages with other servers.";
         found.place = endpoint.exists->place;
@@ -44,6 +48,13 @@ Diagnostic endpoint_down(TripHop const& at, ServerId id) {
     return found;
 }
 
+// Starting the endpoint of a standby would not help.
+Diagnostic unreachable_server(TripHop const& at) {
+    auto const server = at.hop.link->to->server;
+    auto const standby = acts_as_forwarder(at, server) ? std::nullopt : standby_of_destination(at, server);
+    return standby ? route_to_standby(at, *standby) : endpoint_down(at, server);
+}
+
 Diagnostic wrong_address(TripHop const& at) {
     auto const& link = *at.hop.link;
     auto const port = link.to ? at.estate.server(link.to->server).port() : std::nullopt;
@@ -57,10 +68,14 @@ Diagnostic wrong_address(TripHop const& at) {
     if (may_reach_other_instance(at.hop))
         fix.question = fmt::format("Is {} a mistake, rather than another instance or a port mapping?",
                                    link.address.text());
-    return blame(
-        at, Kind::route_with_wrong_address, &*at.lookup.route,
-        fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
-        std::move(fix));
+    auto found =
+        blame(at, Kind::route_with_wrong_address, &*at.lookup.route,
+              fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
+              std::move(fix));
+    if (auto const used = host_and_port(link.address.text()); used.port && may_reach_other_instance(at.hop))
+        found.advice = fmt::format("For a port mapping, add --alias {}:{}={}.", used.host, *used.port,
+                                   at.estate.server(link.to->server).name);
+    return found;
 }
 
 // LOOP-2. The route at fault is on the server that is closest to the destination.
@@ -135,13 +150,52 @@ Diagnostic stale_mirrored_route(TripHop const& at) {
                  sql::Fix{sql::AlterRoute{at.table().database, route, corrected}});
 }
 
+Diagnostic missing_primary(TripHop const& at) {
+    auto const& replica = *at.hop.replica;
+    if (!lacks_primary(at.estate, replica)) return route_to_standby(at, replica);
+    auto const& server = at.estate.server(replica.server);
+    return {.kind = Kind::database_unavailable,
+            .severity = Severity::error,
+            .server = server.name,
+            .database = replica.database,
+            .message = fmt::format("Database {} is RESOLVING, and its availability group has no primary "
+                                   "replica among the given servers.",
+                                   replica.database),
+            .advice = "Check the cluster's quorum, and bring the group online or fail it over.",
+            .place = server.place_of(replica.database),
+            .assumptions = {{id(Kind::server_not_given), server.name, replica.database,
+                             "no other server has the primary replica (none was given)"}}};
+}
+
+// A live route for another broker identifier may lead to the successor of the message's target.
+void mention_live_routes(TripHop const& at, Diagnostic& cause) {
+    constexpr std::size_t most_named = 3;
+    std::vector<std::string> routes;
+    for (auto const& route : at.routes().named(at.service().text()).all()) {
+        if (!at.estate.is_live(route) || is_one_of(route.name, cause.routes)) continue;
+        if (routes.size() == most_named) {
+            routes.emplace_back("and others");
+            break;
+        }
+        routes.push_back(fmt::format("{} to {}", route.name, route.address.text()));
+        if (auto const named = destinations_of(at.estate, {at.service(), route.broker_instance});
+            route.broker_instance && !named.is_guess && !named.sites.empty())
+            routes.back() += fmt::format(" (for {})", site_in_words(at, named.sites.front()));
+    }
+    if (!routes.empty())
+        cause.notes.push_back(fmt::format("The service has {} in {}: {}.",
+                                          routes.size() == 1 ? "a live route" : "live routes",
+                                          at.table().database, fmt::join(routes, ", ")));
+}
+
 Diagnostic cause_by_ending(TripHop const& at) {
     switch (at.hop.ending) {
         case Ending::no_endpoint_here: return endpoint_down(at, at.hop.server);
-        case Ending::no_endpoint_there: return endpoint_down(at, at.hop.link->to->server);
+        case Ending::no_endpoint_there: return unreachable_server(at);
         case Ending::bad_address:
         case Ending::wrong_port: return wrong_address(at);
         case Ending::no_principal: return stale_mirrored_route(at);
+        case Ending::no_primary: return missing_primary(at);
         case Ending::loop: return forwarding_loop(at);
         case Ending::stray: return stray_delivery(at);
         default: return routing_cause(at);
@@ -179,6 +233,29 @@ Diagnostic blame(TripHop const& at, Kind kind, Route const* route, std::string m
     return found;
 }
 
+std::optional<Site> standby_of_destination(TripHop const& at, ServerId server) {
+    for (auto const& standby : standbys_for(at.estate, server, at.walk.addressee(at.hop)))
+        if (auto const* active = active_copy_of(at.estate, standby);
+            active != nullptr && *active == likely_destination(at, at.destinations()))
+            return standby;
+    return std::nullopt;
+}
+
+Diagnostic route_to_standby(TripHop const& at, Site const& standby) {
+    auto const& route = *at.lookup.route;
+    auto found = blame(at, Kind::route_with_wrong_address, &route,
+                       fmt::format("Route {} leads to {}, but {} is {}. {}", route.name,
+                                   (at.hop.link ? at.hop.link->address : route.address).text(),
+                                   site_name(at.estate, standby), standby_role(at.estate, standby),
+                                   active_copy_sentence(at.estate, standby)),
+                       redirect(at));
+    if (at.estate.server(standby.server).standby_copies.contains(standby.database))
+        found.advice =
+            "If there was no failover, make the standby writable instead. Only one of the copies may have "
+            "its broker enabled.";
+    return found;
+}
+
 std::string site_in_words(TripHop const& at, Site const& site) {
     auto text = "database " + site.database;
     if (site.server != at.hop.server) text += " on " + at.estate.server(site.server).name;
@@ -188,6 +265,9 @@ std::string site_in_words(TripHop const& at, Site const& site) {
 Diagnostic cause_of(TripHop const& at) {
     auto found = cause_by_ending(at);
     found.leg = at.walk.leg;
+    if (found.kind == Kind::route_missing || found.kind == Kind::route_expired ||
+        found.kind == Kind::route_in_another_database)
+        mention_live_routes(at, found);
 
     if (found.place.file.empty()) found.place = at.conversation.place;
     for (auto const* hop = &at.hop; hop != nullptr; hop = at.walk.before(*hop))

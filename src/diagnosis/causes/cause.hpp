@@ -21,6 +21,12 @@ Diagnostic routing_cause(TripHop const& at);
 Diagnostic blame(TripHop const& at, Kind kind, Route const* route, std::string message,
                  std::optional<sql::Fix> fix = {});
 
+/// The standby of the message's likely destination, if the server has it.
+std::optional<Site> standby_of_destination(TripHop const& at, ServerId server);
+
+/// Blames the hop's route for leading to a standby whose active copy was given.
+Diagnostic route_to_standby(TripHop const& at, Site const& standby);
+
 /// "database Parts on sql02"; without the server if it is the hop's own.
 std::string site_in_words(TripHop const& at, Site const& site);
 

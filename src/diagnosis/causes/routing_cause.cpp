@@ -127,7 +127,7 @@ MaybeCause offline_database(TripHop const& at) {
     auto const addressee = at.walk.addressee(at.hop);
     auto const elsewhere = at.destinations().sites;
     for (auto const& [name, facts] : at.server().background.facts.databases) {
-        if (!is_known_to_be(facts.is_offline, true) ||
+        if (!is_known_to_be(facts.is_offline, true) || at.server().standby_copies.contains(name) ||
             !may_receive(at.estate, {at.hop.server, name}, addressee))
             continue;
         bool const is_named = addressee.identifier && at.server().knows_identifier(name) && elsewhere.empty();
@@ -298,11 +298,19 @@ std::vector<Site> reachable_with_other_identifier(TripHop const& at) {
     return matching_routes(at, at.routes().named(at.service().text())).empty() ? sites : std::vector<Site>();
 }
 
-// MATCH-1, LOCATE-1. The identifier comes from a route, and no database with the service has it.
+// The first lookup on the path whose route has a broker identifier, or else the last one.
+TripHop source_of_identifier(TripHop const& at) {
+    auto const upstream = at.upstream();
+    if (!upstream) return at;
+    auto const earlier = source_of_identifier(*upstream);
+    return earlier.lookup.route && earlier.lookup.route->broker_instance ? earlier : at;
+}
+
+// MATCH-1, LOCATE-1. A route has an identifier that no database with the service has. The route is at fault
+// even if the conversation has that identifier too, because a new dialog would take it again.
 MaybeCause chosen_route_is_stale(TripHop const& at) {
-    bool const is_probe = at.conversation.is_implied && !at.walk.answers;
-    if (at.walk.message.to_broker_instance && !is_probe) return std::nullopt;
-    auto const source = at.identifier() ? at.first() : at;
+    if (at.walk.intended) return std::nullopt;
+    auto const source = at.identifier() ? source_of_identifier(at) : at;
     auto const& route = source.lookup.route;
     if (!route || !route->broker_instance) return std::nullopt;
     if (at.identifier() && any_of(at.estate.sites_with(*at.identifier()), [&](Site const& owner) {
@@ -321,7 +329,8 @@ MaybeCause chosen_route_is_stale(TripHop const& at) {
     auto fix = at.estate.server(site.server).knows_identifier(site.database)
                    ? update_identifier(source, *route, site)
                    : add_route(source);
-    if (is_probe || is_surplus) add_note(fix, "Drop the route instead if its database no longer exists.");
+    if (at.walk.message.to_broker_instance || is_surplus)
+        add_note(fix, "Drop the route instead if its database no longer exists.");
     return stale(source, *route, site, std::move(fix));
 }
 
@@ -346,11 +355,13 @@ MaybeCause stale_conversation(TripHop const& at) {
         named = "the broker identifier of " + site_in_words(origin, owners.front());
     else if (state == IdentifierState::unclaimed)
         named = fmt::format("broker identifier {}, which no given database has", identifier.text());
-    auto found =
-        blame(origin, Kind::message_to_another_identifier, nullptr,
-              fmt::format("{} names {}. Service '{}' is in {}.",
-                          notification.empty() ? "The conversation" : "Event notification " + notification,
-                          named, at.service().text(), site_in_words(origin, sites.front())));
+    auto found = blame(
+        origin, Kind::message_to_another_identifier, nullptr,
+        fmt::format("{} names {}. Service '{}' is in {}.",
+                    notification.empty() ? "The conversation" : "Event notification " + notification, named,
+                    at.service().text(),
+                    sites.size() == 1 ? site_in_words(origin, sites.front())
+                                      : fmt::format("{} databases with other identifiers", sites.size())));
     found.place = at.conversation.place;
     found.advice =
         notification.empty()
@@ -507,6 +518,8 @@ MaybeCause dead_end(TripHop const& at) {
     // The message takes a route without an identifier only because the one that was meant for it is stale.
     if (!route.broker_instance && !destinations.is_guess && !destinations.sites.empty())
         if (auto found = route_for_another_identifier(*upstream)) return found;
+    if (auto const standby = standby_of_destination(*upstream, at.hop.server))
+        return route_to_standby(*upstream, *standby);
     auto fix = redirect(*upstream);
     if (destinations.sites.empty())
         return blame(*upstream, Kind::service_missing, &route,
@@ -609,8 +622,12 @@ Diagnostic missing_route(TripHop const& at) {
                                      at.service().text(), whereabouts),
                          add_route(at, &route));
     auto found = blame(at, Kind::route_missing, nullptr,
-                       fmt::format("Database {} has no {}route for '{}'; {}.", at.table().database,
-                                   at.walk.answers ? "return " : "", at.service().text(), whereabouts),
+                       fmt::format("Database {} has no {}route for '{}'{}; {}.", at.table().database,
+                                   at.walk.answers ? "return " : "", at.service().text(),
+                                   at.identifier() && !at.routes().named(at.service().text()).empty()
+                                       ? " with the message's broker identifier"
+                                       : "",
+                                   whereabouts),
                        add_route(at));
     found.advice = near_miss(at);
     if (at.lookup.route && at.lookup.route->address.is_transport())

@@ -146,7 +146,7 @@ std::vector<Outcome> permitted(Instance const& instance, Message const& message,
 // The checks of one table.
 void check_definitions(Table const& table, UtcTime now, Findings& findings);
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings);
-void check_choices(Table const& table, Findings& findings);
+void check_choices(Estate const& estate, Table const& table, Findings& findings);
 void check_dynamic_routing(Table const& table, UtcTime now, Findings& findings);
 void check_local_routes(Table const& table, Findings& findings);
 void check_names(Table const& table, KnownServices const& services, Findings& findings);

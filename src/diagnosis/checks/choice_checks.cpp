@@ -8,7 +8,10 @@
 #include <unordered_map>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/estate/destinations.hpp"
+#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/topics.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -130,9 +133,37 @@ std::string mirror_of(Route const& route) {
     return route.mirror_address ? route.mirror_address->canonical() : std::string();
 }
 
+// The other services of the route's target that have no route in this table.
+std::vector<std::string_view> unrouted_neighbors(Estate const& estate, Table const& table,
+                                                 Route const& route) {
+    std::vector<std::string_view> names;
+    if (!route.remote_service_name || route.address.is_local()) return names;
+    Site const from{estate.index().servers.at(table.owner.name), table.database.name};
+    auto const targets = destinations_of(estate, {*route.remote_service_name, route.broker_instance});
+    for (auto const& site : targets.sites) {
+        if (lead_of(estate, {from, site, *route.remote_service_name}, route) < Leads::there) continue;
+        for (auto const* service : user_services(estate.database(site)))
+            if (table.live.named(service->text()).empty() && !ships_with_msdb(*service))
+                names.emplace_back(service->text());
+    }
+    return names;
+}
+
+// A duplicate is often a copied statement whose SERVICE_NAME was not changed.
+std::string advice_on_duplicates(Estate const& estate, Table const& table,
+                                 std::vector<Route const*> const& routes) {
+    auto const unrouted = unrouted_neighbors(estate, table, *routes.front());
+    return fmt::format(
+        "{}If one of the routes was meant for another service, correct its SERVICE_NAME. Otherwise keep the "
+        "one that lasts longest, and drop the others.",
+        unrouted.empty() ? ""
+                         : fmt::format("Their target also has {}, for which {} has no route. ",
+                                       listed(unrouted), table.database.name));
+}
+
 // Routes with one address, all of one set.
-void check_one_address(Table const& table, RouteSet const& set, std::vector<Route const*> const& routes,
-                       Findings& findings) {
+void check_one_address(Estate const& estate, Table const& table, RouteSet const& set,
+                       std::vector<Route const*> const& routes, Findings& findings) {
     std::unordered_map<std::string, std::vector<Route const*>> by_mirror;
     for (auto const* route : routes) by_mirror[mirror_of(*route)].push_back(route);
     for (auto& [mirror, equal] : by_mirror)
@@ -146,8 +177,7 @@ void check_one_address(Table const& table, RouteSet const& set, std::vector<Rout
             fmt::format(
                 "Routes {} {} have the same broker identifier and address{}, so they count as one route.",
                 listed(equal), to_whom(set), route->mirror_address ? "es" : ""),
-            "Keep one of them and drop the others. If their lifetimes differ, keep the one that lasts "
-            "longest.");
+            advice_on_duplicates(estate, table, equal));
     }
 
     std::vector<Route const*> mirrored;
@@ -164,14 +194,14 @@ void check_one_address(Table const& table, RouteSet const& set, std::vector<Rout
 
 // CHOOSE-0. Routes equal in identifier, service name, address and mirror address are one route; those that
 // differ in mirror address are one as well, and any of them may stand for it.
-void check_identical(Table const& table, RouteSet const& set, Findings& findings) {
+void check_identical(Estate const& estate, Table const& table, RouteSet const& set, Findings& findings) {
     if (!set.has_identical()) return;
     std::unordered_map<std::string, std::vector<Route const*>> by_address;
     for (auto const& route : set.all()) by_address[route.address.canonical()].push_back(&route);
     for (auto const& route : set.all()) {
         auto const& identical = by_address.at(route.address.canonical());
         if (identical.front() == &route && identical.size() > 1)
-            check_one_address(table, set, identical, findings);
+            check_one_address(estate, table, set, identical, findings);
     }
 }
 
@@ -268,8 +298,8 @@ void check_load_balancing(Table const& table, MatchedSet const& matched, Finding
 
 Topic choice_topic() { return {"Duplicate and shadowed routes", choice_kinds}; }
 
-void check_choices(Table const& table, Findings& findings) {
-    for (auto const& set : table.sets()) check_identical(table, set, findings);
+void check_choices(Estate const& estate, Table const& table, Findings& findings) {
+    for (auto const& set : table.sets()) check_identical(estate, table, set, findings);
     for (auto const& matched : table.matched) {
         check_hidden_by_mirrored(table, matched, findings);
         check_hidden_by_local(table, matched, findings);

@@ -13,6 +13,7 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/gaps.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
@@ -314,7 +315,7 @@ private:
             add(Kind::sending_service_missing, conversation_.place,
                 fmt::format("Database {} has no service '{}', so BEGIN DIALOG fails.", sender.database,
                             service.text()),
-                remedy);
+                procedure_note(server, service).value_or(std::string(remedy)));
     }
 
     void check_sender(Site const& sender, bool is_remote) {
@@ -381,7 +382,7 @@ private:
             found->notes.emplace_back(
                 "The messages have reached this database, and wait in its transmission queue.");
         if (severity == Severity::error)
-            add_note(*found->fix, backlog_note(conversation_.dialog.enqueue_time, estate_.now()));
+            add_note(*found->fix, backlog_note(backlog_since(estate_, conversation_)));
         found_.push_back(std::move(*found));
     }
 

@@ -1,4 +1,4 @@
-// Availability groups that work now, but break at the next failover.
+// Availability groups and mirrored databases that work now, but break at the next failover.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// Warnings about the secondary replicas of both ends of a conversation between servers.
+/// Warnings about the secondary replicas and mirrors of both ends of a conversation between servers.
 std::vector<Diagnostic> failover_risks(Estate const& estate, RoundTrip const& trip);
 
 Diagnostic replica_on_other_port(Server const& replica, Server const& primary);

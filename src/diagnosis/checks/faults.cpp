@@ -25,6 +25,9 @@ using Group = std::vector<Member>;
 std::string note_about(Member const& member, Diagnostic const& main) {
     if (!member.summary.empty()) return member.summary;
     auto const& one = member.diagnostic;
+    if (!member.is_from_table && one.database == main.database && one.server == main.server &&
+        main.message.starts_with(one.message))
+        return fmt::format("This blocks a known message ({}).", id(one.kind));
     return fmt::format("Also{}{} ({}): {}", one.database.empty() ? "" : " in " + one.database,
                        one.server == main.server ? "" : " on " + one.server, id(one.kind), one.message);
 }

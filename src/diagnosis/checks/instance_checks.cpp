@@ -7,7 +7,9 @@
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/estate/destinations.hpp"
 #include "diagnosis/fixes/change_check.hpp"
+#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/topics.hpp"
@@ -193,13 +195,32 @@ std::unordered_set<std::string_view> targets_of_msdb(Estate const& estate, Table
     return targets;
 }
 
+// The route's target has a return route to this msdb, as the collector of server-level event notifications
+// does.
+bool is_answered_in_msdb(Estate const& estate, Table const& msdb, Route const& route) {
+    if (!route.remote_service_name) return false;
+    Site const own{estate.index().servers.at(msdb.owner.name), msdb.database.name};
+    ServiceName const notifications{std::string(built_in_services.front())};
+    auto senders = user_services(msdb.database);
+    senders.push_back(&notifications);
+    return any_of(destinations_of(estate, {*route.remote_service_name, route.broker_instance}).sites,
+                  [&](Site const& target) {
+                      return any_of(senders, [&](ServiceName const* sender) {
+                          auto const back = lead_of(estate, {target, own, *sender});
+                          return back.leads >= Leads::there && back.route->remote_service_name;
+                      });
+                  });
+}
+
 // FORWARD-1. Incoming messages that choose such a route are dropped.
 void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings& findings) {
     auto const targets = targets_of_msdb(estate, msdb);
     std::vector<Route const*> routes;
     for (auto const& matched : msdb.matched)
         for (auto const* route : matched.routing.remote_routes())
-            if (!targets.contains(service_name_or_empty(*route))) routes.push_back(route);
+            if (!targets.contains(service_name_or_empty(*route)) &&
+                !is_answered_in_msdb(estate, msdb, *route))
+                routes.push_back(route);
     if (routes.empty()) return;
     findings.add(
         Kind::forwarding_disabled, msdb, routes,

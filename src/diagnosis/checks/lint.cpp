@@ -26,7 +26,7 @@ std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& op
             Table const table(estate, estate.server(id), database);
             check_definitions(table, now, findings);
             check_lifetimes(table, now, options, findings);
-            check_choices(table, findings);
+            check_choices(estate, table, findings);
             check_dynamic_routing(table, now, findings);
             check_local_routes(table, findings);
             check_names(table, services, findings);

@@ -43,7 +43,8 @@ BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OF
         .id = "no-delivery-elsewhere",
         .severity = Severity::warning,
         .sentence = "A route leads to a given server, but its messages are not delivered.",
-        .remedy = "Fix the reported cause, or drop the route if it is obsolete.",
+        .remedy = "Fix the reported cause, or drop the route if it is obsolete. This is an error if the "
+                  "route in the other direction is broken too.",
         .rules = {"SEND-1", "SCOPE-2"},
         .example = R"(
 :connect sales
@@ -99,6 +100,14 @@ std::string_view effect_text(Kind effect) {
     return effect == Kind::no_way_back ? "get no acknowledgement" : "are not delivered";
 }
 
+// A finding is on the object that has to change. If a probe's service does not exist, that is the probe's
+// route.
+bool leads_to_no_service(Diagnostic const& cause) {
+    return cause.leg == Leg::message && !cause.fix &&
+           (cause.kind == Kind::service_missing || cause.kind == Kind::message_to_another_service ||
+            cause.kind == Kind::message_to_another_identifier);
+}
+
 bool has_doubts(Estate const& estate) {
     for (ServerId id = 0; id < estate.size(); ++id)
         if (!doubts_in(estate.server(id).background.facts).empty()) return true;
@@ -108,7 +117,10 @@ bool has_doubts(Estate const& estate) {
 class PathCheck {
 public:
     PathCheck(Estate const& estate, LintOptions const& options, std::vector<Diagnostic>& findings)
-        : estate_(estate), options_(options), probes_(probes_for(estate, findings)) {
+        : estate_(estate),
+          options_(options),
+          probes_(probes_for(estate, findings)),
+          broken_links_(broken_both_ways(estate, probes_)) {
         for (auto const& probe : probes_) conversations_.push_back(probe.conversation);
         auto const& known = estate.index().conversations;
         conversations_.insert(conversations_.end(), known.begin(), known.end());
@@ -131,6 +143,7 @@ public:
             auto const problems = check_dialog(plan.fixed, one, round_trip(plan.fixed, one));
             for (auto const& problem : problems) report(index, problem);
             if (plan.causes[index].empty()) report_status(index, problems);
+            report_backlog(index);
         }
         if (has_doubts(estate_))
             for (std::size_t index = 0; index < conversations_.size(); ++index) report_doubts(index);
@@ -138,6 +151,11 @@ public:
     }
 
 private:
+    struct Outage {
+        Fault fault;
+        std::vector<Fault> possible_faults;
+    };
+
     // The finding of a table check that describes the same fault.
     [[nodiscard]] Diagnostic* table_finding(Diagnostic const& cause) const {
         auto const found = table_findings_.find(table_fault(cause));
@@ -179,18 +197,28 @@ private:
     void report(std::size_t index, Diagnostic const& cause) {
         auto* const existing = table_finding(cause);
         if (existing != nullptr) offer_fix(*existing, cause);
+        if (existing != nullptr && cause.kind == Kind::route_expired)
+            for (auto const& note : cause.notes) add_once(existing->notes, note);
         bool const is_outage = !conversations_[index].is_implied && cause.severity == Severity::error;
         if (existing != nullptr && is_outage) existing->severity = Severity::error;
+        auto const fault = existing != nullptr ? table_fault(cause) : fault_behind(cause);
+        if (is_outage) outages_.try_emplace(index, Outage{fault, cause.possible_faults});
         auto const kind = reported_as(index, cause);
         if (!kind) return;
 
-        PathFinding found{cause, existing != nullptr ? table_fault(cause) : fault_behind(cause)};
+        PathFinding found{cause, fault};
         auto& finding = found.diagnostic;
         finding.kind = *kind;
-        if (!is_outage) finding.severity = std::min(cause.severity, entry(*kind).severity);
+        // A lone dead route may be obsolete. Dead routes in both directions are a broken link.
+        if (!is_outage && !broken_links_.contains(index))
+            finding.severity = std::min(cause.severity, entry(*kind).severity);
         bool const is_about_route = conversations_[index].is_implied && is_effect(*kind);
-        if (is_about_route) attribute_to_route(finding, probes_[index], cause);
-        if (is_effect(*kind)) found.summary = describe_effect(index, *kind);
+        if (is_about_route && leads_to_no_service(cause))
+            attribute_to_route(finding, probes_[index], cause);
+        else if (is_about_route)
+            finding.message += " " + describe_effect(index, *kind) + ".";
+        if (is_effect(*kind))
+            found.summary = fmt::format("{} ({}).", describe_effect(index, *kind), id(*kind));
 
         // Ignoring a finding hides the same problem in known conversations, but not its effects on routes.
         auto const problem = cause.kind == Kind::forwarding_loop ? cause.message : problem_key(cause);
@@ -210,7 +238,7 @@ private:
         auto const messages =
             one.is_implied ? fmt::format("that take route {} in {}", probes_[index].routes.front(), table)
                            : fmt::format("from {} to '{}'", table, one.message.to_service_name.text());
-        return fmt::format("Messages {} {} ({}).", messages, effect_text(kind), id(kind));
+        return fmt::format("Messages {} {}", messages, effect_text(kind));
     }
 
     void attribute_to_route(Diagnostic& finding, Probe const& probe, Diagnostic const& cause) const {
@@ -238,6 +266,21 @@ private:
         auto const status =
             check_status({estate_, one, trip, *outcomes, problems, uses_previewed_fix(estate_, trip)});
         if (status.diagnostic) report(index, *status.diagnostic);
+    }
+
+    // A backlog joins the finding about its cause, if there is one.
+    void report_backlog(std::size_t index) {
+        auto const& one = conversations_[index];
+        auto backlog = backlog_warning(estate_, one);
+        if (!backlog || is_ignored(backlog->kind) || uses_previewed_fix(estate_, round_trip(estate_, one)))
+            return;
+        backlog->advice = entry(backlog->kind).remedy;
+        PathFinding found{*backlog, fault_behind(*backlog)};
+        if (auto const outage = outages_.find(index); outage != outages_.end()) {
+            found.fault = outage->second.fault;
+            found.diagnostic.possible_faults = outage->second.possible_faults;
+        }
+        found_.push_back(std::move(found));
     }
 
     // A fault that a statement may have corrected is a note. A setting in doubt has no value to report, so
@@ -272,10 +315,13 @@ private:
     Estate const& estate_;
     LintOptions const& options_;
     std::vector<Probe> probes_;
+    std::set<std::size_t> broken_links_;       // indexes of probes
     std::vector<Conversation> conversations_;  // the probes, then the known conversations
     std::map<Fault, Diagnostic*> table_findings_;
     // The highest severity that --ignore has hidden for each problem.
     std::map<std::string, Severity> silenced_;
+    // The first error of each known conversation.
+    std::map<std::size_t, Outage> outages_;
     std::vector<PathFinding> found_;
 };
 

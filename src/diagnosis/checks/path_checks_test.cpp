@@ -45,9 +45,9 @@ InstanceBuilder forwarder(std::vector<Route> routes) {
 // SCOPE-1: a target's replies go by the table of its own database.
 TEST(BetweenInstances, WithoutRouteInTheTargetsDatabaseThereIsNoWayBack) {
     Instances const without = {initiator({to("Stock", at_b)}), target({})};
-    EXPECT_THAT(found(Kind::no_way_back, without), ElementsAre("Sales.ToStock"));
+    EXPECT_THAT(found(Kind::no_way_back, without), ElementsAre("Parts"));
     EXPECT_THAT(said(Kind::no_way_back, without),
-                AllOf(HasSubstr("On B: Database Parts"), HasSubstr("'Orders'")));
+                AllOf(HasSubstr("route ToStock in database Sales on A"), HasSubstr("'Orders'")));
     EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("Orders", at_a)})}),
                 IsEmpty());
 }
@@ -60,7 +60,7 @@ TEST(BetweenInstances, ARouteBackToAnotherServiceIsNoWayBack) {
                 testing::Contains(AllOf(HasSubstr("ToStock"), HasSubstr("no-way-back"))));
     EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), target({to("Orders", at_b)})},
                       {.ignored = {Kind::own_address_without_delivery}}),
-                ElementsAre("Sales.ToStock"));
+                ElementsAre("Parts.ToOrders"));
 }
 
 TEST(BetweenInstances, AWayBackToOneOfTheServicesIsEnough) {
@@ -90,7 +90,7 @@ TEST(BetweenInstances, ARouteBackForAnotherIdentifierIsNoWayBack) {
     };
     EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), back_for(guid_1)}), IsEmpty());
     EXPECT_THAT(found(Kind::no_way_back, {initiator({to("Stock", at_b)}), back_for(guid_3)}),
-                ElementsAre("Sales.ToStock"));
+                ElementsAre("Parts.ToOrders"));
 }
 
 TEST(BetweenInstances, AnIdentifierThatIsNotKnownMayBeThatOfTheRouteBack) {
@@ -100,7 +100,7 @@ TEST(BetweenInstances, AnIdentifierThatIsNotKnownMayBeThatOfTheRouteBack) {
             .own_address(at_a);
     EXPECT_THAT(found(Kind::no_way_back, {from_unknown, target({to("Orders", at_a).with(guid_3)})}),
                 IsEmpty());
-    EXPECT_THAT(found(Kind::no_way_back, {from_unknown, target({})}), ElementsAre("Sales.ToStock"));
+    EXPECT_THAT(found(Kind::no_way_back, {from_unknown, target({})}), ElementsAre("Parts"));
 }
 
 // A chain: A to C to B, and back by C.
@@ -111,7 +111,7 @@ TEST(BetweenInstances, TheWayBackMayLeadByAForwarder) {
                 IsEmpty());
     EXPECT_THAT(
         found(Kind::no_way_back, {there, target({to("Orders", at_c)}), forwarder({to("Stock", at_b)})}),
-        ElementsAre("Sales.ToStock"));
+        ElementsAre("msdb"));
 }
 
 // FORWARD-1.
@@ -127,7 +127,7 @@ TEST(BetweenInstances, AForwarderThatDoesNotForwardIsTold) {
                 ElementsAre(HasSubstr("route ToStock in database Sales on A are not delivered"),
                             HasSubstr("route ToOrders in database Parts on B are not delivered")));
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, broken, {.ignored = {Kind::forwarding_disabled}}),
-                ElementsAre("Sales.ToStock", "Parts.ToOrders"));
+                ElementsAre("msdb.ToStock", "msdb.ToOrders"));
     EXPECT_THAT(found(Kind::no_delivery_elsewhere, {there, target({to("Orders", at_c)}), forwarder(routes)}),
                 IsEmpty());
 }
@@ -148,7 +148,7 @@ TEST(BetweenInstances, OneFaultIsOneFindingWithTheSeverityOfItsWorstEffect) {
     EXPECT_THAT(without_effect[0].notes, IsEmpty());
 
     EXPECT_THAT(found(Kind::no_way_back, expired, {.ignored = {Kind::expired_route}}),
-                ElementsAre("Sales.ToStock"));
+                ElementsAre("Parts.ToOrders"));
     EXPECT_THAT(findings_of(expired, {.ignored = {Kind::expired_route, Kind::no_way_back}}), IsEmpty());
 }
 

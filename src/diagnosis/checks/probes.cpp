@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/fixes/leads.hpp"
+#include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/walk.hpp"
 
@@ -23,11 +25,11 @@ Conversation implied_by(Estate const& estate, Site const& table, Route const& ro
     return implied;
 }
 
-std::vector<std::string> routes_to_given_servers(Estate const& estate, Conversation const& conversation) {
+std::vector<std::string> routes_to_given_servers(Walk const& walk) {
     std::set<std::string> routes;
-    for (auto const& hop : walk_from(estate, conversation.server, {conversation.message}).hops)
-        if (!hop.previous && !hop.decision.looped && hop.link && hop.link->to &&
-            hop.link->to->server != hop.server)
+    for (auto const& hop : walk.hops)
+        if (!hop.previous && !hop.decision.looped && hop.link &&
+            (hop.replica || (hop.link->to && hop.link->to->server != hop.server)))
             routes.insert(hop.decision.lookup.route->name);
     return {routes.begin(), routes.end()};
 }
@@ -47,7 +49,8 @@ void add_probes(Estate const& estate, Site const& table, std::set<std::string> c
         auto const service = implied.message.to_service_name.text();
         auto const& identifier = implied.message.to_broker_instance;
         if (!seen.insert(service + '\0' + (identifier ? identifier->canonical() : "")).second) continue;
-        probes.push_back({implied, routes_to_given_servers(estate, implied)});
+        auto const walk = walk_from(estate, table.server, {implied.message});
+        probes.push_back({implied, routes_to_given_servers(walk), walk.is_blocked()});
         if (!is_suspect || estate.index().services.contains(service)) continue;
         // The route was probably meant for the service whose name looks the same.
         for (auto const name : estate.service_names().look_alikes(service)) {
@@ -72,6 +75,27 @@ std::vector<Probe> probes_for(Estate const& estate, std::vector<Diagnostic> cons
             add_probes(estate, table, values_of(suspects, table), probes);
         }
     return probes;
+}
+
+std::set<std::size_t> broken_both_ways(Estate const& estate, std::vector<Probe> const& probes) {
+    std::map<std::pair<Site, Site>, std::vector<std::size_t>> broken;
+    for (std::size_t index = 0; index < probes.size(); ++index) {
+        auto const& message = probes[index].conversation.message;
+        auto const from = origin_of(probes[index].conversation);
+        if (!probes[index].is_blocked || probes[index].routes.empty() || !message.origin_database) continue;
+        auto const& service = message.to_service_name;
+        auto const routes = matched_by_name(estate, from, service, message.to_broker_instance);
+        auto const destinations = destinations_of(estate, {service, message.to_broker_instance});
+        for (auto const& to : destinations.sites)
+            if (to != from && (destinations.sites.size() == 1 || any_of(routes, [&](Route const& route) {
+                                   return lead_of(estate, {from, to, service}, route) >= Leads::nearly;
+                               })))
+                broken[{from, to}].push_back(index);
+    }
+    std::set<std::size_t> found;
+    for (auto const& [ends, indexes] : broken)
+        if (broken.contains({ends.second, ends.first})) found.insert(indexes.begin(), indexes.end());
+    return found;
 }
 
 }  // namespace ssbroute::diagnosis

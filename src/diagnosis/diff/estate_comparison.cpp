@@ -7,6 +7,7 @@
 
 #include "diagnosis/diff/stand_ins.hpp"
 #include "model/ascii.hpp"
+#include "model/diagnosis/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -33,11 +34,24 @@ void add_caveats(ComparedSide side, Server const& server, Server const& other, E
             result.assumptions.push_back({side, server.name, one});
 }
 
+// Every server's msdb has its own identifier, and the services that ship with it only talk to each other.
+void omit_msdb_identity(Instance const& first, Instance const& second, Comparison& comparison) {
+    auto const& before = first.msdb().service_broker_guid;
+    auto const& after = second.msdb().service_broker_guid;
+    if (before == after) return;
+    std::erase_if(comparison.differences, [&](Difference const& one) {
+        auto const& identifier = one.witness.to_broker_instance;
+        return ships_with_msdb(one.witness.to_service_name) && identifier &&
+               (identifier == before || identifier == after);
+    });
+}
+
 EstateComparison::OfServer compare_servers(Server& first, Server& second, UtcTime now,
                                            ComparisonOptions const& options) {
     EstateComparison::OfServer result{first.name, {}};
     fill_unreadable_databases(first, second, result.not_compared);
     result.comparison = compare(first.active_instance(), second.active_instance(), now, options);
+    omit_msdb_identity(first.instance, second.instance, result.comparison);
     result.endpoint_changes = compare_endpoints(first, second, result.not_compared);
     result.has_endpoint =
         is_known_to_be(first.endpoint().exists, true) && is_known_to_be(second.endpoint().exists, true);

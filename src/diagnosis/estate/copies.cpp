@@ -13,8 +13,13 @@ std::vector<Site> const& sites_with_identifier_of(Estate const& estate, Site con
 
 bool is_same_database(Estate const& estate, Site const& original, Site const& candidate) {
     if (original == candidate) return true;
-    return estate.server(candidate.server).is_standby(candidate.database) &&
-           estate.server(original.server).facts(original.database).role &&
+    auto const& server = estate.server(candidate.server);
+    // A restore disables the broker, so an enabled read-only database may be the original itself.
+    bool const is_replica = server.standby_copies.contains(candidate.database)
+                                ? !is_known_to_be(server.facts(candidate.database).broker, Broker::enabled)
+                                : server.is_standby(candidate.database) &&
+                                      estate.server(original.server).facts(original.database).role;
+    return is_replica &&
            estate.database(original).service_broker_guid == estate.database(candidate).service_broker_guid;
 }
 

@@ -9,7 +9,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// Whether `candidate` is the original itself, or its mirror or secondary replica.
+/// Whether `candidate` is the original itself, or one of its standbys.
 bool is_same_database(Estate const& estate, Site const& original, Site const& candidate);
 
 /// Whether the database is disabled beside an enabled one with its identifier, so that it cannot be enabled.

@@ -7,6 +7,7 @@
 
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/diagnosis/built_in_services.hpp"
 #include "model/stand_in.hpp"
@@ -56,8 +57,10 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
         }
         index.identifiers.add(one.message);
         if (auto const& message = one.message; message.origin_database && message.to_broker_instance)
-            index.addressed[{{one.server, *message.origin_database}, message.to_service_name}].insert(
-                *message.to_broker_instance);
+            (message.sent_by == SentBy::initiator
+                 ? index.addressed
+                 : index.echoed)[{{one.server, *message.origin_database}, message.to_service_name}]
+                .insert(*message.to_broker_instance);
         index.conversations_to[one.message.to_service_name.text()].push_back(known->second);
         index.conversations.push_back(std::move(one));
     }
@@ -116,7 +119,10 @@ void link_server(ServerId id, Server& server, EstateIndex& index) {
     std::vector<Address> own;
     for (auto const& address : addresses_in_routes(server.instance)) {
         auto const matches = index.hosts.resolve(id, address);
+        auto const port = host_and_port(address.text()).port;
+        if (port) index.ports.insert(*port);
         for (auto const& match : matches) {
+            if (port && match.has_port) index.routed_ports.emplace(match.server, *port);
             index.neighbors[id].insert(match.server);
             index.neighbors[match.server].insert(id);
         }
@@ -220,6 +226,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     for (auto& one : conversations) recognize_held_message(servers[one.server], one);
     index_conversations(std::move(conversations), *index);
     add_sending_services(servers, *index);
+    mark_standby_copies(servers);
 
     Estate estate(now);
     for (ServerId id = 0; id < servers.size(); ++id) {

@@ -44,8 +44,10 @@ struct EstateIndex {
     std::vector<std::size_t> order = {};
     /// Indexes of the conversations with each target service.
     std::unordered_map<std::string, std::vector<std::size_t>> conversations_to = {};
-    /// The broker identifiers that the messages of a database name, by target service.
+    /// The broker identifiers that the dialogs of a database name, by target service.
     std::map<std::pair<Site, ServiceName>, std::set<BrokerIdentifier>> addressed = {};
+    /// The same for its replies, which only echo the identifier of the initiator.
+    std::map<std::pair<Site, ServiceName>, std::set<BrokerIdentifier>> echoed = {};
     std::unordered_map<std::string, ServerId> servers = {};
     /// Databases by their services, whether or not they are enabled. Assumed services are left out.
     std::unordered_map<std::string, std::vector<Site>> services = {};
@@ -58,6 +60,10 @@ struct EstateIndex {
     std::vector<std::set<ServerId>> neighbors = {};
     /// The address by which existing routes reach a server.
     std::map<ServerId, Address> addresses = {};
+    /// The port by which existing routes reach a server, under any of its names.
+    std::map<ServerId, int> routed_ports = {};
+    /// The ports of all routes.
+    std::set<int> ports = {};
     /// For each server, the databases whose services or broker state a script leaves in doubt.
     std::map<ServerId, std::vector<std::string>> doubted_databases = {};
     /// For each server, the databases that may have services that the input does not list.

@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "diagnosis/estate/host_and_port.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
@@ -27,7 +28,8 @@ ListenerRole role_behind(Server const& server, std::string_view listener) {
     for (auto const& [name, facts] : server.background.facts.databases) {
         if (!group.empty() && facts.group_id != group) continue;
         is_primary = is_primary || is_known_to_be(facts.role, ReplicaRole::primary);
-        is_secondary = is_secondary || is_known_to_be(facts.role, ReplicaRole::secondary);
+        is_secondary = is_secondary || is_known_to_be(facts.role, ReplicaRole::secondary) ||
+                       is_known_to_be(facts.role, ReplicaRole::resolving);
     }
     if (is_primary != is_secondary) return is_primary ? ListenerRole::primary : ListenerRole::secondary;
     return is_primary || !group.empty() ? ListenerRole::unknown : ListenerRole::none;
@@ -47,6 +49,12 @@ std::string listener_of(Server const& server, std::string_view database) {
         !own.group_id.empty() ||
         (candidates.size() == 1 && role_behind(server, candidates.front()) != ListenerRole::unknown);
     return is_certain ? candidates.front() : std::string();
+}
+
+bool may_be_behind(Server const& server, std::string_view database, std::string_view listener) {
+    auto const& facts = server.facts(database);
+    auto const group = group_of_listener(server.background.facts, first_label(listener));
+    return facts.role && (group.empty() || facts.group_id == group);
 }
 
 }  // namespace ssbroute::diagnosis

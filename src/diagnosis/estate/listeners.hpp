@@ -25,4 +25,7 @@ ListenerRole role_behind(Server const& server, std::string_view listener);
 /// which.
 std::string listener_of(Server const& server, std::string_view database);
 
+/// Whether the database is a replica, and is not known to be in another group than the listener.
+bool may_be_behind(Server const& server, std::string_view database, std::string_view listener);
+
 }  // namespace ssbroute::diagnosis

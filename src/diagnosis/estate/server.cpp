@@ -62,7 +62,8 @@ bool Server::knows_forwarding() const {
 
 bool Server::is_standby(std::string_view database) const {
     auto const& role = facts(database).role;
-    return is_known_to_be(role, ReplicaRole::mirror) || is_known_to_be(role, ReplicaRole::secondary);
+    return is_known_to_be(role, ReplicaRole::mirror) || is_known_to_be(role, ReplicaRole::secondary) ||
+           is_known_to_be(role, ReplicaRole::resolving) || standby_copies.contains(database);
 }
 
 bool Server::lacks_service(std::string const& database, ServiceName const& service) const {

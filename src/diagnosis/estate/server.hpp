@@ -31,6 +31,8 @@ struct Server {
     std::set<std::string, std::less<>> identified = {};
     /// The scripts without which the rest of the input can still be checked.
     std::set<std::string> dispensable_scripts = {};
+    /// Its read-only or restoring copies of databases on other servers. The estate fills this in.
+    std::set<std::string, std::less<>> standby_copies = {};
 
     [[nodiscard]] EndpointFacts const& endpoint() const { return background.facts.endpoint; }
     /// All facts are unknown for an object that the input does not describe.
@@ -47,7 +49,8 @@ struct Server {
     [[nodiscard]] bool is_endpoint_down() const;
     /// Whether the instance's forwarding setting comes from the input and is not a default.
     [[nodiscard]] bool knows_forwarding() const;
-    /// Whether the database is a mirror or a secondary replica, which takes no part in routing.
+    /// Whether the database is a mirror, a replica other than the primary, or a standby copy. It then takes
+    /// no part in routing.
     [[nodiscard]] bool is_standby(std::string_view database) const;
     /// The instance with its standby databases disabled.
     [[nodiscard]] Instance active_instance() const;

@@ -40,7 +40,7 @@ private:
         delivery::InstanceSetup setup{server.name, *Instance::create(std::move(parts))};
         setup.links.emplace();
         for (auto const& database : server.instance.databases())
-            if (server.facts(database.name).role)
+            if (server.facts(database.name).role || server.is_standby(database.name))
                 setup.mirrored_databases.push_back({database.name, server.is_standby(database.name)
                                                                        ? delivery::MirrorRole::mirror
                                                                        : delivery::MirrorRole::principal});

@@ -134,10 +134,14 @@ std::optional<Objection> guesses_port(Proposal const& proposal) {
     auto const* route = resulting_route(proposal.change());
     if (route == nullptr) return std::nullopt;
     auto const& estate = proposal.at.estate;
+    auto const& ports = estate.index().ports;
+    bool const is_unlike_routes =
+        !ports.empty() &&
+        !ports.contains(host_and_port(route->address.text()).port.value_or(usual_broker_port));
     for (auto const& match : estate.index().hosts.resolve(proposal.site.server, route->address)) {
         auto const& server = estate.server(match.server);
         if (match.has_port && !server.port() && !estate.index().addresses.contains(match.server) &&
-            (is_named_instance(server) || uses_unusual_port(estate)))
+            (is_named_instance(server) || is_unlike_routes || uses_unusual_port(estate)))
             return Objection{
                 Condition::known,
                 fmt::format("Neither an endpoint nor a route shows the port of {}.", server.name)};

@@ -117,6 +117,11 @@ void add_candidates(sql::Fix& fix, Estate const& given, Conversation const& conv
         add_end(fix, given, conversation, target, true);
     if (leg != Leg::message || is_open(sender, link.is_sender_named, conversation.from_service))
         add_end(fix, given, conversation, target, false);
+    // The cause and the fix already name a single candidate. It adds something only if its own route is
+    // amiss.
+    auto const& own = leg == Leg::message ? link.back : link.out;
+    fix.is_candidate_obvious = fix.candidates.size() == 1 &&
+                               (own.route ? own.leads >= Leads::there : sender.server == target.server);
     if (fix.question.empty() && sender != target)
         fix.question = fmt::format("Is {} meant to exchange messages with {}?", site_name(given, sender),
                                    site_name(given, target));

@@ -59,7 +59,8 @@ enum class Witness : std::uint8_t {
 
 class HarmSearch {
 public:
-    HarmSearch(Estate const& before, Estate const& after) : before_(before), after_(after) {}
+    HarmSearch(Estate const& given, Estate const& before, Estate const& after)
+        : given_(given), before_(before), after_(after) {}
 
     void add(PlannedFix const& planned) {
         auto const& change = planned.fix.change;
@@ -74,6 +75,7 @@ public:
             if (!affected_.contains(one.message.to_service_name) && one.from_service &&
                 !affected_.contains(*one.from_service))
                 continue;
+            if (auto harm = new_destination_of(one)) return harm;
             if (auto harm = harm_to(one, Witness::given_on_path)) return harm;
         }
         for (auto const& [service, tables] : affected_)
@@ -82,6 +84,21 @@ public:
     }
 
 private:
+    // A dialog that arrives on every path today needs no other destination, whatever the routes suggest.
+    [[nodiscard]] std::optional<Harm> new_destination_of(Conversation const& known) const {
+        if (known.message.to_broker_instance || !affected_.contains(known.message.to_service_name))
+            return std::nullopt;
+        auto const today = round_trip(given_, known);
+        if (today.is_blocked() || !arrives(today.outward())) return std::nullopt;
+        Arrivals const old_ends(today.outward());
+        Arrivals const new_ends(walk_from(after_, known.server, {known.message}));
+        for (auto const& site : new_ends.sites)
+            if (!old_ends.sites.contains(site))
+                return Harm{
+                    fmt::format("{} They could then reach {}.", describe(known), site_name(given_, site))};
+        return std::nullopt;
+    }
+
     [[nodiscard]] std::vector<Message> probes(Site const& table, ServiceName const& service) const {
         auto const& sites = before_.sites_with(service);
         auto const& routes_after = after_.database(table).routes;
@@ -229,6 +246,7 @@ private:
             before_.server(conversation.server).name);
     }
 
+    Estate const& given_;
     Estate const& before_;
     Estate const& after_;
     // By service: the tables whose decisions can change.
@@ -244,9 +262,9 @@ Arrivals::Arrivals(Walk const& walk) {
     }
 }
 
-std::optional<Harm> find_harm(Estate const& before, Estate const& after,
+std::optional<Harm> find_harm(Estate const& given, Estate const& before, Estate const& after,
                               std::vector<PlannedFix> const& fixes) {
-    HarmSearch search(before, after);
+    HarmSearch search(given, before, after);
     for (auto const& one : fixes) search.add(one);
     return search.run();
 }

@@ -169,12 +169,15 @@ Pairing::Pairing(Estate const& estate, Conversation const& conversation, Site co
     auto const& addressed = estate.index().addressed;
     auto const& identifier = *estate.database(to).service_broker_guid;
     auto const& others = values_of(addressed, {from, message.to_service_name});
-    bool const is_pinned = from == origin_of(conversation) && message.to_broker_instance == identifier;
+    // A reply only echoes the identifier of the database that it answers, so it establishes nothing.
+    auto const& echoed = values_of(estate.index().echoed, {from, message.to_service_name});
+    bool const has_identifier = from == origin_of(conversation) && message.to_broker_instance == identifier;
+    bool const is_pinned = has_identifier && message.sent_by == SentBy::initiator;
     bool const is_addressed = is_pinned || others.contains(identifier);
     out = lead_of(estate, {from, to, message.to_service_name, is_addressed});
     // Without a route, the sender's messages still show where it led.
-    if (out.leads == Leads::nowhere && !is_addressed && !others.empty() &&
-        estate.server(to.server).knows_identifier(to.database))
+    if (out.leads == Leads::nowhere && !is_addressed && !has_identifier && !echoed.contains(identifier) &&
+        !(others.empty() && echoed.empty()) && estate.server(to.server).knows_identifier(to.database))
         out = {Leads::elsewhere};
     is_target_named = is_pinned || out.leads == Leads::by_name;
 

@@ -22,7 +22,7 @@ struct Pairing {
     Site target;
     Lead out = {};
     Lead back = {};
-    /// A route or a message of the other end has this end's broker identifier.
+    /// A route or a dialog of the other end has this end's broker identifier.
     bool is_target_named = false;
     bool is_sender_named = false;
 };

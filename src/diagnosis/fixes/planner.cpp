@@ -2,6 +2,7 @@
 // batch that does harm is split until the harmful fix stands alone.
 #include "diagnosis/fixes/planner.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <map>
 #include <numeric>
@@ -26,6 +27,8 @@ using Batch = std::vector<std::size_t>;
 constexpr auto blocks_working_messages = "After the other fixes, this would block messages that arrive now.";
 constexpr auto blocks_later_messages =
     "This would block the dialog's later messages, which carry the target's broker identifier.";
+constexpr auto blocks_new_dialogs =
+    "This would block a new dialog, which carries the current broker identifier.";
 constexpr auto leaves_trip_blocked = "This alone does not complete the round trip.";
 constexpr auto solved_by_another_fix = "The verified fix for another problem solves this one too.";
 
@@ -41,6 +44,41 @@ std::string object_key(PlannedFix const& one, UtcTime now) {
     auto const* route = resulting_route(change);
     return fmt::format("{}\n{}\n{}", one.server, sql::database_of(change),
                        route != nullptr ? folded(route->name) : sql::statement(change, now));
+}
+
+// Whether both changes create a route for the same service in the same table, and either can carry the
+// messages of the other (MATCH-2, MATCH-3).
+bool add_same_route(sql::Change const& a, sql::Change const& b) {
+    auto const* first = std::get_if<sql::CreateRoute>(&a);
+    auto const* second = std::get_if<sql::CreateRoute>(&b);
+    return first != nullptr && second != nullptr &&
+           (!first->route.broker_instance || !second->route.broker_instance ||
+            first->route.broker_instance == second->route.broker_instance) &&
+           first->database == second->database &&
+           first->route.remote_service_name == second->route.remote_service_name;
+}
+
+// A conversation with a stale identifier stays blocked after its route is corrected. The dialog that replaces
+// it shows what else has to change.
+std::optional<Conversation> replacing_dialog(TripHop const& at, Diagnostic const& cause) {
+    auto const& stale = at.conversation.message.to_broker_instance;
+    if (cause.kind != Kind::route_for_another_identifier || !cause.fix || at.walk.answers ||
+        at.conversation.is_implied || !stale || !at.estate.sites_with(*stale).empty())
+        return std::nullopt;
+    auto dialog = at.conversation;
+    dialog.message.to_broker_instance = resulting_route(cause.fix->change)->broker_instance;
+    return dialog.message.to_broker_instance == stale ? std::nullopt : std::optional(dialog);
+}
+
+// A probe takes its identifier from a route, so it no longer exists once a fix has replaced that identifier.
+bool is_obsolete_probe(Estate const& given, Estate const& fixed, Conversation const& one) {
+    auto const& identifier = one.message.to_broker_instance;
+    if (!one.is_implied || !identifier) return false;
+    auto const routes = [&](Estate const& estate) {
+        return estate.database(origin_of(one)).routes.named(one.message.to_service_name.text());
+    };
+    return !routes(given).with_identifier(*identifier).empty() && !routes(fixed).empty() &&
+           routes(fixed).with_identifier(*identifier).empty();
 }
 
 // The first message of a dialog can arrive although the later ones are blocked (ACK-1).
@@ -72,8 +110,14 @@ public:
     }
 
     Plan run() && {
-        for (auto const index : settle_from(0)) add_members(index);
-        settle_from(asked_);
+        // The known conversations come first, so that `lint` gives them the same fixes as `where`.
+        Batch known;
+        Batch implied;
+        for (std::size_t index = 0; index < asked_; ++index)
+            (tasks_[index].conversation.is_implied ? implied : known).push_back(index);
+        auto rejected = settle_with_members(known, {});
+        if (!accepted_.empty()) record_given_causes(implied);
+        if (!implied.empty()) settle_with_members(implied, std::move(rejected));
         for (std::size_t index = 0; index < asked_; ++index)
             plan_.causes.push_back(graded_causes(tasks_[index]));
         for (auto& one : plan_.verified) grade(one.fix, std::nullopt);
@@ -122,6 +166,8 @@ private:
         std::vector<PlannedFix> fixes = {};
         std::set<std::string> effects = {};
         std::set<std::string> objects = {};
+        // The first new route for each table and service.
+        std::map<std::pair<Site, std::optional<ServiceName>>, sql::Change> new_routes = {};
     };
 
     [[nodiscard]] UtcTime now() const { return plan_.fixed.now(); }
@@ -130,10 +176,28 @@ private:
         return options_.is_ignored && options_.is_ignored(tasks_[index].asked, cause);
     }
 
-    // Settles the tasks from `first` on, and returns the rejected ones.
-    Batch settle_from(std::size_t first) {
-        Batch pending(tasks_.size() - first);
-        std::iota(pending.begin(), pending.end(), first);
+    // Returns the rejected tasks of the caller.
+    Batch settle_with_members(Batch const& batch, Batch rejected_earlier) {
+        auto rejected = settle_all(batch, std::move(rejected_earlier));
+        auto const first = tasks_.size();
+        for (auto const index : rejected)
+            if (std::binary_search(batch.begin(), batch.end(), index)) add_members(index);
+        Batch members(tasks_.size() - first);
+        std::iota(members.begin(), members.end(), first);
+        settle_all(std::move(members), {});
+        return rejected;
+    }
+
+    // Records the causes that the accepted fixes would hide.
+    void record_given_causes(Batch const& batch) {
+        Trial trial{given_};
+        Round unused;
+        for (auto const index : batch) examine(index, trial, unused);
+    }
+
+    // Returns the rejected tasks. Those that were rejected earlier are retried only after progress.
+    Batch settle_all(Batch pending, Batch rejected_earlier) {
+        rejected_ = std::move(rejected_earlier);
         // A fix that was rejected can become acceptable once others are in place.
         for (bool progressed = true; progressed; pending = std::exchange(rejected_, {})) {
             auto const accepted_before = accepted_.size();
@@ -162,7 +226,8 @@ private:
         auto& proposing = trial.proposing;
         if (proposing.empty()) return;
         if (!trial.objection && (add_later_messages(trial) || reject_unfit(trial))) return settle(proposing);
-        if (auto harm = trial.objection ? std::nullopt : find_harm(plan_.fixed, trial.estate, trial.fixes)) {
+        if (auto harm =
+                trial.objection ? std::nullopt : find_harm(given_, plan_.fixed, trial.estate, trial.fixes)) {
             if (proposing.size() == 1 && harm->exposed &&
                 add_companion(proposing.front(), {*harm->exposed, blocks_working_messages}))
                 return settle(proposing);
@@ -283,6 +348,7 @@ private:
     bool examine(std::size_t index, Companion const* companion, Trial& trial, Round& round) {
         auto const& conversation =
             companion != nullptr ? companion->conversation : tasks_[index].conversation;
+        if (is_obsolete_probe(given_, trial.estate, conversation)) return false;
         auto trip = round_trip(trial.estate, conversation, options_.limits);
         if (companion != nullptr && !conversation.from_service)
             trip.walks.erase(trip.walks.begin() + 1, trip.walks.end());
@@ -305,6 +371,8 @@ private:
                     objection = std::move(choice);
                 }
                 if (is_candidate && propose(cause, trial, round)) has_candidate = true;
+                if (auto dialog = companion == nullptr ? replacing_dialog(at, cause) : std::nullopt)
+                    add_companion(index, {std::move(*dialog), blocks_new_dialogs});
                 if (companion != nullptr) {
                     if (tasks_[index].positions.contains(problem_key(cause))) continue;
                     cause.severity = Severity::warning;
@@ -322,12 +390,26 @@ private:
         PlannedFix planned{trial.estate.index().servers.at(cause.fix_server), cause.message, *cause.fix};
         for (auto const& one : cause.assumptions)
             add_note(planned.fix, fmt::format("This assumes that {}.", one.sentence));
+        // One missing route gets one fix. Another version of it waits, and is usually not needed in the next
+        // round.
+        if (auto const* create = std::get_if<sql::CreateRoute>(&planned.fix.change)) {
+            auto const [first, is_new] = round.new_routes.try_emplace(
+                {{planned.server, create->database}, create->route.remote_service_name}, *create);
+            if (!is_new && add_same_route(first->second, planned.fix.change)) return true;
+        }
         // A different change to the same object waits for the next round.
         if (!round.effects.contains(effect) && round.objects.insert(object_key(planned, now())).second) {
             round.effects.insert(std::move(effect));
             round.fixes.push_back(std::move(planned));
         }
         return true;
+    }
+
+    [[nodiscard]] PlannedFix const* verified_version_of(Diagnostic const& cause) const {
+        auto const server = given_.index().servers.at(cause.fix_server);
+        for (auto const& one : plan_.verified)
+            if (one.server == server && add_same_route(one.fix.change, cause.fix->change)) return &one;
+        return nullptr;
     }
 
     std::vector<Diagnostic> graded_causes(Task& task) const {
@@ -346,6 +428,9 @@ private:
                     objection.question.empty())
                     add_candidates(*cause.fix, given_, task.conversation, *record.target, cause.leg);
                 grade(*cause.fix, objection);
+            } else if (auto const* same = verified_version_of(cause)) {
+                cause.fix = same->fix;
+                grade(*cause.fix, std::nullopt);
             } else {
                 cause.fix.reset();
                 cause.advice = solved_by_another_fix;

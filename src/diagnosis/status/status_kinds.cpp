@@ -22,6 +22,19 @@ constexpr std::array status_kinds = {
      "transmission_status": "DNS lookup failed with error: '11001(No such host is known.)'."}]})",
     },
     KindEntry{
+        .kind = Kind::message_backlog,
+        .id = "message-backlog",
+        .severity = Severity::warning,
+        .sentence = "Messages have waited in a transmission queue for a day or more.",
+        .remedy = "Run `ssbroute where` with the exports of all servers on their path.",
+        .example_language = "json",
+        .example = R"(
+{"sys.routes": [{"database_name": "Sales", "name": "ToStock", "remote_service_name": "Stock",
+                 "address": "TCP://parts:4022"}],
+ "sys.transmission_queue": [{"database_name": "Sales", "to_service_name": "Stock",
+                             "message_count": 500, "enqueue_time": "2020-01-01T00:00:00"}]})",
+    },
+    KindEntry{
         .kind = Kind::status_disagrees,
         .id = "status-disagrees",
         .severity = Severity::note,

@@ -4,6 +4,7 @@
 
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "model/ascii.hpp"
@@ -12,18 +13,19 @@ namespace ssbroute::diagnosis {
 namespace {
 
 constexpr auto export_again = "Export the server again while that database is accessible.";
-constexpr auto export_the_primary = "Add an export of the server that has the primary or principal role.";
 
 std::string how_to_supply(Server const& server, std::string_view objects, std::string_view view) {
     return server.has_only_scripts ? fmt::format("Add the script that creates {}.", objects)
                                    : fmt::format("Add an export of {}.", view);
 }
 
-Gap unlisted_gap(Server const& server, std::string const& database, Addressee const& addressee) {
+Gap unlisted_gap(Estate const& estate, Site const& site, Addressee const& addressee) {
+    auto const& server = estate.server(site.server);
+    auto const& database = site.database;
     auto const subject =
         fmt::format("Service '{}' may be in database {}", addressee.service.text(), database);
     if (server.is_standby(database))
-        return {subject + ", which is a standby on this server.", export_the_primary};
+        return {subject + ", which is a standby on this server.", active_copy_sentence(estate, site)};
     if (server.facts(database).is_unreadable) return {subject + ", which could not be read.", export_again};
     return {subject + ", whose services were not given.", "Add an export of sys.services."};
 }
@@ -49,7 +51,7 @@ std::optional<Gap> inaccessible_database(Estate const& estate, Addressee const& 
                                       : facts.is_unreadable || has_service(*database, addressee.service);
         bool const may_be_running = facts.is_unreadable && !is_known_to_be(facts.is_offline, true);
         if (may_be_meant && (server.is_standby(name) || may_be_running))
-            return unlisted_gap(server, name, addressee);
+            return unlisted_gap(estate, {id, name}, addressee);
     }
     return std::nullopt;
 }
@@ -117,7 +119,7 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
     auto const& origin = walk.message.origin_database;
     if (rule == Rule::enabled_2 && server.is_standby(*origin))
         return Gap{fmt::format("Database {} is a standby on this server, so it sends nothing here.", *origin),
-                   export_the_primary};
+                   active_copy_sentence(estate, {hop.server, *origin})};
     if (rule == Rule::enabled_2 && server.facts(*origin).is_unreadable)
         return Gap{fmt::format("Database {} could not be read.", *origin), export_again};
     if (rule == Rule::enabled_2 || rule == Rule::enabled_3) return std::nullopt;
@@ -151,20 +153,22 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
                     fmt::format(
                         "A dialog in database {} is from service '{}', but the input does not define it.",
                         site.database, service.text()),
-                    how_to_supply(server, "the service", "sys.services")};
+                    procedure_note(server, service)
+                        .value_or(how_to_supply(server, "the service", "sys.services"))};
     // A route chose this server, so its own databases come before a namesake elsewhere.
     if (hop.previous || hop.decision.looped) {
         auto const unlisted = unlisted_candidates(estate, addressee, hop.server);
         for (auto const& name : unlisted)
             if (!is_known_to_be(server.facts(name).is_offline, true))
-                return unlisted_gap(server, name, addressee);
+                return unlisted_gap(estate, {hop.server, name}, addressee);
         if (!unlisted.empty()) return std::nullopt;
     }
     if (!destinations.sites.empty()) return std::nullopt;
     if (auto gap = inaccessible_database(estate, addressee, hop.server)) return gap;
     if (hop.previous && lacks_service_list(server))
         return Gap{"The services of this server were not given.",
-                   how_to_supply(server, "the services", "sys.services")};
+                   procedure_note(server, addressee.service)
+                       .value_or(how_to_supply(server, "the services", "sys.services"))};
     return std::nullopt;
 }
 
@@ -184,6 +188,19 @@ std::optional<std::string> removal_note(Estate const& estate, Walk const& walk, 
     auto const& routes = server.facts(hop.decision.lookup.table).dropped_routing;
     if (auto const found = routes.find(service); found != routes.end() && hop.decision.lookup.is_unnamed)
         return note(fmt::format("A route for '{}' is dropped", service), found->second);
+    return hop.decision.misses_service ? procedure_note(server, walk.message.to_service_name) : std::nullopt;
+}
+
+std::optional<std::string> procedure_note(Server const& server, ServiceName const& service) {
+    for (auto const& [database, facts] : server.background.facts.databases) {
+        auto const found = facts.procedure_services.find(service.text());
+        // A call would have put the service in doubt.
+        if (found == facts.procedure_services.end() || facts.doubted_services.contains(service.text()) ||
+            facts.services.contains(service.text()))
+            continue;
+        return fmt::format("The procedure at {} creates service '{}', but nothing in the input calls it.",
+                           file_and_line(found->second), service.text());
+    }
     return std::nullopt;
 }
 

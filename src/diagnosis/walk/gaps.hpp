@@ -17,8 +17,12 @@ Gap identifier_gap(Server const& server, std::string const& database, BrokerIden
 /// Why a delay or drop may be an artifact of incomplete input. Empty if the input supports it.
 std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop);
 
-/// Names the statement that dropped the service or route that a blocked hop lacks.
+/// Names the statement that dropped the service or route that a blocked hop lacks, or the procedure that
+/// would create the service.
 std::optional<std::string> removal_note(Estate const& estate, Walk const& walk, Hop const& hop);
+
+/// Names the procedure that would create the service, if nothing calls it.
+std::optional<std::string> procedure_note(Server const& server, ServiceName const& service);
 
 /// The defaults on which the outcome of a hop depends.
 std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop);

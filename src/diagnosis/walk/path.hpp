@@ -30,6 +30,7 @@ enum class Ending : std::uint8_t {
     no_endpoint_here,
     no_endpoint_there,
     no_principal,  ///< neither mirroring partner has the route's identifier
+    no_primary,    ///< the availability group at the address has no primary replica of the database
 };
 
 /// What the input lacks, and how to supply it.
@@ -55,6 +56,8 @@ struct Hop {
     bool inherits_doubt = false;
     /// The ending that the doubt has replaced with `undecided`.
     std::optional<Ending> doubted_ending = {};
+    /// For `no_primary`: the replica that shows it.
+    std::optional<Site> replica = {};
 
     [[nodiscard]] bool is_blocked() const { return ending >= Ending::not_routed; }
 };

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/estate/listeners.hpp"
+#include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
@@ -124,11 +126,46 @@ private:
             }
             if (hop.ending == Ending::leaves) hop.link->to.reset();
             if (hop.ending == Ending::leaves && hop.link->given_replicas != ListenerRole::none) {
-                hop.ending = Ending::undecided;
-                hop.gap = listener_gap(*hop.link);
+                end_at_listener(hop);
             }
             walk_.hops.push_back(hop);
         }
+    }
+
+    // No given server is the primary behind the listener. That blocks the message if the group has no
+    // primary, or
+    // if the database's primary is in another group, as after the failover of a distributed group.
+    void end_at_listener(Hop& hop) const {
+        hop.ending = Ending::undecided;
+        hop.gap = listener_gap(*hop.link);
+        if (hop.link->given_replicas != ListenerRole::secondary) return;
+        auto const listener = host_and_port(hop.link->address.text()).host;
+        for (auto const& match : estate_.index().hosts.resolve(hop.server, hop.link->address))
+            for (auto const& site : standbys_for(estate_, match.server, walk_.addressee(hop))) {
+                if (!may_be_behind(estate_.server(site.server), site.database, listener)) continue;
+                auto const* primary = active_copy_of(estate_, site);
+                if (primary != nullptr ? is_in_other_group(*primary, site) : lacks_primary(estate_, site))
+                    return end_without_primary(hop, site);
+                if (primary != nullptr)
+                    hop.gap =
+                        Gap{fmt::format("The export of the primary does not list listener {}.", listener),
+                            fmt::format("If it leads there, add --alias {}={}.", listener,
+                                        estate_.server(primary->server).name)};
+            }
+    }
+
+    // An older export has no group ids, but it lists the primary's listeners.
+    [[nodiscard]] bool is_in_other_group(Site const& primary, Site const& replica) const {
+        auto const& server = estate_.server(primary.server);
+        auto const& own = server.facts(primary.database).group_id;
+        auto const& other = estate_.server(replica.server).facts(replica.database).group_id;
+        return own.empty() || other.empty() ? !server.background.facts.listeners.empty() : own != other;
+    }
+
+    static void end_without_primary(Hop& hop, Site const& replica) {
+        hop.ending = Ending::no_primary;
+        hop.replica = replica;
+        hop.gap.reset();
     }
 
     void stay(Hop hop) {
@@ -145,6 +182,9 @@ private:
         } else {
             hop.gap = gap_behind(estate_, walk_, hop);
             hop.ending = hop.gap ? Ending::undecided : Ending::not_routed;
+            if (hop.gap && hop.previous && hop.decision.misses_service)
+                for (auto const& site : standbys_for(estate_, hop.server, walk_.addressee(hop)))
+                    if (lacks_primary(estate_, site)) end_without_primary(hop, site);
         }
         walk_.hops.push_back(std::move(hop));
     }

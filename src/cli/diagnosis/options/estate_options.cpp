@@ -46,6 +46,7 @@ Expected<EstateInput> EstateOptions::read(std::vector<formats::InstanceSources> 
         if (group.is_live) live_servers.insert(group.name);
     auto estate = api::estate_of(std::move(*imported), parsed, reading->now, live_servers);
     if (!estate) return tl::unexpected(Error{"--alias " + estate.error().where, estate.error().message});
+    reported = api::excusing_standbys(*estate, std::move(reported));
     return EstateInput{std::move(*estate), std::move(reported), std::move(first_file)};
 }
 

@@ -129,7 +129,7 @@ JSON
 JSON
     lint --instance A=a.json --instance B=b.json
     [ "$status" -eq 1 ]
-    contains "error no-way-back A.Sales: StockRoute" "On B: Database Parts" "'Orders'" TCP://a.example:4022
+    contains "error no-way-back B.Parts" "route StockRoute in database Sales on A" "'Orders'" TCP://a.example:4022
     lint a.json
     [ "$status" -eq 0 ]
 }
@@ -221,4 +221,54 @@ SQL
 @test "standard output that takes no more is told" {
     faulty
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" lint faulty.json >/dev/full'
+}
+
+@test "ALTER ROUTE is validated and reported if its route was not given" {
+    echo "USE Sales; ALTER ROUTE Out WITH MIRROR_ADDRESS = 'TCP://spare:4022';" >change.sql
+    run -0 ssbroute lint --fail-on warning change.sql
+    contains "'Out'" "could not be applied"
+    echo "USE Sales; ALTER ROUTE Out WITH LIFETIME = 0;" >change.sql
+    run -1 ssbroute lint change.sql
+    contains DEFINE-8
+}
+
+@test "a comma can separate the options of an endpoint" {
+    echo "CREATE ENDPOINT E AFFINITY = NONE, STATE = STOPPED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;
+          USE Sales; CREATE ROUTE Out WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';" >endpoint.sql
+    run -1 ssbroute lint endpoint.sql
+    contains endpoint-stopped "1 error"
+}
+
+@test "a service in a procedure that nothing calls is traced to that procedure" {
+    printf '%s\nGO\n' "CREATE DATABASE Sales;" "USE Sales;" "CREATE PROCEDURE Install AS CREATE SERVICE [Stock] ON QUEUE Q;" \
+        "CREATE SERVICE Orders ON QUEUE Q; DECLARE @d uniqueidentifier; BEGIN DIALOG @d FROM SERVICE Orders TO SERVICE 'Stock';" >setup.sql
+    run -1 ssbroute lint setup.sql
+    contains "procedure at setup.sql:5 creates service 'Stock'"
+}
+
+@test "a saved import keeps the server's time and the states of its databases" {
+    cat >export.json <<'END'
+{"server_properties": [{"server_name": "shop", "utc_time": "2020-01-04T06:00:00.123"}],
+ "sys.databases": [{"name": "Sales", "is_broker_enabled": true}, {"name": "Staff", "role_desc": "RESOLVING"},
+                   {"name": "Parts", "state_desc": "RESTORING"}],
+ "sys.transmission_queue": [{"database_name": "Sales", "to_service_name": "Stock", "enqueue_time": "2020-01-01T00:00:00"}]}
+END
+    ssbroute import export.json >saved.json
+    run -1 ssbroute lint --fail-on warning saved.json
+    contains message-backlog "3 days"
+    run -0 ssbroute import saved.json
+    contains is_restoring resolving
+}
+
+@test "a restoring standby and its stopped endpoint are no warning if the original is given" {
+    local parts='"name": "Parts", "service_broker_guid": "6f9619ff-8b86-d011-b42d-00c04fc964ff"'
+    cat >live.json <<END
+{"sys.databases": [{"server_name": "live", $parts}]}
+END
+    cat >spare.json <<END
+{"sys.databases": [{"server_name": "spare", $parts, "read_error": "The database is RESTORING."}],
+ "sys.service_broker_endpoints": [{"server_name": "spare", "is_message_forwarding_enabled": false, "state_desc": "STOPPED"}]}
+END
+    run -1 ssbroute lint --fail-on warning spare.json
+    run -0 ssbroute lint --fail-on warning live.json spare.json
 }

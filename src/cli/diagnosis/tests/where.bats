@@ -97,7 +97,11 @@ where() {
 @test "a decision has its candidates and question in the text, the script and the JSON" {
     sed 's/orderparts/OrderParts/; s/parts01:4022/parts01:1433/' "$guide/two-servers.sql" >port.sql
     where port.sql
-    contains "(your decision)" "TCP://parts01:4022" "candidate: Target database Parts on parts01" "question: Is"
+    contains "(your decision)" "TCP://parts01:4022" "question: Is"
+    [[ $output != *candidate:* ]]
+    grep -v OrderEntryRoute port.sql >one-way.sql
+    where one-way.sql
+    contains "candidate: Target database Parts on parts01"
     where --fix - port.sql
     contains "-- Candidate: Target database Parts" "-- Question: Is"
     where --json port.sql

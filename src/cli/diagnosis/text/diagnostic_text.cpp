@@ -34,7 +34,8 @@ std::string fix_text(diagnosis::Estate const& estate, diagnosis::Diagnostic cons
     auto text =
         labeled_line(label, statement, fix.grade == sql::Grade::verified ? Style::good : Style::open) +
         labeled_line("note", fix.note);
-    for (auto const& candidate : fix.candidates) text += labeled_line("candidate", candidate);
+    if (!fix.is_candidate_obvious)
+        for (auto const& candidate : fix.candidates) text += labeled_line("candidate", candidate);
     return text + labeled_line("question", fix.question);
 }
 

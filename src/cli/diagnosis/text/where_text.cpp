@@ -96,8 +96,9 @@ std::string headline(MessageAnswer const& answer) {
         return outcomes_text(answer);
     std::string verdict = is_blocked ? "blocked" : "cannot tell";
     if (is_in_doubt(answer) || !is_always<Send, Forward>(answer)) return verdict;
-    bool const is_followed = std::any_of(answer.path.begin(), answer.path.end(),
-                                         [](auto const& hop) { return !hop.next_server.empty(); });
+    bool const is_followed = std::any_of(answer.path.begin(), answer.path.end(), [](auto const& hop) {
+        return !hop.next_server.empty() || hop.result == diagnosis::HopResult::blocked;
+    });
     return is_followed ? outcomes_text(answer) + ", then " + verdict : outcomes_text(answer);
 }
 
