@@ -1,5 +1,7 @@
 // Every golden case, as a test of its own: what the documents say of it is what the oracle answers, and the
 // rules that it names are those passed on the way to its permitted outcomes.
+//
+// With --required, it tests only what a conformance run can see: the outcomes of the required cases.
 #include "test_support/corpus.hpp"
 
 #include <algorithm>
@@ -8,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "generation/conventions.hpp"
 #include "json/answer_json.hpp"
 #include "oracle/answer.hpp"
 #include "routing/rule.hpp"
@@ -18,13 +21,14 @@ using ssbroute::formats::GoldenCase;
 
 class GoldenTest : public testing::Test {
 public:
-    explicit GoldenTest(GoldenCase const& golden) : golden_(golden) {}
+    GoldenTest(GoldenCase const& golden, bool checks_rules) : golden_(golden), checks_rules_(checks_rules) {}
 
     void TestBody() override {
         ssbroute::RoutingProcess process(golden_.scenario);
         auto const answer = ssbroute::answer(process);
         EXPECT_EQ(expected_permitted(), actual_permitted(answer));
         EXPECT_EQ(expected_contested(), actual_contested(answer));
+        if (!checks_rules_) return;
         EXPECT_EQ(rules_named(), rules_passed(process));
     }
 
@@ -85,14 +89,16 @@ private:
     }
 
     GoldenCase const& golden_;
+    bool checks_rules_;
 };
 
 }  // namespace
 
 int main(int argc, char** argv) {
     testing::InitGoogleTest(&argc, argv);
-    if (argc != 2) {
-        std::cerr << "usage: corpus_test GOLDEN\n";
+    bool const only_required = argc == 3 && std::string(argv[2]) == "--required";
+    if (argc != 2 && !only_required) {
+        std::cerr << "usage: corpus_test GOLDEN [--required]\n";
         return 2;
     }
     auto const corpus = ssbroute::test::read_corpus({argv[1]});
@@ -101,10 +107,12 @@ int main(int argc, char** argv) {
         return 2;
     }
     for (auto const& golden : *corpus) {
+        if (only_required && !convention_of(ssbroute::generation::ScenarioParts::of(golden.scenario)).empty())
+            continue;
         auto const slash = golden.id.rfind('/');
         testing::RegisterTest(golden.id.substr(0, slash).c_str(), golden.id.substr(slash + 1).c_str(),
                               nullptr, nullptr, __FILE__, __LINE__,
-                              [&golden] { return new GoldenTest(golden); });
+                              [&golden, only_required] { return new GoldenTest(golden, !only_required); });
     }
     return RUN_ALL_TESTS();
 }

@@ -2,7 +2,7 @@
 """Checks that the golden corpus alone runs every line of the rules: coverage.py BUILD, set up with -Drule_coverage=true. Prints TAP.
 
 The rules are the source files of src/routing, and those of src/delivery that have rules. Headers contain no rule:
-only tables, list operations and the cache.
+only tables, list operations and the cache. Optional decisions do not count, because they cannot fail a conformance run.
 """
 import os
 import pathlib
@@ -14,8 +14,13 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 RULES = [path for path in sorted(ROOT.glob("src/routing/*.cpp")) if not path.stem.endswith("_test")] + [
     ROOT / f"src/delivery/rules/{name}.cpp" for name in ("acknowledgement", "delay", "dynamic_routing", "forwarding_count", "mirroring")]
-# Statements and blocks that no golden timeline reaches, by their first line. The delivery tests run them.
+# Statements and blocks that these cases do not reach, by their first line. Other tests run them.
 EXEMPT = {
+    "finding_matching_routes.cpp": [
+        # These need a route with an identifier and no service name, which DEFINE-4 forbids.
+        "        return !decision.identifier() || route.broker_instance == decision.identifier();",
+        "    return decision.identifier() ? matched : pick_identifier(decision, Rule::match_5, matched);",
+    ],
     "dynamic_routing.cpp": [
         # No timeline begins with pending requests.
         "RouteRequests::RouteRequests(std::vector<ServiceName> pending) : pending_(std::move(pending)) {",
@@ -30,7 +35,8 @@ def measure(build: pathlib.Path) -> dict[pathlib.Path, dict[int, int]]:
     programs = [build / f"golden/{name}-test" for name in ("corpus", "timeline", "definition")]
     with tempfile.TemporaryDirectory() as folder:
         for program in programs:
-            subprocess.run([program, ROOT / "golden"], env={**os.environ, "LLVM_PROFILE_FILE": f"{folder}/%p.profraw"},
+            options = ["--required"] if program.name == "corpus-test" else []
+            subprocess.run([program, ROOT / "golden", *options], env={**os.environ, "LLVM_PROFILE_FILE": f"{folder}/%p.profraw"},
                            check=True, stdout=subprocess.DEVNULL)
         subprocess.run(["llvm-profdata", "merge", *pathlib.Path(folder).iterdir(), "-o", f"{folder}/all"], check=True)
         lcov = subprocess.check_output(["llvm-cov", "export", "-format=lcov", f"-instr-profile={folder}/all", programs[0]], text=True)

@@ -13,7 +13,7 @@ endif
 corpus_test = executable(
     'corpus-test',
     'corpus_test.cpp',
-    dependencies: [decision_formats_dep, gtest_without_main],
+    dependencies: [decision_formats_dep, scenario_generation_dep, gtest_without_main],
 )
 test('golden', corpus_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units', 'specification'])
 

@@ -8,11 +8,32 @@ SPEC = pathlib.Path(__file__).resolve().parent
 GOLDEN = SPEC.parent / "golden"
 
 
+def rows() -> list[dict[str, str]]:
+    lines = (SPEC / "cross-reference.md").read_text(encoding="utf-8").splitlines()
+    header, _, *body = ([cell.strip() for cell in line.split("|")] for line in lines if line.startswith("|"))
+    return [dict(zip(header, cells)) for cells in body]
+
+
 def cited(column: str) -> set[str]:
     """The comma-separated entries in one column of the table."""
-    lines = (SPEC / "cross-reference.md").read_text(encoding="utf-8").splitlines()
-    header, _, *rows = ([cell.strip() for cell in line.split("|")] for line in lines if line.startswith("|"))
-    return {entry for row in rows for entry in row[header.index(column)].split(", ") if entry}
+    return {entry for row in rows() for entry in row[column].split(", ") if entry}
+
+
+def cited_transcriptions() -> set[tuple[str, str]]:
+    """The link and the passage of each decision in the rows for the examples."""
+    pairs, example = set(), ""
+    for row in rows():
+        passage = f"{example} {row['passage']}" if row["passage"].startswith("¶") else row["passage"]
+        heading = re.match(r"Example \d", passage)
+        example = heading[0] if heading else ""
+        pairs |= {(link, passage) for link in row["golden cases"].split(", ") if example and "/timelines/" not in link}
+    return pairs
+
+
+def marked_transcriptions() -> set[tuple[str, str]]:
+    groups = [json.loads(path.read_text(encoding="utf-8")) for path in GOLDEN.rglob("*.json")]
+    return {(f"[{case['id']}](../golden/{group['group']}.json)", case["transcribes"])
+            for group in groups for case in group["cases"] if "transcribes" in case}
 
 
 def links_to_entries(page: str) -> set[str]:
@@ -32,12 +53,15 @@ def links_to_cases() -> set[str]:
 
 def main() -> None:
     rules, readings = links_to_entries("routing.md"), links_to_entries("readings.md")
+    listed, marked = cited_transcriptions(), marked_transcriptions()
     checks = {
         "every cited rule exists": cited("rules") - rules,
         "every cited reading exists": cited("readings") - readings,
         "every cited golden case exists": cited("golden cases") - links_to_cases(),
         "every rule is listed under a passage or another source": rules - cited("rules"),
         "every reading is listed": readings - cited("readings"),
+        "every transcription is listed under its passage": {link for link, _ in marked - listed},
+        "every case listed under an example is marked as a transcription": dict(listed).keys() - dict(marked).keys(),
     }
     print(f"1..{len(checks)}")
     for number, (name, faults) in enumerate(checks.items(), 1):

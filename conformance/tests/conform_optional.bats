@@ -17,7 +17,9 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
     done
 }
 
-@test "Microsoft's examples are required" {
+@test "the examples and the counterparts of optional cases are required" {
+    run -0 "$SSBROUTE" cases --no-derived --filter '*-valid-routes*'
+    shows_not '"optional"|"error"'
     run -0 "$SSBROUTE" cases --filter 'examples/*'
     shows_not '"optional"'
 }

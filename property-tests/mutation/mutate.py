@@ -1,10 +1,12 @@
 #!/usr/bin/python3
-"""Measures what notices a wrong rule: mutate.py [--only PATH] [--survivors FILE]
+"""Measures what notices a wrong rule: mutate.py [--only PATH] [--survivors FILE] [--required] [--jobs N]
 
 Runs each mutant of a rule's code (see mutants.py) against the golden cases, the properties that name the rule, and the declarative
 model. Prints for each rule how many mutants each of the three kills; `-` means that the model does not cover the rule. Mutants that
 all three miss, mostly changes to explanations, go to the unit tests and then to all properties. A survivor needs an entry in
 equivalent.json that explains why it is equivalent. The last line has the totals.
+
+--required only measures the outcomes of the required golden decisions, and lists the mutants that they miss.
 """
 import argparse
 import collections
@@ -82,8 +84,8 @@ def write_tree(files: list[mutants.File], disabled: set[int]) -> None:
         write_if_new(TREE / file.name, file.rewritten(disabled))
 
 
-def build(files: list[mutants.File]) -> set[int]:
-    """Builds PROGRAMS with all mutants but those that do not compile, whose numbers it returns."""
+def build(files: list[mutants.File], programs: list[str], jobs: int) -> set[int]:
+    """Builds the programs with all mutants but those that do not compile, whose numbers it returns."""
     header = WORK / "mutant.hpp"
     WORK.mkdir(exist_ok=True)
     write_if_new(header, MUTANT_HEADER)
@@ -95,7 +97,7 @@ def build(files: list[mutants.File]) -> set[int]:
              "-Dtests=enabled", f"-Dcpp_args=-include {header} -w", "-Ddefault_library=static"],
             check=True, stdout=sys.stderr)
     while True:
-        done = subprocess.run(["ninja", "-k", "0", "-C", BUILD, *PROGRAMS], text=True, capture_output=True, check=False)
+        done = subprocess.run(["ninja", "-k", "0", f"-j{jobs}", "-C", BUILD, *programs], text=True, capture_output=True, check=False)
         if done.returncode == 0:
             return disabled
         faulty = faulty_mutants(done.stdout)
@@ -202,7 +204,21 @@ def subject_of(file: str) -> str:
     return "time" if file.startswith("src/delivery/") else "decisions"
 
 
-def put_to_all(chosen: list[mutants.Mutant]) -> dict[int, set[str]]:
+def measure_required(chosen: list[mutants.Mutant], jobs: int) -> int:
+    judge = fails("golden/corpus-test", str(ROOT / "golden"), "--required")
+    if judge(0):
+        sys.exit("without a mutant, the required cases fail")
+    decisions = [mutant for mutant in chosen if subject_of(mutant.file) == "decisions"]
+    with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
+        killed = list(pool.map(judge, [mutant.number for mutant in decisions]))
+    for mutant, is_killed in zip(decisions, killed):
+        if not is_killed:
+            print(f"missed: {mutant.file}:{mutant.line}: {mutant.operator}: {mutant.original} -> {mutant.text}")
+    print(f"{len(decisions)} mutants of decisions: the outcomes of required golden cases kill {sum(killed)}")
+    return 0 if decisions else 1
+
+
+def put_to_all(chosen: list[mutants.Mutant], jobs: int) -> dict[int, set[str]]:
     """For each mutant who notices it."""
     asked = judges()
     fallbacks = {"unit tests": fails_a_unit_test, "other properties": fails(PROPERTY_TESTS)}
@@ -218,7 +234,7 @@ def put_to_all(chosen: list[mutants.Mutant]) -> dict[int, set[str]]:
         return next(({name} for name, judge in fallbacks.items() if judge(mutant.number)), set())
 
     verdicts = {}
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+    with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
         for done, (mutant, verdict) in enumerate(zip(chosen, pool.map(noticed_by, chosen)), 1):
             verdicts[mutant.number] = verdict
             if done % 50 == 0:
@@ -259,13 +275,18 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", default="src", metavar="PATH", help="only the mutants of this file, or of the files below this folder")
     parser.add_argument("--survivors", type=pathlib.Path, metavar="FILE", help="write the survivors there, as equivalent.json has them")
+    parser.add_argument("--required", action="store_true", help="measure only the required golden decisions")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), metavar="N", help="number of parallel processes")
     arguments = parser.parse_args()
 
-    files = mutants.find(ROOT, FOLDERS, ["-std=c++20", f"-I{ROOT / 'src'}"])
-    disabled = build(files)
+    folders = [folder for folder in FOLDERS if not arguments.required or subject_of(folder + "/") == "decisions"]
+    files = mutants.find(ROOT, folders, ["-std=c++20", f"-I{ROOT / 'src'}"])
+    disabled = build(files, ["golden/corpus-test"] if arguments.required else PROGRAMS, arguments.jobs)
     chosen = [mutant for file in files if pathlib.PurePath(file.name).is_relative_to(arguments.only)
               for mutant in file.mutants if mutant.number not in disabled]
-    verdicts = put_to_all(chosen)
+    if arguments.required:
+        return measure_required(chosen, arguments.jobs)
+    verdicts = put_to_all(chosen, arguments.jobs)
     print("\n".join(table(chosen, verdicts)))
 
     fields = ("file", "function", "operator", "original", "text")
