@@ -1,10 +1,10 @@
-install_data('reported.json', install_dir: get_option('datadir') / 'ssbroute' / 'profiles')
+install_data('preferred.json', 'reported.json', install_dir: get_option('datadir') / 'ssbroute' / 'profiles')
 
 if with_tests
     test(
-        'reported profile',
+        'profiles',
         python,
-        args: [files('check_reported.py'), program.full_path()],
+        args: [files('check_profiles.py'), program.full_path()],
         depends: program,
         protocol: 'tap',
         suite: 'spec',

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks reported.json against the table "Reported behavior" in sources.md: check_reported.py PROGRAM. Prints TAP."""
+"""Checks preferred.json, and reported.json against "Reported behavior" in sources.md: check_profiles.py PROGRAM. Prints TAP."""
 import json
 import pathlib
 import re
@@ -40,7 +40,10 @@ def main(program: str) -> None:
     preferred = preferred_answers()
     differing = {reading: answer for reading, answer in profile.items() if answer != preferred[reading]}
     marked = answers_in([row for row in rows if "**differs**" in row])
+    shipped = json.loads((HERE / "preferred.json").read_text(encoding="utf-8"))["readings"]
+    readings = re.findall(r'^<a id="([^"]+)">', (HERE.parent / "readings.md").read_text(encoding="utf-8"), re.MULTILINE)
     checks = {
+        "preferred.json has the preferred answer to every reading": shipped == preferred and set(shipped) == set(readings),
         "the profile has exactly the answers in the table": answers_in(rows) == profile,
         "the table marks exactly the answers that are not preferred": marked == differing,
         "an implementation with the reported answers passes": exit_status(program, profile) == 0,
