@@ -92,6 +92,9 @@ public:
 private:
     [[nodiscard]] bool is_tolerated(generation::ScenarioParts const& parts, Response const& reply) const {
         if (with_optional_) return false;
+        // Every tolerated set has a drop, so most replies do not need the oracle.
+        auto const* set = std::get_if<WholeSet>(&reply);
+        if (set != nullptr && !outcomes_of(set->outcomes).contains(Drop{})) return false;
         Expectation const expectation(parts.built());
         return !expectation.is_right(reply, answers_in(delivery::ProfileOverTime{profile_})) &&
                !expectation.tolerance(reply, {}).empty();

@@ -12,9 +12,11 @@
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/reports/relaxed_cases.hpp"
 #include "files/files.hpp"
 #include "files/text_encoding.hpp"
 #include "json/own_formats.hpp"
+#include "model/phrases.hpp"
 #include "model/utf_8.hpp"
 #include "system/system.hpp"
 
@@ -81,6 +83,14 @@ bool has_wildcards(KnownFailure const& failure) {
 
 // The cases of a run that its list of known failures must describe, by id.
 using CasesById = std::map<std::string_view, CaseReport const*>;
+
+// Whether the line of an older list may be outdated by a change in the suite, not in the implementation.
+bool is_outdated(KnownFailure const& failure, KnownFailures const& known, CasesById const& cases,
+                 Suite suite) {
+    auto const found = cases.find(failure.cases);
+    return listed_edition(known, suite) < first_relaxed_edition && found != cases.end() &&
+           may_pass_by_relaxation(*found->second, suite, failure.verdict);
+}
 
 // What is to change about a line; empty if it holds.
 std::string fault_of(KnownFailure const& failure, CaseIds const& existing, CasesById const& cases,
@@ -204,10 +214,17 @@ void apply(KnownFailures const& known, CaseIds const& existing, EditionOf const&
     CasesById described;
     for (auto const& one : report.cases)
         if (!is_new(one) && is_required(report, one)) described.emplace(one.id, &one);
+    std::vector<std::string_view> outdated;
     for (auto const& failure : known.failures) {
-        if (auto const fault = fault_of(failure, existing, described, report); !fault.empty())
+        if (is_outdated(failure, known, described, report.suite))
+            outdated.emplace_back(failure.cases);
+        else if (auto const fault = fault_of(failure, existing, described, report); !fault.empty())
             report.ratchet.push_back(fmt::format("{}:{}: {}", known.file, failure.line, fault));
     }
+    if (!outdated.empty())
+        report.notes.push_back(
+            fmt::format("{} lists {}, such as {}; this version accepts more replies, so run --update-known",
+                        known.file, counted(outdated.size(), "passing case"), outdated.front()));
     // One new line for a golden case is enough for the cases derived from it.
     auto proposed = entries;
     for (auto& one : report.cases) {
@@ -231,13 +248,17 @@ std::string updated(KnownFailures const& known, CaseIds const& existing, Edition
     for (auto const& one : report.cases) {
         cases.emplace(one.id, &one);
         header.edition = std::max(header.edition, edition(one.id));
+        // A later fix of this failure must not be attributed to the change of edition.
+        if (report.suite == Suite::timelines && one.verdict == Verdict::violates)
+            header.edition = std::max(header.edition, first_relaxed_edition);
     }
     // Indexed by line number, so that new lines can also go before the first one.
     std::vector<std::string> lines(1);
     for (auto const& line : known.lines) lines.push_back(line + "\n");
     Entries entries;
     for (auto const& failure : known.failures) {
-        if (fault_of(failure, existing, cases, report).empty())
+        if (fault_of(failure, existing, cases, report).empty() &&
+            !is_outdated(failure, known, cases, report.suite))
             entries.add(failure);
         else
             lines[failure.line].clear();

@@ -51,7 +51,8 @@ Expected<KnownFailures> read_known_failures(std::string const& path);
 /// not required, nothing is said.
 ///
 /// A line for a golden case also covers the cases derived from it that have the same verdict. A case of a
-/// later edition than the list may be unsupported without being listed.
+/// later edition than the list may be unsupported without being listed. A listed case that may pass only
+/// because a later edition accepts more replies gets a note.
 void apply(KnownFailures const& known, CaseIds const& existing, EditionOf const& edition, Report& report);
 
 /// The text of the file with the lines that the report asks for: comments and lines that still hold stay.

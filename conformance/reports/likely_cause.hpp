@@ -16,7 +16,9 @@ std::vector<Cause> likely_causes(Report const& report, PartialProfile const& fol
 
 std::optional<SmallestFailure> smallest_failure(Report const& report);
 
-/// Whether the case belongs to one of Microsoft's routing examples.
-inline bool is_example(CaseReport const& one) { return one.id.starts_with("examples/"); }
+/// Whether the case transcribes one of Microsoft's routing examples, instead of varying it.
+inline bool is_example(CaseReport const& one) {
+    return one.id.starts_with("examples/") && !one.transcribes.empty();
+}
 
 }  // namespace ssbroute::conformance

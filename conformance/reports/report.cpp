@@ -252,6 +252,7 @@ Expected<Report> merge(std::vector<Report> shards) {
         std::move(one->checks.begin(), one->checks.end(), std::back_inserter(result.checks));
         std::move(one->cases.begin(), one->cases.end(), std::back_inserter(result.cases));
         std::move(one->ratchet.begin(), one->ratchet.end(), std::back_inserter(result.ratchet));
+        std::move(one->notes.begin(), one->notes.end(), std::back_inserter(result.notes));
         if (result.warnings.empty()) result.warnings = std::move(one->warnings);
     }
     for (std::size_t number = 1; number <= result.shard.of; ++number)

@@ -67,6 +67,8 @@ struct CaseReport {
     std::string_view violated_rule = {};
     /// The convention that makes the case optional. Empty if it is required.
     std::string convention = {};
+    /// The passage of `source` that the case transcribes, if any.
+    std::string transcribes = {};
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -126,6 +128,8 @@ struct Report {
     bool is_partial = false;
     /// Observations that do not fail the run.
     std::vector<std::string> warnings;
+    /// Remarks on the list of known failures. They do not fail the run.
+    std::vector<std::string> notes;
 };
 
 /// Rules of decisions, then those over time that are not also among them.

@@ -184,7 +184,10 @@ std::string case_section(CaseReport const& one, Report const& report) {
         text += fmt::format("<h4>End of standard error</h4>\n<pre>{}</pre>\n", escaped(one.error_tail));
     text += report.suite == Suite::timelines ? timeline_answers_html(one) : decision_answers_html(one);
     text += frequencies_of(one, report.repeat) + question_html(one, report.suite) + decision_steps_html(one);
-    text += fmt::format("<p class=\"none\">{}</p>\n<pre>{} --filter {}</pre>\n", escaped(one.source),
+    auto const source = one.transcribes.empty()
+                            ? "Based on: " + one.source
+                            : fmt::format("Transcribed from: {} ({})", one.source, one.transcribes);
+    text += fmt::format("<p class=\"none\">{}</p>\n<pre>{} --filter {}</pre>\n", escaped(source),
                         escaped(report.reproduce), escaped(one.id));
     return text + "</div></details>\n";
 }
@@ -247,6 +250,7 @@ std::string cases_section(Report const& report, Summary const& summary) {
 std::string html_report(Report const& report, Summary const& summary) {
     auto const findings = smallest_failure_section(report, summary) + causes(summary) +
                           bullet_section("Lines to change in the list of known failures", report.ratchet) +
+                          bullet_section("Notes", report.notes) +
                           bullet_section("Warnings", report.warnings) + unsupported(summary);
     return page("Conformance of " + report.implementation.name,
                 heading(report, summary) + counts(summary) + findings + cases_section(report, summary) +

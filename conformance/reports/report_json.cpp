@@ -47,6 +47,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
                          {"verdict", id(one.verdict)}, {"explanation", printable(one.explanation)}};
     if (one.known == Known::yes) value["known"] = true;
     if (!one.convention.empty()) value["optional"] = one.convention;
+    if (!one.transcribes.empty()) value["transcribes"] = one.transcribes;
     if (!one.was_asked) value["asked"] = false;
     if (!one.error_tail.empty()) value["standard_error"] = printable(one.error_tail);
     if (!one.violated_rule.empty()) value["violated_rule"] = one.violated_rule;
@@ -128,6 +129,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
             {{"check", check.id}, {"held", check.held == Held::yes}, {"text", printable(check.text)}});
     value["known_failures"] = report.ratchet;
     if (!report.warnings.empty()) value["warnings"] = report.warnings;
+    if (!report.notes.empty()) value["notes"] = report.notes;
     value["cases"] = OrderedJson::array();
     for (auto const& one : report.cases) value["cases"].push_back(write_case(one, report.suite));
     return value;
@@ -233,7 +235,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
     auto const question = question_member(suite);
     ObjectReader reader(value, {"position", "id", "title", "source", "verdict", "explanation", "known",
                                 "standard_error", "rules", question, "permitted", "contested", "answers",
-                                "evidence", "seconds", "asked", "violated_rule", "optional"});
+                                "evidence", "seconds", "asked", "violated_rule", "optional", "transcribes"});
     CaseReport one{reader.made("position", reader.require("position"), read_count).value_or(0),
                    reader.required_text("id"),
                    reader.required_text("title"),
@@ -250,6 +252,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.flag("known", false) ? Known::yes : Known::no,
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
+    one.transcribes = reader.text("transcribes").value_or("");
     one.convention = reader.text("optional").value_or("");
     one.violated_rule = reader.made("violated_rule", reader.find("violated_rule"), read_rule).value_or("");
     if (reader.fault()) return tl::unexpected(*reader.fault());
@@ -287,13 +290,33 @@ std::string json_report(Report const& report, Summary const& summary) {
 }
 
 Expected<Report> read_report(Json const& value) {
-    ObjectReader reader(
-        value, {"ssbroute_report",  "about",    "passed",           "implementation", "suite_version",
-                "platform",         "command",  "reproduce",        "repeat",         "shard",
-                "ending",           "selected", "selection",        "strict",         "summary",
-                "likely_causes",    "rules",    "declared",         "profile",        "checks",
-                "known_failures",   "cases",    "timeline_profile", "level",          "warnings",
-                "requires_optional"});
+    ObjectReader reader(value, {"ssbroute_report",
+                                "about",
+                                "passed",
+                                "implementation",
+                                "suite_version",
+                                "platform",
+                                "command",
+                                "reproduce",
+                                "repeat",
+                                "shard",
+                                "ending",
+                                "selected",
+                                "selection",
+                                "strict",
+                                "summary",
+                                "likely_causes",
+                                "rules",
+                                "declared",
+                                "profile",
+                                "checks",
+                                "known_failures",
+                                "cases",
+                                "timeline_profile",
+                                "level",
+                                "warnings",
+                                "requires_optional",
+                                "notes"});
     reader.made("ssbroute_report", reader.require("ssbroute_report"), read_report_version);
     Report report;
     report.suite = reader.made("about", reader.require("about"), read_suite).value_or(Suite::decisions);
@@ -318,6 +341,7 @@ Expected<Report> read_report(Json const& value) {
     report.checks = reader.list("checks", reader.require("checks"), read_check);
     report.ratchet = reader.list("known_failures", reader.require("known_failures"), formats::read_string);
     report.warnings = reader.list("warnings", reader.find("warnings"), formats::read_string);
+    report.notes = reader.list("notes", reader.find("notes"), formats::read_string);
     report.cases = reader.list("cases", reader.require("cases"),
                                [&](Json const& one) { return read_case(one, report.suite); });
     if (reader.fault()) return tl::unexpected(*reader.fault());

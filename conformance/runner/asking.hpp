@@ -5,15 +5,38 @@
 #include <chrono>
 #include <condition_variable>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/runner/runner.hpp"
 
 namespace ssbroute::conformance {
+
+/// Hands out request numbers to the threads of the jobs. The caller must hold a lock.
+class RequestQueue {
+public:
+    /// The thread that starts a sequence also gets each following number for which `continues` is true.
+    template <typename Continues>
+    std::optional<std::size_t> next(std::size_t total, Continues const& continues) {
+        auto& [number, end] = reserved_[std::this_thread::get_id()];
+        if (number == end) {
+            if (next_ == total) return std::nullopt;
+            number = next_++;
+            while (next_ < total && continues(next_)) ++next_;
+            end = next_;
+        }
+        return number++;
+    }
+
+private:
+    std::size_t next_ = 0;
+    std::map<std::thread::id, std::pair<std::size_t, std::size_t>> reserved_;  // half-open ranges
+};
 
 /// Sends requests until none is left or the run is stopped, then ends the process.
 ///

@@ -2,24 +2,21 @@
 
 #include <algorithm>
 #include <atomic>
-#include <map>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/majority.hpp"
 #include "conformance/runner/asking.hpp"
 #include "conformance/runner/distribution.hpp"
+#include "conformance/runner/recording.hpp"
 #include "conformance/runner/self_checks.hpp"
 #include "system/system.hpp"
 #include "version.hpp"
 
 namespace ssbroute::conformance {
 namespace {
-
-using formats::OrderedJson;
 
 struct Answer {
     OrFault<Response> what;
@@ -43,14 +40,9 @@ public:
     std::optional<Number> next() {
         if (has_failed_enough()) return std::nullopt;
         std::lock_guard const lock(mutex_);
-        auto& [number, end] = reserved_[std::this_thread::get_id()];
-        if (number == end) {
-            if (next_ == answers_.size()) return std::nullopt;
-            number = next_++;
-            while (next_ < answers_.size() && continues_sequence(cases_[next_ / options_.repeat].id)) ++next_;
-            end = next_;
-        }
-        return number++;
+        return queue_.next(answers_.size(), [&](Number number) {
+            return continues_sequence(cases_[number / options_.repeat].id);
+        });
     }
     [[nodiscard]] std::string question(Number number) const { return asked(number).question(); }
     void put(Number number, OrFault<Response> what, double seconds) {
@@ -96,72 +88,25 @@ private:
     RunOptions const& options_;
     std::mutex mutex_;
     std::vector<std::optional<Answer>> answers_;  // all repetitions of a case behind each other
-    Number next_ = 0;
-    std::map<std::thread::id, std::pair<Number, Number>> reserved_;  // half-open ranges
+    RequestQueue queue_;
     std::atomic<std::size_t> done_{0};
     std::atomic<std::size_t> failures_{0};
 };
 
-bool is_same(Answer const& one, Answer const& other) {
-    if (one.what && other.what) return *one.what == *other.what;
-    return !one.what && !other.what && one.judgement.verdict == other.judgement.verdict &&
-           one.what.error().why == other.what.error().why;
-}
-
-OrderedJson text_of(Answer const& answer) {
-    if (answer.what) return write_response(*answer.what);
-    return {{std::string(id(answer.judgement.verdict)), answer.what.error().why}};
-}
-
-// The worst of the answers counts, and every one of them is evidence.
 std::optional<CaseReport> report_of(SelectedCase const& selected,
                                     std::span<std::optional<Answer> const> answers) {
-    Answer const* worst = nullptr;
-    std::vector<std::pair<Answer const*, std::size_t>> different;
-    double seconds = 0;
-    for (auto const& answer : answers) {
-        if (!answer) continue;
-        if (worst == nullptr || answer->judgement.verdict > worst->judgement.verdict) worst = &*answer;
-        seconds += answer->seconds;
-        auto const found = std::find_if(different.begin(), different.end(),
-                                        [&](auto const& one) { return is_same(*one.first, *answer); });
-        if (found != different.end())
-            ++found->second;
-        else
-            different.emplace_back(&*answer, 1);
-    }
-    if (worst == nullptr) return std::nullopt;
-
+    if (std::none_of(answers.begin(), answers.end(), [](auto const& one) { return one.has_value(); }))
+        return std::nullopt;
     auto report = selected.suite_case->report();
     report.convention = selected.suite_case->convention();
     report.position = selected.position;
-    report.verdict = worst->judgement.verdict;
-    report.explanation = worst->judgement.explanation;
-    report.violated_rule = worst->judgement.violated_rule;
-    if (!worst->what) {
-        report.error_tail = worst->what.error().error_tail;
-        report.was_asked = worst->what.error().was_asked;
-    }
-    report.seconds = seconds;
-    for (auto const& [answer, times] : different) {
-        report.seen.push_back({text_of(*answer), times, answer->judgement.wrong_step});
-        auto const shown = answer->what ? selected.suite_case->evidence(*answer->what) : std::nullopt;
-        if (shown &&
-            std::find(report.evidence.begin(), report.evidence.end(), *shown) == report.evidence.end())
-            report.evidence.push_back(*shown);
+    for (auto const& answer : answers) {
+        if (!answer) continue;
+        report.seconds += answer->seconds;
+        if (!count_repeated_reply(report, answer->what))
+            add_reply(report, *selected.suite_case, answer->what, answer->judgement);
     }
     return report;
-}
-
-// Verdicts are final only once the answers of all cases have been compared.
-void settle(Report& report, std::span<SelectedCase const> cases, RunOptions const& options) {
-    overrule_minority(report, [&](CaseReport const& one) { return is_listed_as_known(options, one.id); });
-    auto selected = cases.begin();
-    for (auto& one : report.cases) {
-        while (selected->position != one.position) ++selected;
-        if (is_failure(one.verdict)) selected->suite_case->explain_failure(one);
-    }
-    excuse_optional_failures(report);
 }
 
 Report empty_report(std::span<SelectedCase const> cases, RunOptions const& options) {
@@ -193,6 +138,16 @@ std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<st
         if ((matching - 1) % shard.of == shard.number - 1) places.push_back(i);
     }
     return places;
+}
+
+void settle(Report& report, std::span<SelectedCase const> cases, RunOptions const& options) {
+    overrule_minority(report, [&](CaseReport const& one) { return is_listed_as_known(options, one.id); });
+    auto selected = cases.begin();
+    for (auto& one : report.cases) {
+        while (selected->position != one.position) ++selected;
+        if (is_failure(one.verdict)) selected->suite_case->explain_failure(one);
+    }
+    excuse_optional_failures(report);
 }
 
 OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop,

@@ -3,9 +3,9 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -27,7 +27,7 @@ struct RunOptions {
     PartialProfile declared;
     /// The run ends after so many failures, of cases that are not among `known`.
     std::optional<std::size_t> most_failures;
-    std::set<std::string, std::less<>> known;
+    std::map<std::string, Verdict, std::less<>> known;
     bool requires_optional = false;
 
     [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
@@ -56,6 +56,9 @@ struct Progress {
 /// answered when the run ends early nothing is reported. A Fault if the implementation does not start.
 OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop,
                     std::function<void(Progress const&)> const& watch);
+
+/// Makes the verdicts final, which requires comparing the answers of all cases.
+void settle(Report& report, std::span<SelectedCase const> cases, RunOptions const& options);
 
 /// Judges responses that were recorded earlier. The caller names the implementation.
 Report replay(std::span<SelectedCase const> cases, RunOptions const& options,

@@ -80,6 +80,7 @@ std::optional<Evidence> DecisionCase::evidence(Response const& response) const {
 CaseReport DecisionCase::report() const {
     auto const golden = under(declared_, golden_);
     auto report = report_of(golden);
+    report.transcribes = golden.transcribes;
     report.question = golden.scenario_json;
     report.permitted = OrderedJson::array();
     for (auto const& one : golden.permitted) report.permitted.push_back(formats::write_outcome(one));
@@ -105,13 +106,19 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 
 // ---- timelines
 
-TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared)
-    : golden_(under(declared, golden)), declared_(declared) {}
+TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
+                           Conventions conventions)
+    : golden_(under(declared, golden)), declared_(declared), conventions_(conventions) {}
 
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
 
 Judgement TimelineCase::judge(Response const& response) const {
-    return conformance::judge(golden_, response, declared_);
+    auto judgement = conformance::judge(golden_, response, declared_);
+    if (conventions_ == Conventions::required) return judgement;
+    for (auto const& setup : golden_.timeline.instances())
+        for (auto const& reply : tolerated_replies(setup.instance, {}, declared_.answers))
+            if (reply.matches(response)) return tolerated_because(reply.reason, judgement.explanation);
+    return judgement;
 }
 
 Judgement TimelineCase::judge(Fault const& fault) const { return judge_lost_history(fault); }

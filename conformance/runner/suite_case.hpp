@@ -77,7 +77,8 @@ private:
 /// Conversations over time.
 class TimelineCase final : public SuiteCase {
 public:
-    TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared);
+    TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
+                 Conventions conventions = Conventions::optional);
 
     [[nodiscard]] std::string question() const override;
     [[nodiscard]] std::string_view convention() const override {
@@ -91,6 +92,7 @@ public:
 private:
     formats::GoldenTimeline golden_;  // under the declared readings
     PartialProfile declared_;
+    Conventions conventions_;
 };
 
 /// An input that has to be refused, or a control that must not be. `input` must live as long as this.

@@ -38,3 +38,35 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
     shows '[0-9]+ checks skipped for a tolerated reply'
     run -2 conform --laws --optional --impl "$(both --answer permitted)"
 }
+
+@test "a timeline may be rejected only if it starts with the route of example 3" {
+    local rejecting=(--timelines --impl "$(always '{"error": "invalid route"}')")
+    run -0 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*'
+    shows '^nothing tested'
+    run -1 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*' --optional
+    run -1 conform "${rejecting[@]}" --filter 'timelines/failover/*'
+}
+
+@test "an older list with a tolerated case passes with a note, and an update removes the line" {
+    local example=(--no-derived --filter 'errata/c-6/*')
+    printf 'complete decisions edition 4\nerror errata/c-6/outgoing-route-as-printed\n' >known.txt
+    run -0 conform "${example[@]}" --impl "$(both)" --known known.txt --report json=report.json
+    shows '^note: known.txt lists 1 passing case'
+    run -0 "$SSBROUTE" report merge report.json
+    shows '^note: '
+    run -1 conform "${example[@]}" --impl "$router" --known known.txt
+    run -0 conform "${example[@]}" --impl "$(both)" --update-known known.txt
+    run ! grep -q '^error' known.txt
+}
+
+@test "only an older list may name a timeline that the corrected judge passes" {
+    local late=timelines/return-path/acknowledgement-after-the-lifetime
+    local silent="python3 $here/test_implementations/timelines.py $golden/timelines/return-path.json nothing"
+    local broker="python3 $root/conformance/implementations/python/broker.py"
+    printf 'complete timelines edition 4\nviolates %s\n' $late >known.txt
+    run -0 conform --timelines --filter $late --impl "$broker" --known known.txt
+    shows "^note: .*$late"
+    run -0 conform --timelines --filter $late --impl "$silent" --update-known known.txt
+    run -1 conform --timelines --filter $late --impl "$broker" --known known.txt
+    shows 'remove `violates'
+}

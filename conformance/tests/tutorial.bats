@@ -27,6 +27,7 @@ without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
     cd empty
     block python 1 >adapter.py
     block json 1 >profile.json
+    cp "$root/spec/profiles/preferred.json" .
 
     # The adapter that knows nothing, and the one that answers something.
     run sh -c "$(block sh 1)"

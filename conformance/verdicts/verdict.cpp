@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 #include "conformance/protocol/outcome_text.hpp"
 #include "model/match.hpp"
@@ -24,6 +25,18 @@ bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wa
 std::string expected(GoldenCase const& golden) {
     return fmt::format("expected {}{}", golden.permitted.size() > 1 ? "one of " : "",
                        text(std::span<Outcome const>(golden.permitted)));
+}
+
+// Names the rules of a case that spec/routing.md marks as inferred.
+std::string inferred_rules_text(GoldenCase const& golden) {
+    constexpr std::array<std::pair<Rule, std::string_view>, 2> sources = {
+        {{Rule::enabled_3, "messages 9788 to 9790"},
+         {Rule::transport_2, "CREATE ROUTE, remarks on TRANSPORT, and message 9785"}}};
+    std::string result;
+    for (auto const& [rule, source] : sources)
+        if (std::find(golden.rules.begin(), golden.rules.end(), rule) != golden.rules.end())
+            result += fmt::format("; {} is not documented, but inferred from {}", id(rule), source);
+    return result;
 }
 
 // What the case itself says an outcome would need.
@@ -97,8 +110,9 @@ Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectati
     auto profile = declared;
     if (judgement.verdict == Verdict::contested) profile.fixed |= expectation.met();
     auto const reason = expectation.tolerance(response, profile);
-    if (reason.empty()) return judgement;
-    return {Verdict::differs, fmt::format("{}; tolerated because {}", explanation, reason)};
+    if (!reason.empty()) return tolerated_because(reason, explanation);
+    if (judgement.verdict != Verdict::unsupported) judgement.explanation += inferred_rules_text(golden);
+    return judgement;
 }
 
 }  // namespace
@@ -115,6 +129,10 @@ Judgement excused(Judgement judgement, std::string_view convention) {
         judgement.explanation += fmt::format("; the case is optional ({})", convention);
     }
     return judgement;
+}
+
+Judgement tolerated_because(std::string_view reason, std::string const& explanation) {
+    return {Verdict::differs, fmt::format("{}; tolerated because {}", explanation, reason)};
 }
 
 Judgement contested_under(PartialProfile const& needed, std::string const& explanation) {

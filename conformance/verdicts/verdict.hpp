@@ -66,6 +66,8 @@ struct Judgement {
 /// Turns a failure into `differs` if a convention makes the case optional.
 Judgement excused(Judgement judgement, std::string_view convention);
 
+/// The verdict for a tolerated reply.
+Judgement tolerated_because(std::string_view reason, std::string const& explanation);
 /// The verdict for a response that needs these readings.
 Judgement contested_under(PartialProfile const& needed, std::string const& explanation);
 /// Judges a response that the case does not list. Nothing if no reading permits it.

@@ -41,7 +41,7 @@ constexpr std::array command_help = {
                 "Answer the requests in a file\n"
                 "< requests.jsonl"},
     CommandHelp{"cases", for_implementers,
-                "Export Microsoft's examples for your own test harness\n"
+                "Export the example cases for your own test harness\n"
                 "--filter 'examples/*' > cases.jsonl\n"
                 "Write a script that runs the cases on a test server\n"
                 "--format tsql > suite.sql"},

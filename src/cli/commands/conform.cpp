@@ -24,6 +24,7 @@
 #include "conformance/reports/comparison.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/runner/investigation.hpp"
+#include "conformance/runner/sampling.hpp"
 #include "conformance/sql_server/judge.hpp"
 #include "files/files.hpp"
 #include "files/output_file.hpp"
@@ -72,7 +73,7 @@ std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
 std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
                                                    conformance::RunOptions const& options,
                                                    ReportOptions const& /*reports*/) {
-    return std::make_unique<conformance::TimelineCase>(golden, options.declared);
+    return std::make_unique<conformance::TimelineCase>(golden, options.declared, options.conventions());
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
@@ -267,7 +268,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     // A mistake in the list is reported before the run.
     auto const known = known_failures();
     if (!known) return complain(known.error());
-    for (auto const& failure : known->failures) options->known.insert(failure.cases);
+    for (auto const& failure : known->failures) options->known.emplace(failure.cases, failure.verdict);
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -286,6 +287,10 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         options->command = implementation;
         auto report = conformance::run(cases, *options, stop_on_interrupt(), progress_line());
         if (!report) return complain_of(implementation, report.error());
+        using conformance::Sampled;
+        if (!known_.empty() || !known_to_update_.empty())
+            sample(*report, cases, known_.empty() ? Sampled::all_cases : Sampled::listed_cases, *options,
+                   stop_on_interrupt(), progress_line("repeating cases"));
         reports.push_back(std::move(*report));
     }
     for (auto& report : reports) {
@@ -337,7 +342,10 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
     auto const edition = [&](std::string const& id) -> std::size_t {
         return built_in.contains(id) || conformance::is_derived(id) ? conformance::edition_of(id) : 1;
     };
-    if (!known_to_update_.empty()) {
+    if (!known_to_update_.empty() && stop_on_interrupt().requested()) {
+        // A listed case may not have been repeated often enough to fail.
+        report.notes.push_back(known_to_update_ + " was not updated, because the run was interrupted");
+    } else if (!known_to_update_.empty()) {
         report.is_strict = true;
         auto const text = conformance::updated(*known, existing, edition, report);
         known = formats::write_output(known_to_update_, text, formats::Overwrite::allow_input).and_then([&] {

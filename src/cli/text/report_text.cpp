@@ -14,11 +14,13 @@
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/reports/contested_cases.hpp"
 #include "conformance/reports/json_members.hpp"
 #include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/printable.hpp"
 #include "conformance/reports/scenario_text.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
+#include "model/phrases.hpp"
 #include "model/utf_8.hpp"
 
 namespace ssbroute::cli {
@@ -82,10 +84,10 @@ std::string examples_text(Report const& report) {
         ++examples;
         if (fails(report, one)) ++failing;
     }
-    if (failing == 0 || examples == report.cases.size()) return "";
+    if (failing == 0) return "";
     return fmt::format(
-        "Start with Microsoft's examples (--filter 'examples/*'): {} of their {} cases fail.\n", failing,
-        examples);
+        "{} of the {} cases transcribed from Microsoft's examples fail. Start with --filter 'examples/*'.\n",
+        failing, examples);
 }
 
 std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
@@ -102,13 +104,12 @@ std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
     return text;
 }
 
-// Lists the nonconforming cases, starting with those that fail the run. Each failing verdict gets a case,
+// Lists the failing cases, starting with those that fail the run. Each failing verdict gets a case,
 // even beyond `most_shown`. Crashes, timeouts, protocol mistakes and transformations get only one, because
 // they repeat.
 std::string cases_text(Report const& report, std::size_t most_shown) {
     auto const is_listed = [](CaseReport const& one) {
-        return one.verdict != Verdict::conforms && one.verdict != Verdict::unsupported &&
-               one.verdict != Verdict::differs && one.was_asked;
+        return conformance::is_failure(one.verdict) && one.was_asked;
     };
     auto cases = informative_cases(report);
     std::erase_if(cases, [&](CaseReport const* one) { return !is_listed(*one); });
@@ -133,6 +134,22 @@ std::string cases_text(Report const& report, std::size_t most_shown) {
     if (all > shown)
         text += fmt::format("{} more cases do not conform; `--report html=report.html` has the details\n",
                             all - shown);
+    return text;
+}
+
+// Each case of a recording is a finding about SQL Server, so all of them are listed.
+std::string contested_text(Report const& report, Summary const& summary) {
+    std::string text;
+    for (auto const& [answers, cases] : contested_by_readings(report, summary.profile)) {
+        bool const is_abridged = cases.size() > 1 && !report.command.empty();
+        text +=
+            fmt::format("{} {}{}:\n", counted(cases.size(), "contested case needs", "contested cases need"),
+                        answers == 0 ? "other readings"
+                                     : conformance::text(conformance::PartialProfile{answers, answers}),
+                        is_abridged ? ", such as" : "");
+        for (auto const* one : std::span(cases).first(is_abridged ? 1 : cases.size()))
+            text += case_text(*one);
+    }
     return text;
 }
 
@@ -204,6 +221,7 @@ std::string known_failures_text(Report const& report) {
             "\n{} unsupported cases are newer than the list of known failures; --update-known FILE adds "
             "them\n",
             report.newer_than_known);
+    for (auto const& note : report.notes) text += fmt::format("\nnote: {}\n", printable(note));
     return text;
 }
 
@@ -211,8 +229,9 @@ std::string known_failures_text(Report const& report) {
 
 std::string case_text(CaseReport const& one) {
     auto const known = one.known == conformance::Known::yes ? " (known)" : "";
-    auto text = fmt::format("{}{} {}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
-                            styled(printable(one.id), Style::bold), printable(one.explanation));
+    auto const passage = is_example(one) ? fmt::format(" (Microsoft's {})", printable(one.transcribes)) : "";
+    auto text = fmt::format("{}{} {}{}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
+                            styled(printable(one.id), Style::bold), passage, printable(one.explanation));
     if (!one.error_tail.empty())
         text += fmt::format("    end of standard error:\n{}\n", indented(one.error_tail));
     return text;
@@ -276,6 +295,7 @@ std::string report_text(Report const& report, Summary const& summary) {
             text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
                                 printable(check.text));
     text += examples_text(report) + cases_text(report, most_shown) + not_asked_text(report) +
+            (is_brief && !passes(report, summary) ? "" : contested_text(report, summary)) +
             unsupported_text(summary, most_shown) + frequencies_text(report);
     text +=
         is_brief ? other_answers_text(summary.profile) : readings_text(readings_of(report), summary.profile);
@@ -290,8 +310,8 @@ std::string report_text(Report const& report, Summary const& summary) {
     return text + "\n";
 }
 
-std::function<void(conformance::Progress const&)> progress_line() {
-    return [line = std::make_shared<Progress>("running cases")](conformance::Progress const& progress) {
+std::function<void(conformance::Progress const&)> progress_line(std::string const& activity) {
+    return [line = std::make_shared<Progress>(activity)](conformance::Progress const& progress) {
         line->update(progress.done, progress.all);
     };
 }

@@ -30,7 +30,8 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
                         std::size_t cases, std::size_t differing = 0);
 
 /// Shows the progress of a run on a terminal. The line is erased when the function is destroyed.
-std::function<void(conformance::Progress const&)> progress_line();
+std::function<void(conformance::Progress const&)> progress_line(
+    std::string const& activity = "running cases");
 
 /// Reports that an implementation failed to start, with the tail of its standard error.
 ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault);

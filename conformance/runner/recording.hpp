@@ -1,0 +1,15 @@
+// Collects the replies to a case in its report.
+#pragma once
+
+#include "conformance/runner/suite_case.hpp"
+
+namespace ssbroute::conformance {
+
+/// Counts a reply if the report already has an equal one. Returns false if it does not.
+bool count_repeated_reply(CaseReport& report, OrFault<Response> const& reply);
+
+/// Adds a new reply. The case gets the worst verdict of its replies, and each of them is evidence.
+void add_reply(CaseReport& report, SuiteCase const& asked, OrFault<Response> const& reply,
+               Judgement const& judgement);
+
+}  // namespace ssbroute::conformance

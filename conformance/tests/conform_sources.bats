@@ -1,0 +1,30 @@
+#!/usr/bin/env bats
+# The output says whether a verdict depends on Microsoft's text, an inference or a reading.
+
+load conform
+
+@test "only transcribed cases are attributed to Microsoft, and they are listed first" {
+    run -1 conform --cases "$examples" --impl "$drops"
+    shows "of the $(cat "$examples"/*.json | grep -c '"transcribes"') cases transcribed from Microsoft's examples fail"
+    [ "$(grep -c '^violates ' <<<"$output")" -eq "$(grep -c "^violates .*(Microsoft's Example " <<<"$output")" ]
+    run -1 conform --cases "$examples" --impl "$router --deviate disabled-services-seen"
+    shows_not Microsoft
+}
+
+@test "a failure names exactly the inferred rules, with the sources in the specification" {
+    local marked rule source
+    marked=$(awk '/^### /{rule=$2} /Source:\*\* inferred/{print rule, $0}' "$root/spec/routing.md" | tr -d '*`')
+    run -1 conform --no-derived --report tap=report.tap --impl "$(always '{"outcome": {"outcome": "deliver", "database": "X"}}')"
+    grep -oE '[A-Z]+-[0-9]+ is not documented, but inferred from [^;"]*[0-9]' report.tap | sed 's/ is not .* from / /' | sort -u >named
+    [ "$(wc -l <named)" -eq "$(wc -l <<<"$marked")" ]
+    while read -r rule source; do grep "^$rule " <<<"$marked" | grep -qF "$source"; done <named
+}
+
+@test "a router that swaps drop and delay is contested by reading, and fails the preferred profile" {
+    local swapped=(--cases "$examples" --impl "$router --reading absent-service-outgoing=drop --reading absent-service-incoming=delay")
+    run -0 conform "${swapped[@]}"
+    shows '^[0-9]+ contested cases need absent-service-outgoing=drop'
+    shows '^[0-9]+ contested cases need absent-service-incoming=delay'
+    shows_not 'not conform'
+    run -1 conform "${swapped[@]}" --profile "$root/spec/profiles/preferred.json"
+}
