@@ -472,6 +472,10 @@ sql::FixPlan script_plan(Plan const& plan, std::vector<Diagnostic const*> const&
     for (auto const* one : reported) {
         if (one->fix ? one->fix->grade == sql::Grade::verified : one->advice == solved_by_another_fix)
             continue;
+        // The script may start a replica's endpoint for another conversation.
+        if (one->kind == Kind::replica_endpoint_down &&
+            !estate.server(estate.index().servers.at(one->server)).is_endpoint_down())
+            continue;
         auto key = one->fix ? effect_key(one->fix_server, one->fix->change, estate.now()) : problem_key(*one);
         if (!listed_already.insert(std::move(key)).second) continue;
         if (one->fix)
