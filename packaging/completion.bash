@@ -6,7 +6,7 @@ _ssbroute() {
         # shellcheck disable=SC2086  # an empty command must expand to no argument
         candidates=$("${COMP_WORDS[0]}" $command --help 2>/dev/null | sed -nE 's/^  (-[^ ,]*,)?(--[a-z-]+).*/\2/p')
     elif [ -z "$command" ] || [ "$command" = help ]; then
-        candidates=$("${COMP_WORDS[0]}" --help 2>/dev/null | sed -n '/^Subcommands:/,/^$/ s/^  \([a-z-]\+\) .*/\1/p')
+        candidates=$("${COMP_WORDS[0]}" --help 2>/dev/null | sed -nE '/^Subcommands:/,/^$/ s/^  ([a-z-]+) .*/\1/p')
     else
         candidates=''
     fi

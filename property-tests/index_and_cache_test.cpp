@@ -1,6 +1,7 @@
 // The table's index, the list cache and RouteSet agree with the rules.
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <functional>
 
 #include "model/route_index.hpp"

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <filesystem>
 #include <gmock/gmock.h>
 #include <thread>
 
@@ -101,6 +102,7 @@ TEST_F(ProcessTest, WritingToOneThatReadsNoMoreIsNoHarm) {
 }
 
 TEST_F(ProcessTest, TheWholeGroupIsEnded) {
+    if (!std::filesystem::exists("/proc/self/status")) GTEST_SKIP() << "needs Linux's /proc";
     pid_t child = 0;
     {
         auto process = Process::start("sleep 100 & echo $!; wait").value();

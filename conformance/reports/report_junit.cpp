@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 #include <pugixml.hpp>
-#include <sstream>
+#include <utility>
 
 #include "conformance/reports/printable.hpp"
 
@@ -82,6 +82,15 @@ std::size_t count(pugi::xml_node suite, char const* element) {
     return result;
 }
 
+// Unlike a stream, this also links with a pugixml that was built for another standard library.
+struct StringWriter : pugi::xml_writer {
+    void write(void const* data, std::size_t size) override {
+        text.append(static_cast<char const*>(data), size);
+    }
+
+    std::string text;
+};
+
 }  // namespace
 
 std::string junit_report(Report const& report, Summary const& summary) {
@@ -114,9 +123,9 @@ std::string junit_report(Report const& report, Summary const& summary) {
     set(suite, "failures", std::to_string(count(suite, "failure")));
     set(suite, "errors", std::to_string(count(suite, "error")));
     set(suite, "skipped", std::to_string(count(suite, "skipped")));
-    std::ostringstream out;
+    StringWriter out;
     document.save(out, "  ");
-    return out.str();
+    return std::move(out.text);
 }
 
 }  // namespace ssbroute::conformance

@@ -27,7 +27,7 @@ TEST_F(Diagnose, TheMirrorPartnerWithTheDatabaseIsThePrincipal) {
     EXPECT_EQ(result(), "arrives");
     hosts["standby"] = {};
     EXPECT_EQ(result(), "arrives");
-    facts("depot", "Parts").role = {{ReplicaRole::mirror}};
+    facts("depot", "Parts").role = Known<ReplicaRole>{ReplicaRole::mirror};
     hosts.erase("standby");
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
 }
@@ -35,7 +35,7 @@ TEST_F(Diagnose, TheMirrorPartnerWithTheDatabaseIsThePrincipal) {
 TEST_F(Diagnose, ThePrincipalMayBeAnotherInstanceOfAGivenComputer) {
     hosts["standby"].port = 4023;
     sales.routes = {route_via("Stock", "standby").with(guid_2).mirrored_at("TCP://depot:4022")};
-    facts("depot", "Parts").role = {{ReplicaRole::mirror}};
+    facts("depot", "Parts").role = Known<ReplicaRole>{ReplicaRole::mirror};
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
     EXPECT_EQ(answered().diagnostics.at(0).unknown_address, "TCP://standby:4022");
 }
@@ -43,7 +43,7 @@ TEST_F(Diagnose, ThePrincipalMayBeAnotherInstanceOfAGivenComputer) {
 TEST_F(Diagnose, AnUnknownPartnerMayBeTheSendersOwnServer) {
     sales.routes = {route_via("Stock", "alias").with(guid_2).mirrored_at("TCP://depot:4022")};
     hosts["shop"].databases["Parts"] = {guid_2, {}, {}, false};
-    facts("shop", "Parts").role = {{ReplicaRole::mirror}};
+    facts("shop", "Parts").role = Known<ReplicaRole>{ReplicaRole::mirror};
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
 }
 
@@ -60,7 +60,7 @@ TEST_F(Diagnose, AForwarderIsNotThePrincipalOfAMirroredRoute) {
     sales.routes = {route_via("Stock", "hub").with(guid_2).mirrored_at("TCP://spare:4022")};
     EXPECT_EQ(result(), "cannot tell; not-given shop");
     hosts["hub"].databases["Parts"] = {guid_2};
-    facts("hub", "Parts").role = {{ReplicaRole::mirror}};
+    facts("hub", "Parts").role = Known<ReplicaRole>{ReplicaRole::mirror};
     EXPECT_EQ(result(), "cannot tell; not-given shop");
 }
 
@@ -85,7 +85,7 @@ TEST_F(Diagnose, LocalDeliveryAssumesThatAnUnlistedDatabaseLacksTheService) {
 TEST_F(Diagnose, APartnerWhoseIdentifierWasNotGivenComesBeforeTheKnownMirror) {
     hosts["spare"].databases["Parts"] = {guid_2};
     hosts["spare"].databases["Other"] = {guid_3, {"Stock"}};
-    facts("spare", "Parts").role = {{ReplicaRole::mirror}};
+    facts("spare", "Parts").role = Known<ReplicaRole>{ReplicaRole::mirror};
     parts.identifier.clear();
     sales.routes = {route_via("Stock", "spare").with(guid_2).mirrored_at("TCP://depot:4022")};
     EXPECT_EQ(answered().path.at(0).next_server, "depot");
@@ -204,7 +204,7 @@ TEST_F(Diagnose, AForwardingLoopIsBlamedOnTheServerNextToTheTarget) {
 
 TEST_F(Diagnose, AnEndpointThatIsStoppedUnknownOrMissing) {
     auto& endpoint = hosts["depot"].background.facts.endpoint;
-    endpoint.state = {{EndpointState::stopped}};
+    endpoint.state = Known<EndpointState>{EndpointState::stopped};
     EXPECT_EQ(result(), "blocked; endpoint-stopped depot");
     endpoint = {};
     EXPECT_EQ(result(), "cannot tell; not-given depot");

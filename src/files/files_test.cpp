@@ -70,6 +70,7 @@ TEST(ReadSources, TellsOfAFileThatIsNotThere) {
 }
 
 TEST(ReadSources, TellsOfAFileThatCannotBeRead) {
+    if (!std::filesystem::exists("/proc/self/mem")) GTEST_SKIP() << "needs Linux's /proc";
     // It can be opened, but has nothing at its beginning.
     auto const fault = read_sources({"/proc/self/mem"}).error();
     EXPECT_EQ(fault.where, "/proc/self/mem");

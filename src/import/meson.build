@@ -26,6 +26,8 @@ endif
 import_library = static_library(
     'ssbroute-import',
     import_sources,
+    # When an InputFile is moved, g++ 14 warns about the alternatives that its variant does not hold.
+    cpp_args: cpp.get_supported_arguments('-Wno-maybe-uninitialized'),
     dependencies: [sql_dep, tsql_dep, exports_dep, pugixml],
 )
 import_dep = declare_dependency(link_with: import_library, dependencies: [sql_dep, tsql_dep, exports_dep])

@@ -25,7 +25,7 @@ Explanation everything() {
               "TCP://b:2",
               "a reason"},
              {Rule::send_1, Passing::passed},
-             {Rule::match_1, Passing::handed_on, {{}}}},
+             {Rule::match_1, Passing::handed_on, std::vector<std::string>{}}},
             {{"Sales", "Old", Rule::expiry_1, "it has expired"}},
             TransmissionStatus{9750, "no route matches"}};
 }

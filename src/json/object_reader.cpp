@@ -44,8 +44,8 @@ ObjectReader::ObjectReader(Json const& value, std::initializer_list<std::string_
         if (std::find(known.begin(), known.end(), name) != known.end()) continue;
         // Editors use this member to find a document's schema.
         if (name == "$schema" && member.is_string()) continue;
-        fail(
-            {pointer_token(name), fmt::format("unknown member, expected one of {}", fmt::join(known, ", "))});
+        fail({pointer_token(name), fmt::format("unknown member, expected one of {}",
+                                               fmt::join(known.begin(), known.end(), ", "))});
         return;
     }
 }

@@ -37,7 +37,7 @@ std::vector<Run> runs_of(std::vector<Route> const& routes) {
 }
 
 std::optional<ServiceName> const& service_name_of(RouteSet const& set) {
-    return set.all().front().remote_service_name;
+    return set.all()[0].remote_service_name;
 }
 
 std::optional<UtcTime> first_lifetime_of(std::span<RouteSet const> sets) {
@@ -53,7 +53,7 @@ std::optional<UtcTime> first_lifetime_of(std::span<RouteSet const> sets) {
 RouteSet RoutesOfOneName::without_identifier() const {
     if (by_identifier_.empty()) return {};
     RouteSet const& first = by_identifier_.front();
-    return first.all().front().broker_instance ? RouteSet() : first;
+    return first.all()[0].broker_instance ? RouteSet() : first;
 }
 
 std::span<RouteSet const> RoutesOfOneName::by_identifier() const {
@@ -72,9 +72,9 @@ RouteSet RoutesOfOneName::with_identifier(BrokerIdentifier const& identifier) co
     auto const sets = by_identifier();
     auto const found = std::lower_bound(sets.begin(), sets.end(), identifier,
                                         [](RouteSet const& set, BrokerIdentifier const& wanted) {
-                                            return *set.all().front().broker_instance < wanted;
+                                            return *set.all()[0].broker_instance < wanted;
                                         });
-    bool const equal = found != sets.end() && *found->all().front().broker_instance == identifier;
+    bool const equal = found != sets.end() && *found->all()[0].broker_instance == identifier;
     return equal ? *found : RouteSet();
 }
 

@@ -288,6 +288,7 @@ on_terminal() {
 }
 
 @test "a file that cannot be read is named" {
+    [ -e /proc/self/mem ] || skip "needs Linux's /proc"
     refused "/proc/self/mem: cannot read the file: " ssbroute decide /proc/self/mem
 }
 
@@ -438,6 +439,7 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
 }
 
 @test "Graphviz accepts what --diagram draws for it, whatever the names" {
+    command -v dot >/dev/null || skip "Graphviz is not installed"
     sed 's/"OrderPartsRoute"/"\\"\\\\l<b>\&amp;\\u0001]; x"/' send.json >hostile.json
     ssbroute decide --diagram drawn.dot hostile.json
     dot -Tsvg drawn.dot -o graph.svg

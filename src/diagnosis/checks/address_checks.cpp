@@ -204,7 +204,7 @@ private:
 // TRANSPORT-2. The names that a TRANSPORT route would take and cannot read an address from.
 std::vector<std::string_view> names_without_address(Table const& table, RouteSet const& set,
                                                     KnownServices const& services) {
-    if (auto const& service = set.all().front().remote_service_name) return {service->text()};
+    if (auto const& service = set.all()[0].remote_service_name) return {service->text()};
     std::vector<std::string_view> result;
     for (auto const& known : services.distinct()) {
         ServiceName const name{std::string(known.name)};

@@ -108,12 +108,10 @@ CREATE ROUTE ToStock2 WITH SERVICE_NAME = 'Stock',
     },
 };
 
-std::optional<ServiceName> const& service_of(RouteSet const& set) {
-    return set.all().front().remote_service_name;
-}
+std::optional<ServiceName> const& service_of(RouteSet const& set) { return set.all()[0].remote_service_name; }
 
 std::optional<BrokerIdentifier> const& identifier_of(RouteSet const& set) {
-    return set.all().front().broker_instance;
+    return set.all()[0].broker_instance;
 }
 
 // "to 'OrderParts'", "to any service".
@@ -288,7 +286,7 @@ void check_load_balancing(Table const& table, MatchedSet const& matched, Finding
                  fmt::format("Routes {} {} have {} addresses and no broker identifier, so the messages of "
                              "one conversation can go to different servers.",
                              listed(routes), to_whom(set), addresses.size()),
-                 set.all().front().remote_service_name
+                 set.all()[0].remote_service_name
                      ? "Set BROKER_INSTANCE on each route to the service_broker_guid of its target database, "
                        "so that each conversation stays with one database."
                      : "Unless these are redundant forwarders, replace them with a route for each service.");

@@ -151,8 +151,8 @@ private:
     // identifier, if the database that has it has the service (LOCATE-1).
     void check_local_set(RouteSet const& set) {
         if (set.local().empty()) return;
-        auto const& service = *set.all().front().remote_service_name;
-        auto const& identifier = set.all().front().broker_instance;
+        auto const& service = *set.all()[0].remote_service_name;
+        auto const& identifier = set.all()[0].broker_instance;
         auto const routes = pointers(set.local());
         if (!identifier) return check_presence(routes, service);
 
@@ -240,7 +240,7 @@ private:
     // service.
     void check_hidden_by_identifier(RoutesOfOneName const& name) {
         if (name.by_identifier().empty() || table_.last_resort().local().empty()) return;
-        auto const& service = *name.all().front().remote_service_name;
+        auto const& service = *name.all()[0].remote_service_name;
         if (is_built_in(service)) return;  // every database has it, and the routes are for that of another
         if (table_.router.route(service).matched_by != Rule::match_3) return;
         auto hidden = having(table_, service);
@@ -269,7 +269,7 @@ private:
                        may_identify_host(table_.owner, *route.broker_instance, *route.remote_service_name);
             });
         auto const routing =
-            table_.router.route(*name.all().front().remote_service_name, database.service_broker_guid);
+            table_.router.route(*name.all()[0].remote_service_name, database.service_broker_guid);
         // A database that can fail over is reached through its listener or its mirroring partners.
         return routing.matched_by == Rule::match_1 &&
                (routing.is_delivered || table_.owner.facts(database.name).role.has_value());
@@ -287,7 +287,7 @@ private:
     void check_sent_elsewhere(RoutesOfOneName const& name) {
         auto const set = name.without_identifier();
         if (set.empty() || !set.local().empty()) return;
-        auto const& service = *set.all().front().remote_service_name;
+        auto const& service = *set.all()[0].remote_service_name;
         if (is_built_in(service)) return;  // as above
         auto const here = having(table_, service);
         if (here.empty()) return;

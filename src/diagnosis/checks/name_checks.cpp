@@ -43,7 +43,7 @@ std::string place(KnownService const& service) {
                        in_quotes(service.instance->name));
 }
 
-ServiceName const& service_of(RoutesOfOneName const& name) { return *name.all().front().remote_service_name; }
+ServiceName const& service_of(RoutesOfOneName const& name) { return *name.all()[0].remote_service_name; }
 
 constexpr auto spell_it_right =
     "Service names are case-sensitive and compared byte by byte. Spell the name exactly as in CREATE "

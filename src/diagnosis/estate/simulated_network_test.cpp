@@ -21,7 +21,7 @@ TEST_F(SimulatedEstate, APrincipalIsAssumedOnlyIfNeitherPartnerHasARole) {
     sales.routes = {route_via("Stock", "depot").mirrored_at("TCP://west:4022")};
     EXPECT_TRUE(claims("depot", "Stock"));
     EXPECT_FALSE(claims("depot", "Other"));
-    facts("west", "Mirrored").role = {{ReplicaRole::principal}};
+    facts("west", "Mirrored").role = Known<ReplicaRole>{ReplicaRole::principal};
     EXPECT_FALSE(claims("depot", "Stock"));
 }
 

@@ -230,7 +230,7 @@ TEST_F(Grading, ADatabaseThatMayBeASecondaryReplicaIsNotChanged) {
     facts("depot", "Parts").routes["Toorders"] = {"routes.csv", 2};
     hosts["west"].databases["Parts"] = {guid_2, {"Stock"}};
     EXPECT_THAT(objection(), StartsWith("executable"));
-    facts("west", "Parts").role = {{ReplicaRole::primary}};
+    facts("west", "Parts").role = Known<ReplicaRole>{ReplicaRole::primary};
     EXPECT_THAT(objection(), HasSubstr("may be a secondary replica"));
 }
 
@@ -244,7 +244,7 @@ TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {
 
 TEST_F(Grading, AStatementThatTheServerWouldRejectIsNotOffered) {
     sales.is_enabled = false;
-    facts("shop", "Sales").role = {{ReplicaRole::primary}};
+    facts("shop", "Sales").role = Known<ReplicaRole>{ReplicaRole::primary};
     EXPECT_EQ(objection(), "no fix");
     facts("shop", "Sales").role.reset();
     hosts["shop"].background.facts.is_managed_instance = Known<bool>{true};
@@ -253,7 +253,7 @@ TEST_F(Grading, AStatementThatTheServerWouldRejectIsNotOffered) {
 
 TEST_F(Grading, ARouteNamesAListenerOnlyIfItsGroupIsKnown) {
     sales.routes.clear();
-    facts("depot", "Parts").role = {{ReplicaRole::primary}};
+    facts("depot", "Parts").role = Known<ReplicaRole>{ReplicaRole::primary};
     hosts["depot"].background.facts.listeners = {"parts-group"};
     EXPECT_THAT(fixes(), HasSubstr("TCP://parts-group:4022"));
     hosts["depot"].background.facts.listeners = {"other-group", "parts-group"};
@@ -274,7 +274,7 @@ TEST_F(Grading, AMirroredRouteOnThePrincipalItselfMustBecomeLocal) {
 
 TEST_F(Grading, AStaleMirroredRouteIsFoundAmongSeveralDatabasesWithTheService) {
     hosts["depot"].databases["Archive"] = {guid_3, {"Stock"}, parts.routes};
-    facts("depot", "Parts").role = {{ReplicaRole::principal}};
+    facts("depot", "Parts").role = Known<ReplicaRole>{ReplicaRole::principal};
     sales.routes = {route_via("Stock", "depot").with(guid_4).mirrored_at("TCP://partner:4022")};
     EXPECT_THAT(result(), StartsWith("blocked"));
     EXPECT_THAT(decisions(), HasSubstr(guid_2));

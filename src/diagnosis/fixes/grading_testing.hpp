@@ -20,7 +20,7 @@ public:
     }
 
     void stop_endpoint(std::string const& host) {
-        hosts[host].background.facts.endpoint.state = {{EndpointState::stopped}};
+        hosts[host].background.facts.endpoint.state = Known<EndpointState>{EndpointState::stopped};
     }
 };
 

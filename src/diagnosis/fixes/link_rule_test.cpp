@@ -184,7 +184,7 @@ TEST_F(LinkRule, AnUnreadDatabaseThatNothingNamesIsOnlyAnAssumption) {
     hosts["depot"].databases["Archive"] = {guid_4};
     stop_endpoint("shop");
     EXPECT_THAT(objection(), StartsWith("executable: shop: ALTER ENDPOINT"));
-    hosts["shop"].background.facts.endpoint.state = {{EndpointState::started}};
+    hosts["shop"].background.facts.endpoint.state = Known<EndpointState>{EndpointState::started};
     parts.routes.clear();
     EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
     EXPECT_THAT(answered().diagnostics.at(0).fix.value().note,
