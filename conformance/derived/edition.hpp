@@ -13,6 +13,7 @@ std::string edition_1();
 std::string edition_2();
 std::string edition_3();
 std::string edition_4();
+std::string edition_5();
 
 }  // namespace ssbroute::embedded
 

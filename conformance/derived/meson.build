@@ -1,10 +1,16 @@
 released_editions = custom_target(
     output: 'released_editions.cpp',
-    input: ['../../golden/edition-1.txt', '../../golden/edition-2.txt', '../../golden/edition-3.txt', '../../golden/edition-4.txt'],
+    input: [
+        '../../golden/edition-1.txt',
+        '../../golden/edition-2.txt',
+        '../../golden/edition-3.txt',
+        '../../golden/edition-4.txt',
+        '../../golden/edition-5.txt',
+    ],
     depend_files: embed,
     command: [
         [python, embed, 'conformance/derived/edition.hpp', '@OUTPUT@'],
-        ['edition_1=@INPUT0@', 'edition_2=@INPUT1@', 'edition_3=@INPUT2@', 'edition_4=@INPUT3@'],
+        ['edition_1=@INPUT0@', 'edition_2=@INPUT1@', 'edition_3=@INPUT2@', 'edition_4=@INPUT3@', 'edition_5=@INPUT4@'],
     ],
 )
 bundled_corpus = custom_target(

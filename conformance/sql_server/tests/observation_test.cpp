@@ -275,6 +275,8 @@ TEST_F(IdealRun, SettlesTheReadingsThatTheReadmeLists) {
                                Reading::identified_database_without_service, Reading::only_route})
         listed.insert(
             {text(PartialProfile{bit(reading), 0}), text(PartialProfile{bit(reading), bit(reading)})});
+    // If an unmirrored route represents its mirrored twin, another route can win.
+    listed.insert("identical-routes=one-representative");
     EXPECT_EQ(observable_answers(Reach::own_databases), listed);
     // Only these answers lead to a delivery through the endpoint.
     listed.insert({"route-identifier=carried", "route-identifier=not-carried",
