@@ -150,9 +150,11 @@ std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile
                          fmt::format("{}; a part of what is permitted under {}", explanation,
                                      needed->fixed == 0 ? "the same readings" : text(*needed))};
     if (auto const excluded = fit.nearest(Fit::right, {}, declared.answers))
-        return Judgement{Verdict::violates,
-                         fmt::format("{}; permitted only under {}, and the profile declares {}", explanation,
-                                     text(*excluded), text(declared))};
+        return Judgement{
+            Verdict::violates,
+            fmt::format(
+                "{}; permitted only under {}, and the profile declares {}", explanation, text(*excluded),
+                text(PartialProfile{declared.fixed & excluded->fixed, declared.answers & excluded->fixed}))};
     return std::nullopt;
 }
 
