@@ -1,7 +1,7 @@
 project(
     'ssbroute',
     'cpp',
-    version: '0.4.0',
+    version: '0.5.0',
     license: 'Apache-2.0',
     meson_version: '>=1.0.0',
     default_options: [
@@ -34,6 +34,8 @@ add_project_arguments(
         '-Wno-missing-field-initializers',
         # What is compiled together with other files (unity) looks like a header to it.
         '-Wno-subobject-linkage',
+        # g++ 13 and later report references obtained through a temporary view, such as RouteSet, which owns nothing.
+        '-Wno-dangling-reference',
     ),
     language: 'cpp',
 )
@@ -45,7 +47,7 @@ endif
 
 python = import('python').find_installation()
 
-# A project that has this one as a subproject gets the library alone.
+# A project that has this one as a subproject gets only the libraries.
 whole = not meson.is_subproject()
 
 # Without tests nothing is looked for that only tests need, and every target that depends on it is left out.
@@ -53,15 +55,25 @@ tests = get_option('tests')
 with_tests = tests.enabled()
 gtest = dependency('gtest', main: true, required: tests, disabler: true)
 gtest_without_main = dependency('gtest', required: tests, disabler: true)
+rapidcheck = dependency('rapidcheck', method: 'cmake', modules: ['rapidcheck'], required: tests, disabler: true)
 gmock = dependency('gmock', required: tests, disabler: true)
 
-with_diagnosis = get_option('diagnosis').allowed()
 for_browsers = host_machine.system() == 'emscripten'
 for_windows = host_machine.system() == 'windows'
 
 subdir('packaging/dependencies')
+with_diagnosis = get_option('diagnosis').allowed() and pegtl.found() and utf8proc.found()
+if whole
+    summary('Commands for DBAs (need PEGTL and utf8proc)', with_diagnosis, bool_yn: true)
+endif
 subdir('src/test_support')
 subdir('src')
+if json.found() and not for_browsers
+    subdir('src/generation')
+    subdir('conformance/derived')
+    subdir('conformance/verdicts')
+    subdir('conformance/testing')
+endif
 if not whole
     subdir_done()
 endif
@@ -85,9 +97,6 @@ if for_browsers
     subdir('bindings/js')
     subdir_done()
 endif
-subdir('src/generation')
-subdir('conformance/derived')
-subdir('conformance/verdicts')
 subdir('conformance')
 subdir('conformance/exhaustive')
 subdir('conformance/sql_server')
@@ -116,15 +125,18 @@ if not with_tests
     subdir_done()
 endif
 
+subdir('src/test_support/tools')
+subdir('conformance/testing/tests')
 subdir('property-tests')
 subdir('property-tests/fuzzing')
 subdir('property-tests/mutation')
 
 fs = import('fs')
-bats = find_program('bats')
 command_environment = environment({
     'SSBROUTE': program.full_path(),
     'ADAPTER': cpp_adapter.full_path(),
+    'SAMPLE_TESTS': sample_tests.full_path(),
+    'PRINT_VERDICTS': print_verdicts.full_path(),
     'SANITIZE': get_option('b_sanitize'),
 })
 # These tests start Python hundreds of times: the one that Meson found, not a version manager's slow wrapper.
@@ -135,7 +147,7 @@ foreach file : command_tests + conformance_command_tests
         bats,
         args: ['--filter-tags', with_diagnosis ? '!browser' : '!browser,!diagnosis', file],
         env: command_environment,
-        depends: [program, cpp_adapter],
+        depends: file in command_tests ? program : [program, cpp_adapter, sample_tests, print_verdicts],
         protocol: 'tap',
         suite: file in command_tests ? ['commands', 'cli'] : 'commands',
         # Those of the conformance kit take longest: they begin.

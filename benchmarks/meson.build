@@ -5,3 +5,4 @@ if google_benchmark.found()
 endif
 
 executable('delivery-benchmark', 'delivery_benchmark.cpp', dependencies: delivery_dep)
+executable('in-process-benchmark', 'in_process_benchmark.cpp', dependencies: testing_dep)

@@ -219,9 +219,24 @@ def oracle_lines(build, package):
     ]
 
 
+def library_lines(build: pathlib.Path) -> list[results.Result]:
+    program, benchmark = build / "ssbroute", build / "benchmarks" / "in-process-benchmark"
+    scenarios = [json.dumps(json.loads(line)["scenario"]) for line in subprocess.check_output([program, "cases"]).splitlines()]
+    questions = recorded_questions(build, scenarios, len(scenarios))
+    conform = [program, "conform", "--optional", "--impl", shlex.quote(str(build / "conformance" / "cpp-adapter"))]
+    speedups, suites = [], []
+    for _ in range(CONFORM_RUNS):
+        seconds = float(subprocess.check_output([benchmark, "is-permitted"], input="\n".join(scenarios), text=True))
+        speedups.append(cpu_seconds([program, "serve"], questions) / seconds)
+        suites.append(elapsed([benchmark, "suite"]) / elapsed(conform))
+    return [("serve / is_permitted, the built-in cases", statistics.median(speedups), None),
+            ("elapsed time of the suite, in process / conform with the C++ adapter", statistics.median(suites), None)]
+
+
 def main():
     groups = {
         "oracle": lambda: oracle_lines(build, arguments.package),
+        "library": lambda: library_lines(build),
         "import": lambda: reading_lines(build),
         "simulation": lambda: delivery_lines(build) + [
             line for module in (over_time, outages) for line in module.lines(build / "ssbroute", time_and_memory)],

@@ -59,7 +59,7 @@ if not with_tests
 endif
 
 # The protocol in a compiled language.
-cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', dependencies: formats_dep, override_options: 'optimization=0')
+cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', dependencies: [testing_dep, json])
 
 conformance_tests = executable(
     'conformance-tests',

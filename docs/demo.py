@@ -56,11 +56,14 @@ def main(program: Path) -> None:
     show_examples()
     show_steps()
     show("Conformance", "ssbroute conform --impl 'python3 conformance/implementations/python/router.py'", " cases, ")
-    show("Diagnosis", "ssbroute where docs/guide/two-servers.sql")
+    has_diagnosis = "For DBAs" in run("ssbroute help")
+    if has_diagnosis:
+        show("Diagnosis", "ssbroute where docs/guide/two-servers.sql")
     print(f'\nNext: export PATH="$PWD/{os.path.relpath(program.parent, ROOT)}:$PATH", then')
     print("  ssbroute decide --explain docs/first/scenario.json    why the other routes were not used")
     print("  ssbroute rules MATCH-2                                one rule, with its source and test cases")
-    print("  ssbroute import --queries                             a query that exports your own configuration")
+    if has_diagnosis:
+        print("  ssbroute import --queries                             a query that exports your own configuration")
 
 
 if __name__ == "__main__":

@@ -2,16 +2,18 @@
 if get_option('b_sanitize') == 'none' and not get_option('precompile')
     test(
         'installed library',
-        find_program('library/check_installed.sh'),
-        args: [meson.project_build_root(), files('library/decide_one.cpp')],
+        bats,
+        args: files('library/installed.bats'),
+        env: {'BUILD': meson.project_build_root(), 'CXX': ' '.join(cpp.cmd_array())},
         # What is installed.
         depends: installed,
         protocol: 'tap',
         suite: 'docs',
-        timeout: 120,
+        timeout: 300,
         is_parallel: false,
     )
 endif
+test('excerpts', python, args: files('check_excerpts.py', '../README.md', 'library.md'), protocol: 'tap', suite: 'docs')
 # The manual covers the whole program.
 if not with_diagnosis
     subdir_done()
@@ -65,44 +67,41 @@ if get_option('b_sanitize') == 'none'
         suite: 'site',
         timeout: 120,
     )
-    node = find_program('node', required: false)
-    if node.found()
-        foreach name : ['site', 'playground', 'estate']
-            test(
-                name + ' in a browser',
-                node,
-                args: ['--test-reporter=tap', files('browser-tests/@0@.test.mjs'.format(name))],
-                env: {'SITE': site, 'CORPUS': flat_corpus.full_path(), 'PROGRAM': program.full_path()},
-                depends: [flat_corpus, program],
-                protocol: 'tap',
-                suite: 'site',
-                priority: 2,
-                timeout: 600,
-            )
-        endforeach
-        foreach name : [
-            'answering',
-            'corpus',
-            'estate/state',
-            'history',
-            'notes',
-            'routes',
-            'scenario',
-            'selection',
-            'share',
-            'state',
-            'takeaway',
-            'values',
-            'way',
-            'words',
-        ]
-            test(
-                'playground ' + name,
-                node,
-                args: ['--test-reporter=tap', files('playground/@0@.test.mjs'.format(name))],
-                protocol: 'tap',
-                suite: 'site',
-            )
-        endforeach
-    endif
+    foreach name : ['site', 'playground', 'estate']
+        test(
+            name + ' in a browser',
+            node_test,
+            args: [meson.current_source_dir() / 'browser-tests/node_modules', files('browser-tests/@0@.test.mjs'.format(name))],
+            env: {'SITE': site, 'CORPUS': flat_corpus.full_path(), 'PROGRAM': program.full_path()},
+            depends: [flat_corpus, program],
+            protocol: 'tap',
+            suite: 'site',
+            priority: 2,
+            timeout: 600,
+        )
+    endforeach
+    foreach name : [
+        'answering',
+        'corpus',
+        'estate/state',
+        'history',
+        'notes',
+        'routes',
+        'scenario',
+        'selection',
+        'share',
+        'state',
+        'takeaway',
+        'values',
+        'way',
+        'words',
+    ]
+        test(
+            'playground ' + name,
+            node_test,
+            args: [meson.current_source_dir() / 'playground/node_modules', files('playground/@0@.test.mjs'.format(name))],
+            protocol: 'tap',
+            suite: 'site',
+        )
+    endforeach
 endif

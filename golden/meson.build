@@ -52,6 +52,8 @@ test(
     suite: 'docs',
 )
 
+test('pinned bytes', python, args: [files('pin_bytes.py'), program], suite: 'derived', timeout: 300)
+
 # For harnesses in other languages.
 flat_corpus = custom_target(
     'corpus.jsonl',

@@ -22,6 +22,10 @@ teardown() { purge_debian_packages; }
     as_documented 'sudo apt install ./libssbroute*_VERSION_amd64.deb' <<<y
     as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out
+    local flags
+    read -ra flags < <(pkg-config --cflags --libs ssbroute-testing)
+    c++ -std=c++20 "$CHECKOUT/conformance/implementations/cpp/adapter.cpp" "${flags[@]}" -o adapter
+    "$CHECKOUT/build/ssbroute" conform --strict --no-derived --impl ./adapter
     extract_c_example "$CHECKOUT"
     as_documented 'cc example.c $(pkg-config --cflags --libs ssbroute-c) -o example'
     decides_in_c ./example

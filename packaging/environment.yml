@@ -18,6 +18,7 @@ dependencies:
   # For -Dtests=enabled.
   - gtest
   - gmock
+  - benchmark
   - rapidcheck
   # Optional. Tests that need a missing tool are skipped.
   - bats-core

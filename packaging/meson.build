@@ -23,9 +23,11 @@ pkgconfig.generate(
     subdirs: ['.', 'ssbroute'],
 )
 pkgconfig.generate(
-    name: 'ssbroute-c',
-    description: 'The executable specification of SQL Server Service Broker routing, in C',
-    libraries: ['-L${libdir}', '-lssbroute-c'],
+    name: 'ssbroute-testing',
+    description: 'Conformance tests and generators for a Service Broker router',
+    libraries: ['-L${libdir}', '-lssbroute-testing'],
+    requires: 'fmt',
+    subdirs: ['.', 'ssbroute'],
 )
 cmake = import('cmake')
 cmake.write_basic_package_version_file(name: 'ssbroute', version: meson.project_version(), compatibility: 'SameMajorVersion')
@@ -36,7 +38,7 @@ cmake.configure_package_config_file(
 )
 
 # The targets that must be built before a test can run `meson install`.
-installed = [program, ssbroute_library, shared_ssbroute_library]
+installed = [program, ssbroute_library, shared_ssbroute_library, testing_library]
 if meson.can_run_host_binaries()
     installed += man_page
 endif

@@ -5,7 +5,7 @@ load packages
 
 # Uses the same flags as ./dev, to reuse its ccache entries.
 meson() {
-    [ "$1" != setup ] || set -- "$@" --werror
+    [ "$1" != setup ] || set -- "$@" -Dwerror="${SSBROUTE_WERROR:-false}"
     CXX='ccache g++' CXXFLAGS=-fmacro-prefix-map=$PWD/build/= CCACHE_BASEDIR=$PWD command meson "$@"
 }
 
@@ -31,7 +31,7 @@ setup_file() {
     conforms "$MOVED/bin/ssbroute"
     has_manual "$MOVED/share/man/man1/ssbroute.1"
     [ -s "$MOVED/share/bash-completion/completions/ssbroute" ]
-    [ -z "$(find "$MOVED" -name '*test*')" ]
+    [ -z "$(find "$MOVED" -name '*test*' ! -path '*testing*')" ]
 }
 
 @test "a program installed from a git URL works after the clone is deleted" {
@@ -47,6 +47,10 @@ setup_file() {
     prints examples/ ssbroute decide --case examples/2-network-route-to-a-specific-service/outgoing-order-parts
     [[ $output == *'send to TCP://host2.Adventure-Works.com:4022/'* ]]
     conforms ssbroute
+    as_documented 'LIBDIR=$PREFIX/lib/$(gcc -print-multiarch)'
+    as_documented 'export PKG_CONFIG_PATH="$LIBDIR/pkgconfig" CMAKE_PREFIX_PATH="$PREFIX" LD_LIBRARY_PATH="$LIBDIR"'
+    as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
+    decides ./a.out
 }
 
 @test "the library can be used with pkg-config" {
@@ -61,6 +65,7 @@ setup_file() {
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
+find_package(ssbroute 0.5 REQUIRED)
 find_package(ssbroute 0.4 REQUIRED)
 find_package(ssbroute 0.3 REQUIRED)
 find_package(ssbroute 0.2 REQUIRED)
@@ -84,4 +89,8 @@ MESON
     meson setup build -Ddebug=false -Dunity=subprojects -Dunity_size=1000
     ninja -C build
     decides build/main
+    # The testing library is built only on demand.
+    [ "$(find build -name '*.a' -printf %f)" = libssbroute.a ]
+    cp "$CHECKOUT"/docs/library/example/* .
+    meson test -C build
 }

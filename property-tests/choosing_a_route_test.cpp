@@ -41,25 +41,6 @@ ScenarioParts where_routes_meet(Shape const& shape = {}) {
     return parts;
 }
 
-PROPERTY(AnEqualRouteChangesNothingNotEvenTheNumberOfChoices, "CHOOSE-0, identical-routes", at_least(45)) {
-    auto const parts = where_routes_meet();
-    SeededDice dice(*seeds());
-    auto const& routes = parts.searched().routes;
-    if (routes.empty()) return;
-    auto again = routes[dice.below(routes.size())];
-    again.address = respelled(dice, again.address);
-    if (again.mirror_address) again.mirror_address = respelled(dice, *again.mirror_address);
-    if (again.broker_instance) again.broker_instance = respelled(dice, *again.broker_instance);
-    auto doubled = parts;
-    add_route(doubled.searched(), again, dice.below(routes.size() + 1));
-
-    interest.when(may_pass(doubled, Rule::choose_0));
-    RC_ASSERT(whole_answer(doubled) == whole_answer(parts));
-    RC_ASSERT(ways(doubled).size() == ways(parts).size());
-    RC_ASSERT(ways(doubled, {}, OtherReadings::explored).size() ==
-              ways(parts, {}, OtherReadings::explored).size());
-}
-
 PROPERTY(RoutesThatDifferInAnythingThatCountsAreDifferentChoices, "CHOOSE-0, CHOOSE-3", at_least(10)) {
     auto parts = where_routes_meet({.from = From::a_database});
     parts.addresses.clear();  // nothing comes back

@@ -13,11 +13,16 @@ namespace {
 // Half of the runs use random readings, and avoid the laws' exceptions for them.
 void expect_law(Interest& interest, conformance::Law const& law, From from = From::anywhere,
                 decltype(conformance::Law::provoke) provoke = nullptr) {
-    auto parts = *scenario_parts({.from = from});
+    auto const draw = [=](Dice& dice) {
+        auto large = draw_scenario(dice, {.from = from});
+        conformance::enlarge(dice, large);
+        if (!large.now) large.now = generation::noon();
+        if (provoke != nullptr) provoke(dice, large);
+        return large;
+    };
+    auto parts = *scenarios_from(draw, {.from = from});
+    if (!parts.now) parts.now = generation::noon();  // Shrinking can remove it.
     SeededDice dice(*seeds());
-    conformance::enlarge(dice, parts);
-    if (!parts.now) parts.now = generation::noon();
-    if (provoke != nullptr) provoke(dice, parts);
     Profile profile;
     if (dice.percent(50)) {
         profile = any_profile(dice);

@@ -1,4 +1,3 @@
-rapidcheck = dependency('rapidcheck', method: 'cmake', modules: ['rapidcheck'])
 property_include = include_directories('.')
 
 # RapidCheck's generators, over those of src/generation.
@@ -9,55 +8,66 @@ generators_library = static_library(
         'support/show.cpp',
     ),
     include_directories: property_include,
-    dependencies: [generation_dep, formats_dep, rapidcheck],
+    dependencies: [scenario_generation_dep, decision_formats_dep, rapidcheck],
 )
 generators_dep = declare_dependency(
     link_with: generators_library,
     include_directories: property_include,
-    dependencies: [generation_dep, formats_dep, rapidcheck],
+    dependencies: [scenario_generation_dep, decision_formats_dep, rapidcheck],
 )
 
-# One file for each section of spec/routing.md. `--list-properties` prints which rules each property is about.
-property_tests = executable(
-    'property-tests',
+property_options = {'dependencies': [generators_dep, gtest_without_main], 'override_options': ['optimization=0']}
+property_runner = static_library(
+    'property-runner',
+    files('support/asking.cpp', 'support/main.cpp', 'support/planted_routes.cpp', 'support/property.cpp'),
+    kwargs: property_options,
+)
+# One file for each section of spec/routing.md.
+decision_properties = static_library(
+    'decision-properties',
     files(
         'choosing_a_route_test.cpp',
         'disabled_broker_test.cpp',
         'finding_matching_routes_test.cpp',
         'index_and_cache_test.cpp',
-        'laws_test.cpp',
         'locating_the_destination_service_test.cpp',
-        'over_time_test.cpp',
+        'main_invariants_test.cpp',
         'permitted_and_contested_test.cpp',
         'readings_test.cpp',
         'reply_messages_test.cpp',
         'route_definitions_test.cpp',
         'routing_process_test.cpp',
         'sending_on_test.cpp',
-        'support/asking.cpp',
-        'support/main.cpp',
-        'support/property.cpp',
         'terms_and_values_test.cpp',
     ),
-    dependencies: [generators_dep, conformance_dep, dependency('gtest')],
+    kwargs: property_options,
+)
+# These need the conformance kit and the simulator, which the suite `specification` does not build.
+further_properties = static_library(
+    'law-and-timeline-properties',
+    files('laws_test.cpp', 'over_time_test.cpp'),
+    dependencies: [generators_dep, conformance_dep, gtest_without_main],
     override_options: 'optimization=0',
 )
+foreach name, part : {'decision-properties': decision_properties, 'law-and-timeline-properties': further_properties}
+    test(
+        name,
+        executable(name, link_whole: [property_runner, part], kwargs: property_options),
+        protocol: 'gtest',
+        env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
+        suite: name == 'decision-properties' ? ['property-tests', 'specification'] : 'property-tests',
+        timeout: 900,
+    )
+endforeach
+
+# Both sets in one program, for the mutation tests and the site.
+property_tests = executable('property-tests', link_whole: [property_runner, decision_properties, further_properties], kwargs: property_options)
 # Which rules and readings each property is about; the site shows it.
 properties = custom_target(
     'properties.json',
     output: 'properties.json',
     capture: true,
     command: [property_tests, '--list-properties'],
-)
-# The same scenarios every time, as many as mutants are tried on; RC_PARAMS="max_success=100000" in the environment of the program for
-# others.
-test(
-    'properties',
-    property_tests,
-    protocol: 'gtest',
-    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
-    suite: 'property-tests',
-    timeout: 900,
 )
 
 if not with_diagnosis
@@ -78,7 +88,7 @@ test(
     protocol: 'gtest',
     env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
     suite: 'property-tests',
-    timeout: 300,
+    timeout: 900,
 )
 
 # Doubt, from T-SQL to the verdict.

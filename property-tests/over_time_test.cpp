@@ -1,6 +1,7 @@
 // "Over time": state machines driven by chance, and small networks.
 #include <algorithm>
 #include <array>
+#include <gtest/gtest.h>
 #include <map>
 #include <optional>
 #include <set>
@@ -15,6 +16,7 @@
 #include "delivery/rules/dynamic_routing.hpp"
 #include "delivery/rules/forwarding_count.hpp"
 #include "delivery/rules/mirroring.hpp"
+#include "delivery/rules/rule_over_time.hpp"
 #include "generation/networks.hpp"
 #include "json/timeline_json.hpp"
 #include "support/generators.hpp"
@@ -347,6 +349,10 @@ PROPERTY(ARequestIsMadeAgainOnlyWhenTheLastOneHasEnded, "DYNAMIC-1", at_least(30
         RC_ASSERT(!last || has_ended);
         last = one.at;
     }
+}
+
+TEST(Properties, CoverEveryRuleOverTime) {
+    for (auto const& rule : delivery::rules_over_time) EXPECT_TRUE(has_property_about(rule.id)) << rule.id;
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // spec/readings.md: what each answer that is not preferred makes of a decision.
 #include <algorithm>
+#include <gtest/gtest.h>
 
 #include "model/route_set.hpp"
 #include "support/asking.hpp"
@@ -332,6 +333,30 @@ PROPERTY(ReadAsDeliveredTheIdentifiedDatabaseIsAsIfItHadTheService,
     interest.when(permitted(with_service) != permitted(parts));
     RC_ASSERT(permitted(parts, with_reading(IdentifiedDatabaseWithoutService::deliver)) ==
               permitted(with_service));
+}
+
+PROPERTY(ALoopedMessageHasItsRoutesIdentifierOnlyIfThatIsCarried, "route-identifier, LOOP-1", at_least(20)) {
+    auto without_identifier = scenario_of({.from = From::a_database, .identifiers = Identifiers::none});
+    if (without_identifier.searched().name == "msdb") return;  // The route would be matched a second time.
+    Address const own("TCP://own:4022");
+    without_identifier.addresses = {own};
+    without_identifier.searched().routes = {
+        {"Loop", without_identifier.message.to_service_name, {}, {}, own, {}}};
+    BrokerIdentifier const identifier("aaaaaaaa-0000-0000-0000-00000000000a");
+    auto in_route = without_identifier;
+    in_route.searched().routes.front().broker_instance = identifier;
+    auto in_message = without_identifier;
+    in_message.message.to_broker_instance = identifier;
+
+    interest.when(permitted(in_message) != permitted(without_identifier));
+    RC_ASSERT(permitted(in_route, with_reading(RouteIdentifier::carried)) == permitted(in_message));
+    RC_ASSERT(permitted(in_route, with_reading(RouteIdentifier::not_carried)) ==
+              permitted(without_identifier));
+}
+
+TEST(Properties, CoverEveryRuleAndReadingOfADecision) {
+    for (auto const& rule : rules) EXPECT_TRUE(has_property_about(rule.id)) << rule.id;
+    for (auto const& reading : readings) EXPECT_TRUE(has_property_about(reading.id)) << reading.id;
 }
 
 }  // namespace

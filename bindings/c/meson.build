@@ -6,7 +6,7 @@ c_interface_library = library(
     'ssbroute-c',
     'ssbroute.cpp',
     dependencies: api_dep,
-    link_args: '-Wl,--version-script=' + exported,
+    link_args: cpp.get_supported_link_arguments('-Wl,--version-script=' + exported),
     link_depends: exported,
     version: meson.project_version(),
     soversion: '1',
@@ -14,6 +14,11 @@ c_interface_library = library(
 )
 installed += c_interface_library
 install_headers('ssbroute.h')
+pkgconfig.generate(
+    name: 'ssbroute-c',
+    description: 'The executable specification of SQL Server Service Broker routing, in C',
+    libraries: ['-L${libdir}', '-lssbroute-c'],
+)
 
 if not with_tests
     subdir_done()

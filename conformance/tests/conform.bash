@@ -25,6 +25,12 @@ judged() {
     [ "$status" -eq "$expected" ]
 }
 
+# check_report SCHEMA FILE...
+check_report() {
+    python3 -c 'import jsonschema' || skip 'python3-jsonschema is not installed'
+    "$here/check_report.py" "$@"
+}
+
 shows() { grep -qE -- "$1" <<<"$output" || { echo "not shown: $1"; return 1; }; }
 shows_not() { ! grep -qE -- "$1" <<<"$output" || { echo "shown: $1"; return 1; }; }
 

@@ -105,7 +105,7 @@ smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<
     run -0 conform --impl "$(balancing rows)" --cases corpus --repeat 2 --report json=report.json
     shows '^warning: copies of a route raise its share'
     shows_not 'never alternate'
-    "$here/check_report.py" report report.json
+    check_report report report.json
     run -0 "$SSBROUTE" report merge report.json
     shows '^warning: copies of a route raise its share'
     run -0 conform --impl "$(balancing first)" --cases corpus

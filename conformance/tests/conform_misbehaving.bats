@@ -32,6 +32,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 }
 
 @test "one that never answers is ended with its children" {
+    command -v pgrep || skip 'pgrep is not installed'
     timeout=0.2 not_started 'sleep 1234 & sleep 1235'
     tells 'wrote nothing for 0.2 s'
     run ! pgrep -f 'sleep 123[45]'

@@ -63,8 +63,8 @@ passes_with_readings() {
     shows ' cases, [0-9]+ conforms$'
     run -1 conform "${cases[@]}" --impl "'$SSBROUTE' serve" --profile profile.json
     shows 'permitted only under unroutable-forward=silent, and the profile declares'
-    "$here/check_report.py" profile profile.json
-    "$here/check_report.py" report report.json
+    check_report profile profile.json
+    check_report report report.json
 }
 
 @test "readings: two answers to one reading are rejected" {

@@ -4,18 +4,16 @@
 load conform
 
 @test "the examples of the profile's schema are profiles" {
-    python3 -c 'import jsonschema' || skip 'python3-jsonschema is not installed'
     local number
     for number in 0 1; do
         python3 -c 'import json, sys; print(json.dumps(json.load(open(sys.argv[1]))["examples"][int(sys.argv[2])]))' \
             "$root/spec/schema/profile.schema.json" $number >profile.json
-        "$here/check_report.py" profile profile.json
+        check_report profile profile.json
         judged 0 "'$SSBROUTE' serve --reading forwarding-inactive=delay" --profile profile.json
     done
 }
 
 @test "json: every kind of report holds to its schema" {
-    python3 -c 'import jsonschema' || skip 'python3-jsonschema is not installed'
     judged 0 "$router" --report json=good.json
     judged 1 "$misbehaving crash" --report json=crash.json
     judged 1 "$misbehaving twice" --report json=garbage.json --repeat 2
@@ -23,7 +21,7 @@ load conform
     judged 1 "$drops" --report json=violates.json
     judged 0 "'$SSBROUTE' serve" --report json=sets.json
     conform --errors --impl "$router" --report json=errors.json
-    "$here/check_report.py" report ./*.json
+    check_report report ./*.json
     python3 - <<'PYTHON'
 import json
 report = json.load(open("violates.json"))

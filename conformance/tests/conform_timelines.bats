@@ -89,8 +89,7 @@ PYTHON
     one_timeline 0 all-otherwise --report json=contested.json
     one_timeline 0 all --report json=all.json --repeat 2
     one_timeline 1 crash --report json=crash.json
-    python3 -c 'import jsonschema' || skip 'python3-jsonschema is not installed'
-    "$here/check_report.py" report ./*.json
+    check_report report ./*.json
 }
 
 @test "timelines: known failures ratchet" {

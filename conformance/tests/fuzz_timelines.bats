@@ -52,7 +52,7 @@ exits() {
     exits 0 conform --timelines --cases found --impl "$(edited steps none)"
     exits 0 conform --timelines --cases found --impl "'$SSBROUTE' serve"
     shows '1 cases, 1 conforms$'
-    "$here/check_report.py" timeline-group found/*.json
+    check_report timeline-group found/*.json
 }
 
 @test "both implementations pass the cases that are saved for bugs around mirrored databases" {
@@ -83,7 +83,7 @@ exits() {
         exits 0 report merge "$level.json"
         shows "^level: $level"
     done
-    "$here/check_report.py" report steps.json deliveries.json
+    check_report report steps.json deliveries.json
     exits 2 report merge steps.json deliveries.json
     [[ $stderr == *'the level differs'* ]]
 }
@@ -97,7 +97,7 @@ exits() {
     exits 1 conform --timelines --filter '*/example-3-mirroring/*' --impl "$(edited steps twice)" --report json=r.json
     shows '^ORDER-1  ([0-9]+) of \1 failing cases break this rule'
     shows_not 'MIRROR-|"what"'
-    "$here/check_report.py" report r.json
+    check_report report r.json
     exits 1 report merge r.json --report html=r.html
     shows '^ORDER-1 '
     [ "$(grep -c '<svg' r.html)" -eq "$(grep -c '"violated_rule": "ORDER-1"' r.json)" ]

@@ -31,8 +31,11 @@ auto drawn(Draw draw, Simpler simpler) {
 }  // namespace
 
 rc::Gen<ScenarioParts> scenario_parts(Shape const& shape) {
-    return drawn([shape](Dice& dice) { return draw_scenario(dice, shape); },
-                 [shape](ScenarioParts const& parts) { return simpler(parts, shape); });
+    return scenarios_from([shape](Dice& dice) { return draw_scenario(dice, shape); }, shape);
+}
+
+rc::Gen<ScenarioParts> scenarios_from(std::function<ScenarioParts(Dice&)> const& draw, Shape const& shape) {
+    return drawn(draw, [shape](ScenarioParts const& parts) { return simpler(parts, shape); });
 }
 
 rc::Gen<Scenario> scenarios(Shape const& shape) {
@@ -49,22 +52,8 @@ rc::Gen<Route> routes(Message const& message, Definitions definitions) {
                  });
 }
 
-rc::Gen<DatabaseParts> databases(std::string const& name, Message const& message, Definitions definitions) {
-    return drawn([=](Dice& dice) { return draw_database(dice, name, message, definitions); },
-                 [](DatabaseParts const& /*database*/) { return std::vector<DatabaseParts>{}; });
-}
-
 rc::Gen<Message> messages(Shape const& shape) {
     return rc::gen::map(scenario_parts(shape), [](ScenarioParts const& parts) { return parts.message; });
-}
-
-rc::Gen<InstanceParts> instances() {
-    return rc::gen::map(scenario_parts(), [](ScenarioParts const& parts) {
-        InstanceParts instance{parts.message_forwarding, parts.addresses, parts.pending_route_requests};
-        for (auto const& database : parts.built().instance().databases())
-            instance.databases.push_back(database);
-        return instance;
-    });
 }
 
 rc::Gen<std::uint64_t> seeds() {

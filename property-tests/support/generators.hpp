@@ -2,6 +2,7 @@
 // services, absent members and the plainest spelling.
 #pragma once
 
+#include <functional>
 #include <rapidcheck.h>
 
 #include "generation/drawing.hpp"
@@ -15,14 +16,13 @@ using namespace generation;
 
 rc::Gen<Scenario> scenarios(Shape const& shape = {});
 rc::Gen<ScenarioParts> scenario_parts(Shape const& shape = {});
+/// Scenarios from a custom function. All of a scenario shrinks, and keeps its shape.
+rc::Gen<ScenarioParts> scenarios_from(std::function<ScenarioParts(Dice&)> const& draw,
+                                      Shape const& shape = {});
 
 /// Routes that meet the names, identifiers and addresses of scenarios with this message.
 rc::Gen<Route> routes(Message const& message, Definitions definitions = Definitions::any);
-/// Databases that do.
-rc::Gen<DatabaseParts> databases(std::string const& name, Message const& message,
-                                 Definitions definitions = Definitions::any);
 rc::Gen<Message> messages(Shape const& shape = {});
-rc::Gen<InstanceParts> instances();
 
 /// Dice for what a property does by chance; a counterexample shows their seed.
 rc::Gen<std::uint64_t> seeds();

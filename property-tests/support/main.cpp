@@ -90,28 +90,6 @@ public:
     }
 };
 
-bool is_about(Property const& property, std::string_view id) {
-    auto const ids = property.rules_and_readings();
-    return std::find(ids.begin(), ids.end(), id) != ids.end();
-}
-
-class EveryRuleAndReadingHasAProperty : public ::testing::Test {
-public:
-    void TestBody() override {
-        for (auto const& rule : rules) expect_a_property(rule.id);
-        for (auto const& reading : readings) expect_a_property(reading.id);
-        for (auto const& rule : delivery::rules_over_time) expect_a_property(rule.id);
-    }
-
-private:
-    static void expect_a_property(std::string_view id) {
-        auto const& all = properties();
-        EXPECT_TRUE(std::any_of(all.begin(), all.end(),
-                                [&](Property const& property) { return is_about(property, id); }))
-            << "no property is about " << id;
-    }
-};
-
 template <typename Test>
 void add_test(std::string const& suite, std::string const& name, std::string_view file, auto... arguments) {
     ::testing::RegisterTest(suite.c_str(), name.c_str(), nullptr, nullptr, std::string(file).c_str(), 0,
@@ -122,7 +100,6 @@ void add_tests() {
     for (auto const& property : properties())
         add_test<PropertyTest>(property.section(), std::string(property.name), property.file, &property);
     add_test<PropertiesNameTheirRules>("properties", "NameTheirRules", __FILE__);
-    add_test<EveryRuleAndReadingHasAProperty>("properties", "EveryRuleAndReadingHasOne", __FILE__);
 }
 
 // {"properties": [{"name": ..., "section": ..., "about": [...], "at_least_percent": ...}, ...]}

@@ -1,10 +1,19 @@
 #include "support/property.hpp"
 
+#include <algorithm>
+
 namespace ssbroute::testing {
 
 std::vector<Property>& properties() {
     static std::vector<Property> all;
     return all;
+}
+
+bool has_property_about(std::string_view id) {
+    return std::any_of(properties().begin(), properties().end(), [&](Property const& property) {
+        auto const ids = property.rules_and_readings();
+        return std::find(ids.begin(), ids.end(), id) != ids.end();
+    });
 }
 
 std::vector<std::string> Property::rules_and_readings() const {

@@ -42,6 +42,9 @@ struct Property {
 /// All of them. Registered when the program starts; see PROPERTY.
 std::vector<Property>& properties();
 
+/// Whether a property in this program names the rule or reading.
+bool has_property_about(std::string_view id);
+
 struct PropertyRegistration {
     explicit PropertyRegistration(Property const& property) { properties().push_back(property); }
 };

@@ -1,53 +1,32 @@
 # Three implementations of the rules answer alike; `./dev exhaust` asks them about every scenario of the scope.
-if find_program('clingo', required: false).found()
-    test(
-        'model',
-        python,
-        args: [files('model.py'), '--golden', golden_directory],
-        suite: 'evidence',
-        timeout: 300,
-    )
-    test(
-        'scope',
-        python,
-        args: [files('../../conformance/exhaustive/exhaust.py'), '--every', '500', '--program', program],
-        suite: 'evidence',
-        timeout: 300,
-    )
+model = files('model.py')
+comparisons = {
+    'model': [has_tool['clingo'] and has_tool['jsonpatch'], python, [model, '--golden', golden_directory]],
+    'scope': [has_tool['clingo'], python, [files('../../conformance/exhaustive/exhaust.py'), '--every', '500', '--program', program]],
     # Names, identifiers and addresses that are spelled in odd ways, which the scope has not.
-    test(
-        'model on random scenarios',
+    'model on random scenarios': [
+        has_tool['clingo'],
         program,
-        args: ['fuzz', '--cases', '1000', '--seed', '1', '--impl', python.full_path() + ' ' + meson.current_source_dir() / 'model.py'],
-        suite: 'evidence',
-        timeout: 300,
-    )
-    if with_diagnosis
-        test(
-            'definitions',
-            python,
-            args: [files('check_definitions.py'), program],
-            protocol: 'tap',
-            suite: 'evidence',
-            timeout: 300,
-        )
+        ['fuzz', '--cases', '1000', '--seed', '1', '--impl', python.full_path() + ' ' + meson.current_source_dir() / 'model.py'],
+    ],
+    'python router': [has_tool['jsonpatch'], python, [files('../../conformance/implementations/python/test_router.py'), '-v']],
+}
+# Each entry has: whether its tools were found, the command, and its arguments.
+foreach name, entry : comparisons
+    if entry[0]
+        test(name, entry[1], args: entry[2], suite: 'evidence', timeout: 300)
+    else
+        test(name, skip, protocol: 'tap', suite: 'evidence')
     endif
+endforeach
+if with_diagnosis
+    test('definitions', python, args: [files('check_definitions.py'), program], protocol: 'tap', suite: 'evidence', timeout: 300)
 endif
 test(
     'comparison',
     python,
     args: files('../../conformance/exhaustive/test_exhaust.py'),
     suite: 'evidence',
-)
-test(
-    'python router',
-    python,
-    args: [
-        meson.project_source_root() / 'conformance' / 'implementations' / 'python' / 'test_router.py',
-        '-v',
-    ],
-    suite: 'evidence',
-    timeout: 300,
 )
 test(
     'python broker',

@@ -43,6 +43,6 @@ test_build_dep += declare_dependency(
     sources: precompiled_header,
     compile_args: [shared_args, '-include-pch', precompiled_header.full_path()],
     # Some unused inline functions refer to symbols that their library does not export.
-    link_args: '-Wl,--gc-sections',
+    link_args: cpp.first_supported_link_argument('-Wl,--gc-sections', '-Wl,-dead_strip'),
     link_with: static_library('precompiled', precompiled_functions, dependencies: [fmt, gtest_without_main, gmock]),
 )

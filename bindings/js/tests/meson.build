@@ -1,5 +1,4 @@
 # The npm package that `./dev wasm` leaves, held to the program.
-node = find_program('node', required: false)
 javascript_environment = {
     'ROOT': meson.project_source_root(),
     'PACKAGE': meson.project_source_root() / 'build-wasm' / 'bindings' / 'js',
@@ -7,12 +6,12 @@ javascript_environment = {
     'CORPUS': flat_corpus.full_path(),
 }
 # Once is enough: what is tested is the package, which no sanitizer sees.
-if node.found() and get_option('b_sanitize') == 'none'
+if get_option('b_sanitize') == 'none'
     foreach name : ['browser', 'files', 'package', 'routing_tables', 'same_answers']
         test(
             'JavaScript ' + name,
-            node,
-            args: ['--test-reporter=tap', files(name + '.test.mjs')],
+            node_test,
+            args: [meson.project_source_root() / 'bindings/js/node_modules', files(name + '.test.mjs')],
             env: javascript_environment,
             depends: [program, flat_corpus],
             protocol: 'tap',

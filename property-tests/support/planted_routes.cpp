@@ -1,0 +1,71 @@
+#include "support/planted_routes.hpp"
+
+#include "support/asking.hpp"
+
+namespace ssbroute::testing {
+namespace {
+
+Route draw_route_of_kind(Dice& dice, Message const& message, PlantedRoute kind) {
+    auto route = draw_route(dice, message);
+    if (kind == PlantedRoute::any) return route;
+    if (kind == PlantedRoute::dynamic_routing) {
+        route.remote_service_name = ServiceName(std::string(dynamic_routing_service));
+        route.broker_instance.reset();
+        return route;
+    }
+    route.address = draw_network_address(dice);
+    route.mirror_address.reset();
+    if (kind == PlantedRoute::local) route.address = Address("LOCAL");
+    if (kind == PlantedRoute::transport) route.address = Address("TRANSPORT");
+    if (kind == PlantedRoute::mirrored) route.mirror_address = draw_network_address(dice);
+    return route;
+}
+
+ScenarioParts draw_with_expired(Dice& dice, PlantedRoute kind) {
+    auto scenario = draw_scenario(dice);
+    scenario.now = noon();
+    scenario.message.conversation_begun_at.reset();
+    auto route = draw_route_of_kind(dice, scenario.message, kind);
+    route.lifetime = seconds_after_noon(-1);
+    add_route(scenario.searched(), route);
+    return scenario;
+}
+
+}  // namespace
+
+bool first_route_would_matter_if_live(ScenarioParts const& scenario) {
+    if (scenario.searched().routes.empty()) return false;
+    auto live = scenario;
+    live.searched().routes.front().lifetime.reset();
+    auto removed = scenario;
+    erase_at(removed.searched().routes, 0);
+    return permitted(live) != permitted(removed);
+}
+
+// Most random routes would lose to another route anyway, so this redraws.
+rc::Gen<ScenarioParts> scenarios_with_expired(PlantedRoute kind) {
+    return scenarios_from([kind](Dice& dice) {
+        constexpr int attempts = 40;
+        auto scenario = draw_with_expired(dice, kind);
+        for (int attempt = 1; attempt < attempts && !first_route_would_matter_if_live(scenario); ++attempt)
+            scenario = draw_with_expired(dice, kind);
+        return scenario;
+    });
+}
+
+rc::Gen<ScenarioParts> scenarios_with_copied_route() {
+    return scenarios_from([](Dice& dice) {
+        auto scenario = draw_scenario(dice);
+        let_routes_meet(dice, scenario);
+        auto const& table = scenario.searched().routes;
+        if (table.empty()) return scenario;
+        auto copy = table[dice.below(table.size())];
+        copy.address = respelled(dice, copy.address);
+        if (copy.mirror_address) copy.mirror_address = respelled(dice, *copy.mirror_address);
+        if (copy.broker_instance) copy.broker_instance = respelled(dice, *copy.broker_instance);
+        add_route(scenario.searched(), copy, dice.below(table.size() + 1));
+        return scenario;
+    });
+}
+
+}  // namespace ssbroute::testing
