@@ -30,6 +30,8 @@ c_interface_test = executable(
     c_args: ['-DVERSION="@0@"'.format(meson.project_version())],
     override_options: 'c_std=c11',
     link_with: c_interface_library,
+    # Meson 1.7 does not pass these on if the library is static.
+    dependencies: [pugixml, utf8proc],
 )
 test('C interface', c_interface_test, protocol: 'tap', suite: 'units')
 

@@ -158,13 +158,11 @@ bool handed_on(DrawnStep const& step) { return step.passing == Passing::handed_o
 
 Block step_text(DrawnStep const& step) {
     auto const short_form = step.sentence + " " + step.finding;
-    auto const said =
-        handed_on(step)
-            ? paragraph(short_form, "dim", body, column_width)
-            : stacked({paragraph(step.sentence, "body", body, column_width),
-                       step.finding.empty() ? Block{}
-                                            : paragraph(step.finding, "finding", bold_body, column_width)},
-                      1);
+    auto const finding =
+        step.finding.empty() ? Block{} : paragraph(step.finding, "finding", bold_body, column_width);
+    auto const said = handed_on(step)
+                          ? paragraph(short_form, "dim", body, column_width)
+                          : stacked({paragraph(step.sentence, "body", body, column_width), finding}, 1);
     return stacked({said, step.choice ? granted_choice(*step.choice, column_width) : Block{},
                     kept_routes(step, column_width), fallen_routes(step.fallen, column_width)},
                    gap);
