@@ -39,7 +39,8 @@ def measure(build: pathlib.Path) -> dict[pathlib.Path, dict[int, int]]:
             subprocess.run([program, ROOT / "golden", *options], env={**os.environ, "LLVM_PROFILE_FILE": f"{folder}/%p.profraw"},
                            check=True, stdout=subprocess.DEVNULL)
         subprocess.run(["llvm-profdata", "merge", *pathlib.Path(folder).iterdir(), "-o", f"{folder}/all"], check=True)
-        lcov = subprocess.check_output(["llvm-cov", "export", "-format=lcov", f"-instr-profile={folder}/all", programs[0]], text=True)
+        objects = [f"-object={program}" for program in programs]
+        lcov = subprocess.check_output(["llvm-cov", "export", "-format=lcov", f"-instr-profile={folder}/all", *objects], text=True)
     return {(build / name).resolve(): {int(line): int(count) for line, count in re.findall(r"^DA:(\d+),(\d+)", record, re.M)}
             for name, record in re.findall(r"^SF:(.*?)\n(.*?)^end_of_record", lcov, re.M | re.S)}
 
