@@ -1108,7 +1108,7 @@ TEST_F(ValidatorTest, AnAcknowledgementAfterTheLifetimeIsOptional) {
     EXPECT_EQ(verdict(late), "2 ACK-1");
 }
 
-TEST_F(ValidatorTest, AcceptsALocalAcknowledgementAfterTheLifetime) {
+TEST_F(ValidatorTest, AcceptsALateLocalAcknowledgementUnlessItsSideIsRemoved) {
     set_up({}, {send(0, "m")});
     parts.instances = {instance(
         "shop", {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route("Local")}),
@@ -1118,6 +1118,9 @@ TEST_F(ValidatorTest, AcceptsALocalAcknowledgementAfterTheLifetime) {
     auto const delivered = step(0, "shop", "m", Kind::deliver, "Parts");
     EXPECT_EQ(verdict({delivered, answer(5, "shop", Kind::pin, guid_1)}), "permitted");
     EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "permitted");
+
+    parts.events.push_back(event(15, IdentifierChanged{{at_shop, "Parts"}, BrokerIdentifier(guid_2)}));
+    EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "1 ACK-1");
 }
 
 TEST_F(ValidatorTest, DoesNotCountARemovedAcknowledgementAgainstAForwardersMemory) {
