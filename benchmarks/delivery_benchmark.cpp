@@ -6,8 +6,8 @@
 #include <iostream>
 #include <string>
 
-#include "delivery/history/histories.hpp"
-#include "delivery/simulation/timeline.hpp"
+#include "delivery/simulation/histories.hpp"
+#include "delivery/timeline/timeline.hpp"
 
 namespace {
 

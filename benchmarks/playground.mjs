@@ -2,8 +2,8 @@
 // The estate is a hub with spokes. Each spoke has one conversation, and every tenth has no return route.
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { launch } from '../docs/browser-tests/browser.mjs';
-import { pageFolder } from '../docs/browser-tests/playground-page.mjs';
+import { launch } from '../tools/site/browser-tests/browser.mjs';
+import { pageFolder } from '../tools/site/browser-tests/playground-page.mjs';
 
 const count = Number(process.argv[2] ?? 50);
 const spokes = Array.from({ length: count - 1 }, (_, index) => `store${index}`);

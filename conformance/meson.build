@@ -1,62 +1,81 @@
 # The conformance kit: judges any implementation that speaks the protocol.
+conformance_include = include_directories('..')
+public_include = include_directories('testing/include')
+if for_browsers or not json.found()
+    subdir_done()
+endif
+
+# The installed testing library needs only these.
+subdir('generation')
+subdir('derived')
+subdir('verdicts')
+subdir('testing')
+if not whole
+    subdir_done()
+endif
+
+subdir('generation/timelines')
 error_cases = files('runner/error_cases.json')
 conformance_library = static_library(
     'ssbroute-conformance',
     files(
-        'reports/comparison.cpp',
-        'runner/error_case.cpp',
         'exhaustive/exhaustive_run.cpp',
         'exhaustive/scope.cpp',
         'fuzz/fuzzer.cpp',
         'fuzz/subjects.cpp',
-        'reports/history_html.cpp',
-        'reports/html.cpp',
-        'protocol/implementation.cpp',
-        'reports/known_failures.cpp',
         'laws/law_check.cpp',
         'laws/law_scenarios.cpp',
         'laws/laws.cpp',
         'laws/renaming.cpp',
-        'reports/json_members.cpp',
-        'reports/likely_cause.cpp',
-        'reports/majority.cpp',
-        'reports/printable.cpp',
+        'protocol/implementation.cpp',
         'protocol/process.cpp',
-        'verdicts/profile.cpp',
-        'reports/question_html.cpp',
         'protocol/reply.cpp',
-        'reports/contested_cases.cpp',
-        'reports/relaxed_cases.cpp',
-        'reports/report.cpp',
+        'reports/comparison.cpp',
+        'reports/decision_html.cpp',
+        'reports/history_html.cpp',
+        'reports/html.cpp',
+        'reports/printable.cpp',
+        'reports/question_html.cpp',
         'reports/report_html.cpp',
         'reports/report_json.cpp',
         'reports/report_junit.cpp',
         'reports/report_tap.cpp',
         'reports/scenario_text.cpp',
-        'reports/decision_html.cpp',
+        'results/contested_cases.cpp',
+        'results/json_members.cpp',
+        'results/known_failures.cpp',
+        'results/likely_cause.cpp',
+        'results/majority.cpp',
+        'results/relaxed_cases.cpp',
+        'results/report.cpp',
+        'results/usual_mistakes.cpp',
         'runner/distribution.cpp',
+        'runner/error_case.cpp',
         'runner/investigation.cpp',
         'runner/recording.cpp',
         'runner/reduction.cpp',
-        'runner/sampling.cpp',
         'runner/runner.cpp',
+        'runner/sampling.cpp',
         'runner/self_checks.cpp',
         'runner/suite_case.cpp',
-        'verdicts/timeline_verdict.cpp',
-        'reports/usual_mistakes.cpp',
+        'timelines/timeline_verdict.cpp',
     ),
-    include_directories: include_directories('..'),
     dependencies: [verdicts_dep, formats_dep, picture_dep, pugixml, dependency('threads'), generation_dep, system_dep],
 )
 conformance_dep = declare_dependency(
     link_with: conformance_library,
-    include_directories: include_directories('..'),
     dependencies: [verdicts_dep, formats_dep, dependency('threads'), generation_dep, system_dep],
 )
+
+subdir('exhaustive')
+subdir('sql_server')
 
 if not with_tests
     subdir_done()
 endif
+
+subdir('strength')
+subdir('testing/tests')
 
 # The protocol in a compiled language.
 cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', dependencies: [testing_dep, json])
@@ -64,22 +83,22 @@ cpp_adapter = executable('cpp-adapter', 'implementations/cpp/adapter.cpp', depen
 conformance_tests = executable(
     'conformance-tests',
     files(
-        'verdicts/decision_verdict_test.cpp',
-        'verdicts/evidence_test.cpp',
-        'runner/implementation_test.cpp',
-        'reports/known_failures_test.cpp',
-        'protocol/process_test.cpp',
-        'verdicts/profile_test.cpp',
-        'verdicts/reading_fit_test.cpp',
         'exhaustive/reduction_test.cpp',
         'exhaustive/scope_test.cpp',
+        'generation/conventions_test.cpp',
         'laws/laws_test.cpp',
-        '../src/generation/conventions_test.cpp',
+        'protocol/process_test.cpp',
         'protocol/reply_inputs_test.cpp',
         'protocol/reply_test.cpp',
-        'reports/majority_test.cpp',
         'reports/report_test.cpp',
-        'verdicts/timeline_verdict_test.cpp',
+        'results/known_failures_test.cpp',
+        'results/majority_test.cpp',
+        'runner/implementation_test.cpp',
+        'timelines/timeline_verdict_test.cpp',
+        'verdicts/decision_verdict_test.cpp',
+        'verdicts/evidence_test.cpp',
+        'verdicts/profile_test.cpp',
+        'verdicts/reading_fit_test.cpp',
         'verdicts/verdict_test.cpp',
     ),
     dependencies: [conformance_dep, gtest_without_main, gmock],
@@ -94,26 +113,4 @@ derived_tests = executable(
     override_options: 'optimization=0',
 )
 # Thousands of cases: too many for the sanitizers.
-test('derived cases', derived_tests, args: meson.project_source_root() / 'golden', protocol: 'gtest', suite: 'derived', timeout: 300)
-
-# Run once the program is there.
-conformance_command_tests = files(
-    'tests/conform.bats',
-    'tests/conform_derived.bats',
-    'tests/conform_evidence.bats',
-    'tests/conform_exhaustive.bats',
-    'tests/conform_explanations.bats',
-    'tests/conform_laws.bats',
-    'tests/conform_optional.bats',
-    'tests/conform_readings.bats',
-    'tests/conform_misbehaving.bats',
-    'tests/conform_reports.bats',
-    'tests/conform_sampling.bats',
-    'tests/conform_sources.bats',
-    'tests/conform_timelines.bats',
-    'tests/conform_tolerated.bats',
-    'tests/fuzz.bats',
-    'tests/fuzz_timelines.bats',
-    'tests/harness.bats',
-    'tests/tutorial.bats',
-)
+test('derived cases', derived_tests, args: golden_directory, protocol: 'gtest', suite: 'derived', timeout: 300)

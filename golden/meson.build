@@ -1,5 +1,3 @@
-golden_directory = meson.current_source_dir()
-
 # For harnesses in other languages; the program has the corpus inside.
 golden_install_directory = get_option('datadir') / 'ssbroute' / 'golden'
 foreach folder : ['choices', 'definitions', 'errata', 'examples', 'readings', 'rules', 'timelines']
@@ -10,50 +8,6 @@ if not with_tests
     subdir_done()
 endif
 
-corpus_test = executable(
-    'corpus-test',
-    'corpus_test.cpp',
-    dependencies: [decision_formats_dep, scenario_generation_dep, gtest_without_main],
-)
-test('golden', corpus_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units', 'specification'])
-
-timeline_test = executable(
-    'timeline-test',
-    'timeline_test.cpp',
-    dependencies: [formats_dep, gtest_without_main],
-)
-test('golden timelines', timeline_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units'])
-
-# These cases are T-SQL scripts, so they need the importer. They are not in the suite golden, which every `./dev check` builds.
-if with_diagnosis
-    definition_test = executable(
-        'definition-test',
-        'definition_test.cpp',
-        dependencies: [tsql_dep, gtest_without_main],
-        override_options: 'optimization=0',
-    )
-    test('golden definitions', definition_test, args: golden_directory, protocol: 'gtest', suite: ['definitions', 'tsql', 'units'])
-endif
-
-picture_test = executable(
-    'picture-test',
-    'picture_test.cpp',
-    dependencies: [formats_dep, picture_dep, dependency('pugixml'), gtest_without_main],
-    override_options: 'optimization=0',
-)
-# Thousands of pictures: too many for the sanitizers.
-test('golden pictures', picture_test, args: golden_directory, protocol: 'gtest', suite: 'pictures')
-
-test(
-    'traceability',
-    python,
-    args: files('check_traceability.py'),
-    protocol: 'tap',
-    suite: 'docs',
-)
-
-test('pinned bytes', python, args: [files('pin_bytes.py'), program], suite: 'derived', timeout: 300)
-
 # For harnesses in other languages.
 flat_corpus = custom_target(
     'corpus.jsonl',
@@ -61,15 +15,3 @@ flat_corpus = custom_target(
     capture: true,
     command: [program, 'cases', '--no-derived'],
 )
-
-if get_option('rule_coverage') and with_diagnosis
-    test(
-        'coverage by golden cases',
-        python,
-        args: [files('coverage.py'), meson.project_build_root()],
-        depends: [corpus_test, timeline_test, definition_test],
-        protocol: 'tap',
-        suite: 'coverage',
-        timeout: 300,
-    )
-endif

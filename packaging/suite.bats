@@ -34,7 +34,7 @@ harness() {
     unpack
     grep -q '^### MATCH-1$' spec/routing.md
     grep -qF '[expiry-instant](readings.md#expiry-instant)' spec/routing.md
-    run -0 "$CHECKOUT/docs/check_links.py" .
+    run -0 "$CHECKOUT/tools/docs/check_links.py" .
     [[ $output == *' - spec/readings.md'* ]]
     [[ $output != *'not ok'* ]]
 }

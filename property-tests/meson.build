@@ -1,6 +1,6 @@
 property_include = include_directories('.')
 
-# RapidCheck's generators, over those of src/generation.
+# RapidCheck's generators, over those of conformance/generation.
 generators_library = static_library(
     'ssbroute-generators',
     files(
@@ -70,40 +70,4 @@ properties = custom_target(
     command: [property_tests, '--list-properties'],
 )
 
-if not with_diagnosis
-    subdir_done()
-endif
-
-# The diagnosis and its fixes, on generated estates.
-estate_properties = executable(
-    'estate-properties',
-    files('estates/deployment.cpp', 'estates/diagnosis_test.cpp', 'estates/generator.cpp', 'estates/one_answer_test.cpp'),
-    include_directories: property_include,
-    dependencies: [api_dep, formats_dep, rapidcheck, gtest],
-    override_options: 'optimization=0',
-)
-test(
-    'estate-properties',
-    estate_properties,
-    protocol: 'gtest',
-    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
-    suite: 'property-tests',
-    timeout: 900,
-)
-
-# Doubt, from T-SQL to the verdict.
-script_properties = executable(
-    'script-properties',
-    files('scripts/branches_test.cpp', 'scripts/examples_test.cpp', 'scripts/findings_test.cpp'),
-    include_directories: property_include,
-    dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
-    override_options: 'optimization=0',
-)
-test(
-    'script properties',
-    script_properties,
-    protocol: 'gtest',
-    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
-    suite: 'property-tests',
-    timeout: 900,
-)
+subdir('fuzzing')

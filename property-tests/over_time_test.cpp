@@ -10,15 +10,15 @@
 #include <variant>
 #include <vector>
 
-#include "delivery/history/histories.hpp"
-#include "delivery/history/independence.hpp"
-#include "delivery/history/judge.hpp"
+#include "conformance/generation/timelines/networks.hpp"
+#include "delivery/judge/judge.hpp"
 #include "delivery/rules/dynamic_routing.hpp"
 #include "delivery/rules/forwarding_count.hpp"
 #include "delivery/rules/mirroring.hpp"
 #include "delivery/rules/rule_over_time.hpp"
-#include "generation/networks.hpp"
-#include "json/timeline_json.hpp"
+#include "delivery/simulation/histories.hpp"
+#include "delivery/simulation/independence.hpp"
+#include "formats/json/timelines/timeline_json.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
 

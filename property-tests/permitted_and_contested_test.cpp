@@ -1,7 +1,7 @@
 // "Permitted and contested outcomes": what an answer is, and what a sample is.
 #include <algorithm>
 
-#include "json/answer_json.hpp"
+#include "formats/json/answer_json.hpp"
 #include "oracle/sample.hpp"
 #include "support/asking.hpp"
 #include "support/generators.hpp"

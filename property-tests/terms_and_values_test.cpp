@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <map>
 
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"

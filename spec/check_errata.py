@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that each erratum is complete, links to Microsoft's pages, and shows the routes of its golden cases. Prints TAP.
 
-docs/check_examples.py runs the commands.
+tools/docs/check_examples.py runs the commands.
 """
 import json
 import pathlib

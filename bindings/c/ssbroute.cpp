@@ -1,4 +1,4 @@
-// The C interface over src/api.
+// The C interface over tools/api.
 #include "ssbroute.h"
 
 #include <span>
@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "api/catalogue.hpp"
-#include "api/diagnosis/routing_tables.hpp"
-#include "api/diagnosis/where.hpp"
 #include "api/oracle.hpp"
-#include "json/json_text.hpp"
-#include "model/utf_8.hpp"
+#include "diagnosis/api/routing_tables.hpp"
+#include "diagnosis/api/where.hpp"
+#include "formats/json/json_text.hpp"
+#include "text/utf_8.hpp"
 #include "version.hpp"
 
 struct ssbroute_oracle {

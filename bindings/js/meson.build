@@ -16,11 +16,9 @@ executable(
 # The command line for Node.js, built by ./dev package.
 command = executable(
     'command',
-    package_commands,
-    files('../../src/files/files.cpp', '../../src/import/sets/disk.cpp'),
+    program_sources,
     name_suffix: 'js',
-    dependencies: [api_dep, output_dep, cli11],
-    link_with: commit_library,
+    dependencies: cli_dep,
     link_args: [
         '-sALLOW_MEMORY_GROWTH',
         '-sENVIRONMENT=node',

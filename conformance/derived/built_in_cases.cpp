@@ -7,7 +7,7 @@
 
 #include "conformance/derived/derived_cases.hpp"
 #include "conformance/derived/derived_id.hpp"
-#include "json/corpus.hpp"
+#include "formats/json/corpus.hpp"
 
 namespace ssbroute::conformance {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "files/source.hpp"
-#include "json/golden_json.hpp"
+#include "formats/json/golden_json.hpp"
+#include "io/source.hpp"
 
 namespace ssbroute::embedded {
 

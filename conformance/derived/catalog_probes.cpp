@@ -7,8 +7,8 @@
 
 #include "conformance/derived/contexts.hpp"
 #include "conformance/derived/value_probes.hpp"
-#include "generation/real_values.hpp"
-#include "generation/substitution.hpp"
+#include "conformance/generation/real_values.hpp"
+#include "conformance/generation/substitution.hpp"
 
 namespace ssbroute::conformance::derivation {
 namespace {

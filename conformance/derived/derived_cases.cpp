@@ -22,8 +22,8 @@
 #include "conformance/derived/request_json.hpp"
 #include "conformance/derived/value_probes.hpp"
 #include "conformance/fingerprint.hpp"
-#include "generation/conventions.hpp"
-#include "json/scenario_json.hpp"
+#include "conformance/generation/conventions.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "model/hashing.hpp"
 
 namespace ssbroute::conformance::derivation {

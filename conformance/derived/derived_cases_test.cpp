@@ -11,10 +11,10 @@
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/derived/value_probes.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/real_values.hpp"
 #include "conformance/verdicts/generated_case.hpp"
-#include "generation/drawing.hpp"
-#include "generation/real_values.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "test_support/corpus.hpp"
 
 namespace ssbroute::conformance::derivation {

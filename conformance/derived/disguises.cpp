@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "conformance/derived/near_misses.hpp"
-#include "generation/substitution.hpp"
+#include "conformance/generation/substitution.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::conformance::derivation {

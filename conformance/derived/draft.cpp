@@ -4,8 +4,8 @@
 #include <iterator>
 
 #include "conformance/derived/route_kind.hpp"
-#include "generation/drawing.hpp"
-#include "generation/substitution.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/substitution.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance::derivation {

@@ -12,8 +12,8 @@
 #include <variant>
 #include <vector>
 
-#include "generation/scenario_parts.hpp"
-#include "json/golden_json.hpp"
+#include "conformance/generation/scenario_parts.hpp"
+#include "formats/json/golden_json.hpp"
 
 namespace ssbroute::conformance::derivation {
 

@@ -1,6 +1,7 @@
 // Editions of the built-in cases. A release that adds cases starts a new edition.
 //
-// golden/edition-N.txt lists what was released. Anything that no such file lists is in the current edition.
+// golden/editions/edition-N.txt lists what was released. Anything that no such file lists is in the current
+// edition.
 #pragma once
 
 #include <cstddef>

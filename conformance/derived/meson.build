@@ -1,11 +1,11 @@
 released_editions = custom_target(
     output: 'released_editions.cpp',
     input: [
-        '../../golden/edition-1.txt',
-        '../../golden/edition-2.txt',
-        '../../golden/edition-3.txt',
-        '../../golden/edition-4.txt',
-        '../../golden/edition-5.txt',
+        golden_directory / 'editions/edition-1.txt',
+        golden_directory / 'editions/edition-2.txt',
+        golden_directory / 'editions/edition-3.txt',
+        golden_directory / 'editions/edition-4.txt',
+        golden_directory / 'editions/edition-5.txt',
     ],
     depend_files: embed,
     command: [
@@ -16,7 +16,7 @@ released_editions = custom_target(
 bundled_corpus = custom_target(
     output: 'golden-corpus.txt',
     depfile: 'golden-corpus.d',
-    command: [python, bundle, 'corpus', meson.project_source_root() / 'golden', '@OUTPUT@', '@DEPFILE@'],
+    command: [python, bundle, 'corpus', golden_directory, '@OUTPUT@', '@DEPFILE@'],
 )
 embedded_corpus = custom_target(
     output: 'golden_corpus.cpp',
@@ -27,7 +27,7 @@ embedded_corpus = custom_target(
 corpus_library = static_library(
     'ssbroute-corpus',
     embedded_corpus,
-    include_directories: include_directories('../..'),
+    include_directories: conformance_include,
     dependencies: decision_formats_dep,
     build_by_default: whole,
 )
@@ -51,12 +51,10 @@ derived_library = static_library(
         'value_probes.cpp',
     ),
     released_editions,
-    include_directories: include_directories('../..'),
     dependencies: [decision_formats_dep, scenario_generation_dep],
     build_by_default: whole,
 )
 derived_dep = declare_dependency(
     link_with: [derived_library, corpus_library],
-    include_directories: include_directories('../..'),
     dependencies: [decision_formats_dep, scenario_generation_dep],
 )

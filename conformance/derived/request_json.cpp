@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "generation/conventions.hpp"
-#include "json/scenario_json.hpp"
+#include "conformance/generation/conventions.hpp"
+#include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -1,8 +1,8 @@
 // The JSON of a generated scenario, as it is sent to an implementation.
 #pragma once
 
-#include "generation/scenario_parts.hpp"
-#include "json/golden_json.hpp"
+#include "conformance/generation/scenario_parts.hpp"
+#include "formats/json/golden_json.hpp"
 
 namespace ssbroute::conformance {
 

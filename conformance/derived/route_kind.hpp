@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 
 namespace ssbroute::conformance {
 

@@ -9,7 +9,7 @@
 #include "conformance/derived/disguises.hpp"
 #include "conformance/derived/near_misses.hpp"
 #include "conformance/derived/value_probes.hpp"
-#include "generation/padding.hpp"
+#include "conformance/generation/padding.hpp"
 
 namespace ssbroute::conformance::derivation {
 namespace {

@@ -5,7 +5,7 @@
 #include "conformance/derived/contexts.hpp"
 #include "conformance/derived/disguises.hpp"
 #include "conformance/derived/value_probes.hpp"
-#include "generation/padding.hpp"
+#include "conformance/generation/padding.hpp"
 
 namespace ssbroute::conformance::derivation {
 namespace {

@@ -8,10 +8,10 @@
 #include <string>
 #include <utility>
 
+#include "conformance/generation/conventions.hpp"
 #include "conformance/runner/asking.hpp"
 #include "conformance/verdicts/generated_case.hpp"
-#include "generation/conventions.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conformance/exhaustive/scope.hpp"
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 #include "conformance/runner/runner.hpp"
 
 namespace ssbroute::conformance {

@@ -5,7 +5,7 @@
 #include "conformance/exhaustive/scope_index.hpp"
 #include "conformance/laws/law_scenarios.hpp"
 #include "conformance/laws/laws.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "oracle/answer.hpp"
 
 namespace ssbroute::conformance::reduction_test {

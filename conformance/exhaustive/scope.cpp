@@ -9,7 +9,7 @@
 #include <span>
 #include <utility>
 
-#include "generation/drawing.hpp"
+#include "conformance/generation/drawing.hpp"
 
 namespace ssbroute::conformance {
 namespace scope {

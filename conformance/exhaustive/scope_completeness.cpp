@@ -13,7 +13,7 @@
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/exhaustive/scope_index.hpp"
-#include "generation/padding.hpp"
+#include "conformance/generation/padding.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
 namespace {

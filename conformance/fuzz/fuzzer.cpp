@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "conformance/fuzz/subjects.hpp"
+#include "conformance/generation/drawing.hpp"
 #include "conformance/runner/asking.hpp"
-#include "generation/drawing.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -13,7 +13,7 @@
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/verdicts/profile.hpp"
 #include "conformance/verdicts/verdict.hpp"
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 
 namespace ssbroute::conformance {
 

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "conformance/derived/request_json.hpp"
-#include "conformance/verdicts/timeline_verdict.hpp"
-#include "generation/drawing.hpp"
-#include "generation/timelines.hpp"
-#include "json/timeline_json.hpp"
-#include "model/phrases.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/timelines/timelines.hpp"
+#include "conformance/timelines/timeline_verdict.hpp"
+#include "formats/json/timelines/timeline_json.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/generation/padded_scenario.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 #include "conformance/verdicts/generated_case.hpp"
-#include "generation/padded_scenario.hpp"
-#include "generation/scenario_parts.hpp"
-#include "json/golden_timeline_json.hpp"
+#include "formats/json/timelines/golden_timeline_json.hpp"
 
 namespace ssbroute::conformance {
 

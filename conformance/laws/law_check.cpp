@@ -9,9 +9,9 @@
 
 #include "conformance/delta_debugging.hpp"
 #include "conformance/derived/request_json.hpp"
+#include "conformance/generation/conventions.hpp"
 #include "conformance/laws/law_scenarios.hpp"
 #include "conformance/verdicts/evidence.hpp"
-#include "generation/conventions.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "generation/substitution.hpp"
+#include "conformance/generation/substitution.hpp"
 
 namespace ssbroute::conformance {
 namespace drawn {

@@ -6,8 +6,8 @@
 
 #include <vector>
 
-#include "generation/drawing.hpp"
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 
 namespace ssbroute::conformance {
 

@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-#include "generation/drawing.hpp"
-#include "generation/padding.hpp"
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/padding.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 #include "model/error.hpp"
 #include "model/outcome.hpp"
 #include "oracle/profile.hpp"

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
+#include "conformance/generation/drawing.hpp"
 #include "conformance/laws/law_scenarios.hpp"
-#include "generation/drawing.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance {

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 #include "model/outcome.hpp"
 
 namespace ssbroute::conformance {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "json/protocol_json.hpp"
-#include "model/utf_8.hpp"
+#include "formats/json/timelines/protocol_json.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-#include "delivery/history/judge.hpp"
-#include "json/json_text.hpp"
-#include "json/object_reader.hpp"
+#include "delivery/judge/judge.hpp"
+#include "formats/json/json_text.hpp"
+#include "formats/json/object_reader.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance {

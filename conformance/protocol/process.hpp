@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "conformance/protocol/stop.hpp"
+#include "io/system/child.hpp"
 #include "model/error.hpp"
-#include "system/child.hpp"
 
 namespace ssbroute::conformance {
 

@@ -7,10 +7,10 @@
 #include <set>
 #include <utility>
 
-#include "json/answer_json.hpp"
-#include "json/history_json.hpp"
-#include "json/object_reader.hpp"
-#include "json/protocol_json.hpp"
+#include "formats/json/answer_json.hpp"
+#include "formats/json/object_reader.hpp"
+#include "formats/json/timelines/history_json.hpp"
+#include "formats/json/timelines/protocol_json.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "conformance/protocol/level.hpp"
-#include "delivery/simulation/observation.hpp"
-#include "json/json_text.hpp"
+#include "delivery/timeline/observation.hpp"
+#include "formats/json/json_text.hpp"
 #include "model/error.hpp"
 #include "model/outcome.hpp"
 

@@ -1,4 +1,4 @@
-// Holds the reader of replies to the replies in src/json/inputs/protocol.json.
+// Holds the reader of replies to the replies in src/formats/json/inputs/protocol.json.
 #include <gtest/gtest.h>
 #include <optional>
 #include <string>

@@ -6,12 +6,12 @@
 #include <set>
 
 #include "conformance/derived/derived_id.hpp"
-#include "conformance/protocol/outcome_text.hpp"
 #include "conformance/reports/html.hpp"
-#include "conformance/reports/json_members.hpp"
 #include "conformance/reports/printable.hpp"
 #include "conformance/reports/question_html.hpp"
-#include "model/utf_8.hpp"
+#include "conformance/results/json_members.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute::conformance {
 namespace {

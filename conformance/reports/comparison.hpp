@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 
 namespace ssbroute::conformance {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "conformance/reports/html.hpp"
-#include "conformance/reports/json_members.hpp"
-#include "picture/decision_words.hpp"
+#include "conformance/results/json_members.hpp"
+#include "oracle/decision_words.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "conformance/reports/html.hpp"
-#include "conformance/reports/json_members.hpp"
-#include "delivery/simulation/observation_words.hpp"
-#include "json/history_json.hpp"
-#include "json/timeline_json.hpp"
-#include "picture/sequence_diagram.hpp"
+#include "conformance/results/json_members.hpp"
+#include "delivery/timeline/observation_words.hpp"
+#include "formats/json/timelines/history_json.hpp"
+#include "formats/json/timelines/timeline_json.hpp"
+#include "formats/picture/sequence_diagram.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 
 namespace ssbroute::conformance {
 

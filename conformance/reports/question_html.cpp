@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conformance/reports/html.hpp"
-#include "conformance/reports/json_members.hpp"
+#include "conformance/results/json_members.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -11,12 +11,12 @@
 #include "conformance/reports/decision_html.hpp"
 #include "conformance/reports/history_html.hpp"
 #include "conformance/reports/html.hpp"
-#include "conformance/reports/json_members.hpp"
-#include "conformance/reports/likely_cause.hpp"
 #include "conformance/reports/question_html.hpp"
 #include "conformance/reports/scenario_text.hpp"
+#include "conformance/results/json_members.hpp"
+#include "conformance/results/likely_cause.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
-#include "model/phrases.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::conformance {
 namespace {

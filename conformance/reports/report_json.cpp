@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "conformance/reports/printable.hpp"
-#include "json/object_reader.hpp"
+#include "formats/json/object_reader.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance {

@@ -1,4 +1,4 @@
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 
 #include <gmock/gmock.h>
 

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 
 namespace ssbroute::conformance {
 

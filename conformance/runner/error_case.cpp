@@ -1,6 +1,6 @@
 #include "conformance/runner/error_case.hpp"
 
-#include "json/object_reader.hpp"
+#include "formats/json/object_reader.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance {

@@ -8,11 +8,11 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/reports/json_members.hpp"
 #include "conformance/reports/scenario_text.hpp"
+#include "conformance/results/json_members.hpp"
 #include "conformance/runner/reduction.hpp"
 #include "conformance/verdicts/generated_case.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
 namespace {

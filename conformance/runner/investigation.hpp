@@ -1,7 +1,7 @@
 // Sends further requests to an implementation to find out what makes one case fail.
 #pragma once
 
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 #include "conformance/runner/runner.hpp"
 
 namespace ssbroute::conformance {

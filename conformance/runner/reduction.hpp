@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 
 namespace ssbroute::conformance {
 

@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
-#include "conformance/reports/majority.hpp"
+#include "conformance/results/majority.hpp"
 #include "conformance/runner/asking.hpp"
 #include "conformance/runner/distribution.hpp"
 #include "conformance/runner/recording.hpp"
 #include "conformance/runner/self_checks.hpp"
-#include "system/system.hpp"
+#include "io/system/system.hpp"
 #include "version.hpp"
 
 namespace ssbroute::conformance {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "conformance/protocol/implementation.hpp"
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 #include "conformance/runner/suite_case.hpp"
 
 namespace ssbroute::conformance {

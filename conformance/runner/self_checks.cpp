@@ -4,10 +4,10 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/protocol/outcome_text.hpp"
 #include "conformance/runner/suite_case.hpp"
-#include "json/golden_json.hpp"
-#include "json/timeline_json.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
+#include "formats/json/golden_json.hpp"
+#include "formats/json/timelines/timeline_json.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conformance/protocol/implementation.hpp"
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 
 namespace ssbroute::conformance {
 

@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/protocol/outcome_text.hpp"
-#include "conformance/verdicts/timeline_verdict.hpp"
-#include "json/answer_json.hpp"
-#include "json/explanation_json.hpp"
-#include "json/history_json.hpp"
+#include "conformance/timelines/timeline_verdict.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
+#include "formats/json/answer_json.hpp"
+#include "formats/json/explanation_json.hpp"
+#include "formats/json/timelines/history_json.hpp"
 #include "oracle/explanation.hpp"
 
 namespace ssbroute::conformance {

@@ -7,15 +7,15 @@
 #include <utility>
 
 #include "conformance/derived/request_json.hpp"
+#include "conformance/generation/conventions.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/protocol/reply.hpp"
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/verdicts/evidence.hpp"
 #include "conformance/verdicts/verdict.hpp"
-#include "generation/conventions.hpp"
-#include "json/golden_json.hpp"
-#include "json/golden_timeline_json.hpp"
+#include "formats/json/golden_json.hpp"
+#include "formats/json/timelines/golden_timeline_json.hpp"
 
 namespace ssbroute::conformance {
 

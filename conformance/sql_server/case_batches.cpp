@@ -14,9 +14,9 @@
 
 #include "conformance/sql_server/results.hpp"
 #include "conformance/sql_server/safeguards.hpp"
-#include "model/tsql_text.hpp"
-#include "sql/change.hpp"
-#include "sql/statements.hpp"
+#include "formats/sql/change.hpp"
+#include "formats/sql/statements.hpp"
+#include "formats/sql/tsql_text.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "conformance/sql_server/staging.hpp"
-#include "json/golden_json.hpp"
-#include "sql/script.hpp"
+#include "formats/json/golden_json.hpp"
+#include "formats/sql/script.hpp"
 
 namespace ssbroute::conformance::sql_server {
 

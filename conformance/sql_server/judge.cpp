@@ -7,7 +7,7 @@
 #include "conformance/reports/printable.hpp"
 #include "conformance/sql_server/observation.hpp"
 #include "conformance/sql_server/results.hpp"
-#include "files/files.hpp"
+#include "io/files.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

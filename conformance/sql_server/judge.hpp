@@ -4,9 +4,9 @@
 #include <span>
 #include <string>
 
-#include "conformance/reports/report.hpp"
+#include "conformance/results/report.hpp"
 #include "conformance/runner/runner.hpp"
-#include "json/golden_json.hpp"
+#include "formats/json/golden_json.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance::sql_server {

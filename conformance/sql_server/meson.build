@@ -22,17 +22,7 @@ endif
 sql_server_tests = executable(
     'sql-server-tests',
     'tests/observation_test.cpp',
-    # This test executes the scripts with the importer.
-    with_diagnosis ? 'tests/suite_script_test.cpp' : [],
-    dependencies: [sql_server_dep, with_diagnosis ? import_dep : [], gtest, gmock],
+    dependencies: [sql_server_dep, gtest, gmock],
     override_options: 'optimization=0',
 )
-test(
-    'sql server suite',
-    sql_server_tests,
-    env: {'GOLDEN': meson.project_source_root() / 'golden'},
-    protocol: 'gtest',
-    suite: ['units', 'conformance'],
-    timeout: 600,
-)
-conformance_command_tests += files('tests/sql_server.bats')
+test('sql server suite', sql_server_tests, env: {'GOLDEN': golden_directory}, protocol: 'gtest', suite: ['units', 'conformance'], timeout: 600)

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "conformance/sql_server/suite_script.hpp"
+#include "formats/status/known_status.hpp"
 #include "model/ascii.hpp"
-#include "status/known_status.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "conformance/protocol/reply.hpp"
 #include "conformance/sql_server/results.hpp"
-#include "json/golden_json.hpp"
+#include "formats/json/golden_json.hpp"
 
 namespace ssbroute::conformance::sql_server {
 

@@ -8,8 +8,8 @@
 
 #include "conformance/fingerprint.hpp"
 #include "conformance/reports/printable.hpp"
-#include "files/text_encoding.hpp"
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

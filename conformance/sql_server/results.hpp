@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "json/golden_json.hpp"
+#include "formats/json/golden_json.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance::sql_server {

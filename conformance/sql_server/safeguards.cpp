@@ -4,9 +4,9 @@
 #include <fmt/ranges.h>
 #include <vector>
 
-#include "model/tsql_text.hpp"
-#include "sql/change.hpp"
-#include "sql/statements.hpp"
+#include "formats/sql/change.hpp"
+#include "formats/sql/statements.hpp"
+#include "formats/sql/tsql_text.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

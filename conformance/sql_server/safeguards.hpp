@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "conformance/sql_server/staging.hpp"
-#include "sql/script.hpp"
+#include "formats/sql/script.hpp"
 
 namespace ssbroute::conformance::sql_server {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 #include "model/error.hpp"
 #include "model/outcome.hpp"
 #include "model/scenario.hpp"

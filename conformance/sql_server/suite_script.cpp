@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/protocol/outcome_text.hpp"
 #include "conformance/sql_server/case_batches.hpp"
 #include "conformance/sql_server/recorder.hpp"
 #include "conformance/sql_server/safeguards.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
+#include "formats/sql/script.hpp"
+#include "formats/sql/tsql_text.hpp"
 #include "model/outcome_words.hpp"
-#include "model/tsql_text.hpp"
-#include "sql/script.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

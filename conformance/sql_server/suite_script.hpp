@@ -7,7 +7,7 @@
 #include <string>
 
 #include "conformance/sql_server/staging.hpp"
-#include "json/golden_json.hpp"
+#include "formats/json/golden_json.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance::sql_server {

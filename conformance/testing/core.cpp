@@ -1,20 +1,19 @@
-#include "ssbroute/testing/core.hpp"
-
 #include <algorithm>
 #include <fmt/format.h>
 #include <map>
 #include <ostream>
+#include <ssbroute/testing/core.hpp>
 #include <stdexcept>
 #include <utility>
 
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/request_json.hpp"
+#include "conformance/generation/padded_scenario.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "conformance/verdicts/generated_case.hpp"
-#include "generation/padded_scenario.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "model/outcome_words.hpp"
 
 namespace ssbroute {

@@ -1,19 +1,18 @@
 # The library for other people's tests. It is self-contained, because it calls private functions of the other libraries.
 testing_objects = []
-foreach part : [ssbroute_library, formats_library, decision_words_library, generation_library, corpus_library, derived_library, verdicts_library]
+foreach part : [ssbroute_library, io_library, formats_library, generation_library, corpus_library, derived_library, verdicts_library]
     testing_objects += part.extract_all_objects(recursive: false)
 endforeach
 testing_library = static_library(
     'ssbroute-testing',
     'core.cpp',
     objects: testing_objects,
-    include_directories: include_directories('../..'),
+    include_directories: [conformance_include, public_include],
     dependencies: [ssbroute_dep, json],
     build_by_default: whole,
     install: whole,
 )
-testing_dep = declare_dependency(link_with: testing_library, dependencies: ssbroute_dep)
-meson.override_dependency('ssbroute-testing', testing_dep)
+testing_dep = declare_dependency(link_with: testing_library, include_directories: public_include, dependencies: ssbroute_dep)
 if whole
-    install_subdir('../../src/ssbroute/testing', install_dir: get_option('includedir') / 'ssbroute', install_tag: 'devel')
+    install_subdir('include/ssbroute/testing', install_dir: get_option('includedir') / 'ssbroute', install_tag: 'devel')
 endif

@@ -24,7 +24,7 @@ def verdict_of(*judge: str) -> str:
 
 def main(program: str, case: str) -> int:
     seen, problems = set(), []
-    for entry in json.loads((ROOT / "src/json/inputs/protocol.json").read_text(encoding="utf-8")):
+    for entry in json.loads((ROOT / "src/formats/json/inputs/protocol.json").read_text(encoding="utf-8")):
         name, text = entry["name"], entry["text"]
         # The harness ignores the contents of a reply's `contested`.
         if not name.startswith("reply-") or name.startswith("reply-whose-contested"):

@@ -69,10 +69,10 @@ FAULTS
 }
 
 @test "released cases keep their ids and scenarios" {
-    for edition in "$golden"/edition-[2-9].txt; do
-        "$golden/pin_edition.py" check "$SSBROUTE" "$edition"
+    for edition in "$golden"/editions/edition-[2-9].txt; do
+        "$golden/editions/pin_edition.py" check "$SSBROUTE" "$edition"
     done
-    diff /dev/null <(grep -v '^#' "$golden/edition-1.txt" | grep -vxFf <(cut -d' ' -f1 "$golden/edition-2.txt"))
+    diff /dev/null <(grep -v '^#' "$golden/editions/edition-1.txt" | grep -vxFf <(cut -d' ' -f1 "$golden/editions/edition-2.txt"))
 }
 
 @test "the check of released cases reports a lost id and a changed scenario" {
@@ -80,12 +80,12 @@ FAULTS
     "$SSBROUTE" cases --filter "*$family*" >cases.jsonl
     printf '#!/bin/sh\n[ "$1" != cases ] || cat cases.jsonl\n' >program
     chmod +x program
-    "$golden/pin_edition.py" write ./program >pinned.txt
-    run -0 "$golden/pin_edition.py" check ./program pinned.txt
+    "$golden/editions/pin_edition.py" write ./program >pinned.txt
+    run -0 "$golden/editions/pin_edition.py" check ./program pinned.txt
     cp cases.jsonl all.jsonl
     for edit in "\\|\"derived/$family/|d" "\\|\"derived/$family/|s/msdb/model/"; do
         sed "$edit" all.jsonl >cases.jsonl
-        run -1 "$golden/pin_edition.py" check ./program pinned.txt
+        run -1 "$golden/editions/pin_edition.py" check ./program pinned.txt
         shows "^released: $family "
     done
 }
@@ -93,7 +93,7 @@ FAULTS
 @test "a list of known failures from edition 1 still passes, and an update keeps it short" {
     local nothing
     nothing=$(always '{"unsupported": "everything"}')
-    { echo 'complete decisions' && grep -vE '^(#|timelines/|errors/)' "$golden/edition-1.txt" | sed 's/^/unsupported /'; } >known.txt
+    { echo 'complete decisions' && grep -vE '^(#|timelines/|errors/)' "$golden/editions/edition-1.txt" | sed 's/^/unsupported /'; } >known.txt
     run -0 conform --impl "$nothing" --known known.txt --strict
     shows '^[0-9]+ unsupported cases are newer than the list of known failures'
     run -0 conform --impl "$nothing" --update-known known.txt

@@ -22,7 +22,7 @@ load conform
 }
 
 @test "bugs with real values break RENAMING, and a limit on a list breaks the law that shortens it" {
-    run -1 conform --timeout 60 --laws --impl "python3 $root/conformance/implementations/python/value_deviations.py \
+    run -1 conform --timeout 60 --laws --impl "python3 $root/conformance/implementations/python/variants/value_deviations.py \
         --answer permitted --deviate local-suffix --deviate system-databases-skipped --deviate first-16-addresses"
     local law
     for law in RENAMING ARRIVAL; do shows "^$law: "; done

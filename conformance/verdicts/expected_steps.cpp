@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
+#include "oracle/decision_words.hpp"
 #include "oracle/follow.hpp"
-#include "picture/decision_words.hpp"
 
 namespace ssbroute::conformance {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/verdicts/readings.hpp"
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 
 namespace ssbroute::conformance {
 

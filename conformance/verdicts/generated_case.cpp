@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "oracle/answer.hpp"
 
 namespace ssbroute::conformance {

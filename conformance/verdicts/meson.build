@@ -2,11 +2,12 @@
 verdicts_library = static_library(
     'ssbroute-verdicts',
     files(
-        '../protocol/outcome_text.cpp',
         'decision_verdict.cpp',
         'evidence.cpp',
         'expected_steps.cpp',
         'generated_case.cpp',
+        'outcome_text.cpp',
+        'profile.cpp',
         'reading_fit.cpp',
         'readings.cpp',
         'tolerance.cpp',
@@ -15,4 +16,4 @@ verdicts_library = static_library(
     dependencies: derived_dep,
     build_by_default: whole,
 )
-verdicts_dep = declare_dependency(link_with: [verdicts_library, decision_words_library], dependencies: derived_dep)
+verdicts_dep = declare_dependency(link_with: verdicts_library, dependencies: derived_dep)

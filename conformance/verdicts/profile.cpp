@@ -8,9 +8,9 @@
 #include <span>
 #include <utility>
 
-#include "files/files.hpp"
-#include "json/object_reader.hpp"
-#include "json/own_formats.hpp"
+#include "formats/json/object_reader.hpp"
+#include "formats/json/own_formats.hpp"
+#include "io/files.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "conformance/verdicts/evidence.hpp"
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance {

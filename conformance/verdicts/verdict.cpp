@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-#include "conformance/protocol/outcome_text.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance {

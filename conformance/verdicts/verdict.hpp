@@ -11,7 +11,7 @@
 #include "conformance/protocol/fault.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/verdicts/evidence.hpp"
-#include "json/golden_json.hpp"
+#include "formats/json/golden_json.hpp"
 
 namespace ssbroute::conformance {
 

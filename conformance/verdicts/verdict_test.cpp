@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::conformance {

@@ -47,3 +47,16 @@ if compile_fmt
 else
     fmt = dependency('fmt')
 endif
+
+with_diagnosis = get_option('diagnosis').allowed() and pegtl.found() and utf8proc.found()
+if whole
+    summary('Commands for DBAs (need PEGTL and utf8proc)', with_diagnosis, bool_yn: true)
+endif
+
+# Without tests nothing is looked for that only tests need, and every target that depends on it is left out.
+tests = get_option('tests')
+with_tests = tests.enabled()
+gtest = dependency('gtest', main: true, required: tests, disabler: true)
+gtest_without_main = dependency('gtest', required: tests, disabler: true)
+rapidcheck = dependency('rapidcheck', method: 'cmake', modules: ['rapidcheck'], required: tests, disabler: true)
+gmock = dependency('gmock', required: tests, disabler: true)

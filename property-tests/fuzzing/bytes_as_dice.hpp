@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "generation/drawing.hpp"
+#include "conformance/generation/drawing.hpp"
 
 namespace ssbroute::fuzzing {
 

@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "bytes_as_dice.hpp"
+#include "conformance/generation/drawing.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "expect.hpp"
-#include "generation/drawing.hpp"
-#include "json/answer_json.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/answer_json.hpp"
+#include "formats/json/scenario_json.hpp"
 #include "model/outcome.hpp"
 #include "oracle/answer.hpp"
 

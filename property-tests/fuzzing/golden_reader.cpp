@@ -3,8 +3,8 @@
 #include <cstdint>
 
 #include "expect.hpp"
-#include "json/golden_json.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/golden_json.hpp"
+#include "formats/json/scenario_json.hpp"
 
 using namespace ssbroute;
 

@@ -8,11 +8,13 @@ fuzz_targets = {
     'network': 'network.cpp',
     'timeline-reader': 'timeline_reader.cpp',
 }
-import_targets = with_diagnosis ? {'import-reader': 'import_reader.cpp', 'project-reader': 'project_reader.cpp'} : {}
+import_targets = with_diagnosis ? import_fuzz_targets : {}
 foreach name, source : fuzz_targets + import_targets
+    seeds = name in import_targets ? import_fuzz_seeds : meson.current_source_dir() / 'seeds'
     target = executable(
         'fuzz-' + name,
-        get_option('fuzzing') ? files(source) : files(source, 'replay.cpp'),
+        source,
+        get_option('fuzzing') ? [] : 'replay.cpp',
         dependencies: [conformance_dep, generators_dep, name in import_targets ? import_dep : []],
         cpp_args: ['-DROUTER="@0@"'.format(router), '-Wno-missing-declarations'],
         override_options: get_option('fuzzing') ? [] : 'optimization=0',
@@ -22,7 +24,7 @@ foreach name, source : fuzz_targets + import_targets
         'fuzz seeds ' + name,
         target,
         # An engine runs its seeds, too, and ends.
-        args: (get_option('fuzzing') ? ['-runs=0'] : []) + [meson.current_source_dir() / 'seeds' / name],
+        args: (get_option('fuzzing') ? ['-runs=0'] : []) + [seeds / name],
         suite: 'units',
         timeout: 120,
     )

@@ -4,10 +4,10 @@
 #include <cstdint>
 
 #include "bytes_as_dice.hpp"
-#include "delivery/history/histories.hpp"
-#include "delivery/history/judge.hpp"
+#include "conformance/generation/timelines/networks.hpp"
+#include "delivery/judge/judge.hpp"
+#include "delivery/simulation/histories.hpp"
 #include "expect.hpp"
-#include "generation/networks.hpp"
 
 using namespace ssbroute;
 

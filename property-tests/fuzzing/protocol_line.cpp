@@ -3,8 +3,8 @@
 #include <variant>
 
 #include "expect.hpp"
-#include "json/answer_json.hpp"
-#include "json/protocol_json.hpp"
+#include "formats/json/answer_json.hpp"
+#include "formats/json/timelines/protocol_json.hpp"
 #include "oracle/answer.hpp"
 
 using namespace ssbroute;

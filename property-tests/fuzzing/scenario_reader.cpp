@@ -3,7 +3,7 @@
 #include <cstdlib>
 
 #include "expect.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/scenario_json.hpp"
 
 using namespace ssbroute;
 

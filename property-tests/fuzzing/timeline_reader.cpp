@@ -4,8 +4,8 @@
 #include <string>
 
 #include "expect.hpp"
-#include "json/golden_timeline_json.hpp"
-#include "json/timeline_json.hpp"
+#include "formats/json/timelines/golden_timeline_json.hpp"
+#include "formats/json/timelines/timeline_json.hpp"
 
 using namespace ssbroute;
 

@@ -51,7 +51,7 @@ Value const& ssbroute_first(Value const& value) {
 """
 UNIT_TESTS = ["src/unit-tests", "src/delivery/delivery-tests"]
 PROPERTY_TESTS = "property-tests/property-tests"
-PROGRAMS = ["ssbroute", "golden/corpus-test", "golden/timeline-test", "golden/definition-test", "src/generation/random-scenarios",
+PROGRAMS = ["ssbroute", "golden/checks/corpus-test", "golden/checks/timeline-test", "tools/diagnosis/tests/definition-test", "conformance/generation/random-scenarios",
             PROPERTY_TESTS, *UNIT_TESTS]
 # A mutant that needs this many times the program's normal time is in an endless loop.
 SLOWDOWN_LIMIT = 5
@@ -153,7 +153,7 @@ def fails(*command: str) -> Judge:
 
 def differs_from_model() -> Judge:
     """Compares the answers to random scenarios with those of the declarative model, which is asked once."""
-    scenarios = output_of(0, [str(BUILD / "src/generation/random-scenarios"), "2000", "1"]) or ""
+    scenarios = output_of(0, [str(BUILD / "conformance/generation/random-scenarios"), "2000", "1"]) or ""
     questions = '{"protocol": 1}\n' + "".join(f'{{"id": {number}, "scenario": {scenario}}}\n'
                                               for number, scenario in enumerate(scenarios.splitlines()))
 
@@ -192,9 +192,9 @@ def judges() -> dict[str, dict[str, Judge]]:
     definitions = [sys.executable, str(ROOT / "spec/model/check_definitions.py"), str(BUILD / "ssbroute")]
     golden = str(ROOT / "golden")
     return {
-        "decisions": {"golden": fails("golden/corpus-test", golden), "model": differs_from_model()},
-        "definitions": {"golden": fails("golden/definition-test", golden), "model": lambda number: output_of(number, definitions) is None},
-        "time": {"golden": fails("golden/timeline-test", golden)},
+        "decisions": {"golden": fails("golden/checks/corpus-test", golden), "model": differs_from_model()},
+        "definitions": {"golden": fails("tools/diagnosis/tests/definition-test", golden), "model": lambda number: output_of(number, definitions) is None},
+        "time": {"golden": fails("golden/checks/timeline-test", golden)},
     }
 
 
@@ -205,7 +205,7 @@ def subject_of(file: str) -> str:
 
 
 def measure_required(chosen: list[mutants.Mutant], jobs: int) -> int:
-    judge = fails("golden/corpus-test", str(ROOT / "golden"), "--required")
+    judge = fails("golden/checks/corpus-test", str(ROOT / "golden"), "--required")
     if judge(0):
         sys.exit("without a mutant, the required cases fail")
     decisions = [mutant for mutant in chosen if subject_of(mutant.file) == "decisions"]
@@ -281,7 +281,7 @@ def main() -> int:
 
     folders = [folder for folder in FOLDERS if not arguments.required or subject_of(folder + "/") == "decisions"]
     files = mutants.find(ROOT, folders, ["-std=c++20", f"-I{ROOT / 'src'}"])
-    disabled = build(files, ["golden/corpus-test"] if arguments.required else PROGRAMS, arguments.jobs)
+    disabled = build(files, ["golden/checks/corpus-test"] if arguments.required else PROGRAMS, arguments.jobs)
     chosen = [mutant for file in files if pathlib.PurePath(file.name).is_relative_to(arguments.only)
               for mutant in file.mutants if mutant.number not in disabled]
     if arguments.required:

@@ -4,7 +4,7 @@
 #include <array>
 #include <iterator>
 
-#include "json/answer_json.hpp"
+#include "formats/json/answer_json.hpp"
 
 namespace ssbroute::testing {
 namespace {

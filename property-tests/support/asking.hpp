@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "generation/drawing.hpp"
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 #include "oracle/answer.hpp"
 #include "routing/rule.hpp"
 

@@ -5,9 +5,9 @@
 #include <functional>
 #include <rapidcheck.h>
 
-#include "generation/drawing.hpp"
-#include "generation/scenario_parts.hpp"
-#include "generation/simpler.hpp"
+#include "conformance/generation/drawing.hpp"
+#include "conformance/generation/scenario_parts.hpp"
+#include "conformance/generation/simpler.hpp"
 #include "support/show.hpp"
 
 namespace ssbroute::testing {

@@ -9,7 +9,7 @@
 
 #include "delivery/rules/reading_over_time.hpp"
 #include "delivery/rules/rule_over_time.hpp"
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
 #include "routing/reading.hpp"
 #include "routing/route_definition.hpp"
 #include "routing/rule.hpp"

@@ -2,8 +2,8 @@
 
 #include <ostream>
 
-#include "json/answer_json.hpp"
-#include "json/scenario_json.hpp"
+#include "formats/json/answer_json.hpp"
+#include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::generation {
 

@@ -3,7 +3,7 @@
 
 #include <iosfwd>
 
-#include "generation/scenario_parts.hpp"
+#include "conformance/generation/scenario_parts.hpp"
 
 namespace ssbroute::generation {
 

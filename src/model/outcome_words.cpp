@@ -1,10 +1,12 @@
 #include "model/outcome_words.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <string_view>
 
 #include "model/match.hpp"
-#include "model/utf_8.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute {
 namespace {
@@ -54,6 +56,16 @@ std::string as_done(Outcome const& outcome) {
             },
             [](Drop const&) { return std::string("dropped"); }},
         outcome);
+}
+
+std::string as_done(std::vector<Outcome> const& outcomes) {
+    constexpr std::size_t most_shown = 6;
+    auto const shown = std::min(outcomes.size(), most_shown);
+    std::vector<std::string> parts;
+    parts.reserve(shown + 1);
+    for (std::size_t i = 0; i < shown; ++i) parts.push_back(as_done(outcomes[i]));
+    if (shown < outcomes.size()) parts.push_back(fmt::format("{} more", outcomes.size() - shown));
+    return fmt::format("{}", fmt::join(parts, ", or "));
 }
 
 std::string by_members(Outcome const& outcome) {

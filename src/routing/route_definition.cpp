@@ -6,9 +6,9 @@
 #include <fmt/ranges.h>
 #include <utility>
 
-#include "model/phrases.hpp"
 #include "model/service_name.hpp"
-#include "model/utf_8.hpp"
+#include "text/phrases.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute {
 namespace {

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "files/files.hpp"
-#include "json/corpus.hpp"
-#include "json/golden_timeline_json.hpp"
+#include "formats/json/corpus.hpp"
+#include "formats/json/timelines/golden_timeline_json.hpp"
+#include "io/files.hpp"
 
 namespace ssbroute::test {
 

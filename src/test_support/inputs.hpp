@@ -1,5 +1,5 @@
-// For tests: the texts of src/json/inputs, each as a test of its own. spec/schema/check_schemas.py holds
-// the schemas to the same texts.
+// For tests: the texts of src/formats/json/inputs, each as a test of its own. spec/schema/check_schemas.py
+// holds the schemas to the same texts.
 #pragma once
 
 #include <exception>
@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "files/files.hpp"
-#include "json/json_text.hpp"
+#include "formats/json/json_text.hpp"
+#include "io/files.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::test {

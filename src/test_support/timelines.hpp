@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "delivery/simulation/timeline.hpp"
+#include "delivery/timeline/timeline.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::test {

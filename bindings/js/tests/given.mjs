@@ -27,7 +27,7 @@ export function corpus() {
 
 /** The texts that readers are held to, of one format. */
 export function inputs(format) {
-    const texts = JSON.parse(readFileSync(join(root, 'src/json/inputs', `${format}.json`), 'utf8'));
+    const texts = JSON.parse(readFileSync(join(root, 'src/formats/json/inputs', `${format}.json`), 'utf8'));
     assert.ok(texts.length > 10);
     return texts;
 }

@@ -4,8 +4,8 @@
     broker.py                                     one history for each timeline on standard input
     broker.py --deliveries-only                   only the steps that applications see
     broker.py --reading both-claim=neither        the same under another reading
-    broker.py --vary merges-copies                different, but still permitted (see broker_variations.py)
-    broker.py --deviate resends-only-once         wrong on purpose, to test the suite (see broker_deviations.py)
+    broker.py --vary merges-copies                different, but still permitted (see variants/broker_variations.py)
+    broker.py --deviate resends-only-once         wrong on purpose, to test the suite (see variants/broker_deviations.py)
 """
 
 import argparse
@@ -14,8 +14,8 @@ import sys
 
 import conversations
 import router
-from broker_deviations import DEVIATIONS
-from broker_variations import VARIATIONS, random_variations
+from variants.broker_deviations import DEVIATIONS
+from variants.broker_variations import VARIATIONS, random_variations
 from network import Json
 
 IMPLEMENTATION, VERSION = "python broker", "1.0"

@@ -10,7 +10,7 @@ leave a question open it calls `way.ask(reading)`; every_way() then runs it once
     router.py --answer permitted                all of them
     router.py --answer contested                all of them, and what other readings would allow
     router.py --reading expiry-instant=live     the same under another reading
-    router.py --deviate match-2-left-out        wrong on purpose, to try the suite (see deviations.py)
+    router.py --deviate match-2-left-out        wrong on purpose, to try the suite (see variants/deviations.py)
 """
 
 import argparse
@@ -818,7 +818,7 @@ def arguments(given=None):
         options.profile[name] = chosen
     options.decision = Decision
     if options.deviate:
-        from deviations import deviating
+        from variants.deviations import deviating
         try:
             options.decision = deviating(Decision, options.deviate)
         except KeyError as error:
@@ -831,7 +831,7 @@ def main():
     if options.list_deviations or options.list_controls:
         entries = controls()
         if options.list_deviations:
-            from deviations import listing
+            from variants.deviations import listing
             entries = listing()
         for entry in entries:
             print(json.dumps(entry))

@@ -9,8 +9,8 @@ import unittest
 from pathlib import Path
 
 import conversations
-from broker_deviations import DEVIATIONS
-from broker_variations import VARIATIONS
+from variants.broker_deviations import DEVIATIONS
+from variants.broker_variations import VARIATIONS
 
 BROKER = [sys.executable, str(Path(__file__).resolve().with_name("broker.py"))]
 

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import jsonpatch
 
-import deviations
+from variants import deviations
 import router
 
 HERE = Path(__file__).resolve().parent

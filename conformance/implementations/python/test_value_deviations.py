@@ -6,9 +6,9 @@ import subprocess
 import sys
 import unittest
 
-import deviations
+from variants import deviations
 import router
-from value_deviations import TOPICS
+from variants.value_deviations import TOPICS
 
 
 class ValueCases(unittest.TestCase):

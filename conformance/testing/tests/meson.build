@@ -1,6 +1,7 @@
 sample_tests = executable(
     'sample-tests',
     'sample_tests.cpp',
+    include_directories: conformance_include,
     dependencies: [testing_dep, gtest, gmock, rapidcheck],
     override_options: 'optimization=0',
 )
@@ -10,4 +11,3 @@ print_verdicts = executable(
     dependencies: [testing_dep, conformance_dep],
     override_options: 'optimization=0',
 )
-conformance_command_tests += files('testing.bats')

@@ -5,7 +5,7 @@
 #include <ssbroute/testing/rapidcheck.hpp>
 #include <stdexcept>
 
-#include "generation/drawing.hpp"
+#include "conformance/generation/drawing.hpp"
 
 using namespace ssbroute;
 

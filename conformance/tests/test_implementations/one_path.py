@@ -4,7 +4,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "implementations" / "python"))
 import router  # noqa: E402
-from deviations import fault  # noqa: E402
+from variants.deviations import fault  # noqa: E402
 
 
 def keep_expired_transport(self, rule, routes):

@@ -13,7 +13,7 @@ from typing import Any, Optional
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "implementations" / "python"))
 import router  # noqa: E402
-from deviations import fault  # noqa: E402
+from variants.deviations import fault  # noqa: E402
 
 Rule = Callable[..., Any]
 

@@ -9,8 +9,8 @@
 
 #include "delivery/rules/reading_over_time.hpp"
 #include "delivery/simulation/network_state.hpp"
-#include "delivery/simulation/observation.hpp"
-#include "delivery/simulation/timeline.hpp"
+#include "delivery/timeline/observation.hpp"
+#include "delivery/timeline/timeline.hpp"
 #include "routing/arbiter.hpp"
 
 namespace ssbroute::delivery {

@@ -8,7 +8,7 @@
 
 #include "delivery/simulation/arrival.hpp"
 #include "delivery/simulation/decision.hpp"
-#include "delivery/simulation/path_arbiter.hpp"
+#include "delivery/timeline/path_arbiter.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::delivery {

@@ -3,7 +3,7 @@
 
 #include "delivery/simulation/moment.hpp"
 #include "delivery/simulation/network_state.hpp"
-#include "delivery/simulation/timeline.hpp"
+#include "delivery/timeline/timeline.hpp"
 #include "routing/arbiter.hpp"
 
 namespace ssbroute::delivery {

@@ -18,9 +18,9 @@
 #include "delivery/rules/forwarding_count.hpp"
 #include "delivery/rules/mirroring.hpp"
 #include "delivery/rules/order.hpp"
-#include "delivery/simulation/configuration.hpp"
-#include "delivery/simulation/decided.hpp"
-#include "delivery/simulation/observation.hpp"
+#include "delivery/timeline/configuration.hpp"
+#include "delivery/timeline/decided.hpp"
+#include "delivery/timeline/observation.hpp"
 #include "routing/rule.hpp"
 
 namespace ssbroute::delivery {

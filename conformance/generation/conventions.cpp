@@ -1,0 +1,288 @@
+#include "conformance/generation/conventions.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "conformance/generation/padding.hpp"
+#include "conformance/generation/substitution.hpp"
+#include "model/ascii.hpp"
+#include "routing/route_definition.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::generation {
+namespace {
+
+constexpr std::string_view decimal_digits = "0123456789";
+constexpr std::string_view tcp_scheme = "tcp://";
+
+template <typename Values, typename Test>
+bool has_any(Values const& values, Test const& test) {
+    return std::any_of(values.begin(), values.end(), test);
+}
+
+template <typename Test>
+bool has_any_route(ScenarioParts const& parts, Test const& test) {
+    return has_any(parts.databases, [&](DatabaseParts const& one) { return has_any(one.routes, test); });
+}
+
+bool consists_of(std::string_view text, std::string_view characters) {
+    return !text.empty() && text.find_first_not_of(characters) == std::string_view::npos;
+}
+
+std::vector<std::string_view> split_at(std::string_view text, char separator) {
+    std::vector<std::string_view> fields;
+    for (auto end = text.find(separator); end != std::string_view::npos; end = text.find(separator)) {
+        fields.push_back(text.substr(0, end));
+        text.remove_prefix(end + 1);
+    }
+    fields.push_back(text);
+    return fields;
+}
+
+// ---- invalid-route
+
+// Example 3 has a mirrored route with a service name and no identifier.
+bool is_invalid_route(Route const& route) {
+    return has_any(refusals(definition_of(route)), [&](Refusal const& refusal) {
+        return refusal.rule != DefinitionRule::define_3 || !route.remote_service_name;
+    });
+}
+
+// ---- identifier-notation
+
+bool is_unusual_identifier(std::optional<BrokerIdentifier> const& identifier) {
+    return identifier && (!identifier->is_guid() || identifier->text().starts_with('{'));
+}
+
+bool has_unusual_identifier(ScenarioParts const& parts) {
+    return is_unusual_identifier(parts.message.to_broker_instance) ||
+           has_any(parts.databases,
+                   [](DatabaseParts const& one) { return is_unusual_identifier(one.service_broker_guid); }) ||
+           has_any_route(parts, [](Route const& one) { return is_unusual_identifier(one.broker_instance); });
+}
+
+// ---- address-notation
+
+// If no group starts with a zero, the address has no shorter notation.
+bool is_plain_ipv6(std::string_view text) {
+    auto groups = split_at(text, ':');
+    std::erase(groups, "");
+    auto const gap = text.find("::");
+    bool const is_complete =
+        gap == std::string_view::npos ? groups.size() == 8 : groups.size() <= 6 && gap == text.rfind("::");
+    return is_complete && !groups.empty() && !text.starts_with("::ffff:") &&
+           std::all_of(groups.begin(), groups.end(), [](std::string_view group) {
+               return consists_of(group, "0123456789abcdef") && group.size() <= 4 && group.front() != '0';
+           });
+}
+
+bool is_octet(std::string_view text) {
+    return consists_of(text, decimal_digits) && (text == "0" || text.front() != '0') &&
+           (text.size() < 3 || (text.size() == 3 && text <= "255"));
+}
+
+// NetBIOS names can contain underscores.
+bool is_host_label(std::string_view text) {
+    return consists_of(text, "abcdefghijklmnopqrstuvwxyz0123456789-_") && text.size() <= 63;
+}
+
+// URL parsers read a host that ends in a number as an IPv4 address.
+bool is_plain_host(std::string_view host) {
+    if (host.starts_with('[')) return is_plain_ipv6(host.substr(1, host.size() - 2));
+    auto const labels = split_at(host, '.');
+    if (!consists_of(labels.back(), decimal_digits))
+        return std::all_of(labels.begin(), labels.end(), is_host_label);
+    return labels.size() == 4 && host != "0.0.0.0" && std::all_of(labels.begin(), labels.end(), is_octet);
+}
+
+// In lowercase. Both are empty unless the address is a valid network address.
+struct Authority {
+    std::string host;
+    std::string port;
+
+    explicit Authority(Address const& address) {
+        if (!address.is_network() || !address.is_well_formed()) return;
+        auto const text = address.canonical().substr(tcp_scheme.size());
+        host = text.substr(0, text.rfind(':'));
+        port = text.substr(host.size() + 1);
+    }
+
+    [[nodiscard]] bool is_loopback() const {
+        return host == "localhost" || host == "[::1]" || host.starts_with("127.");
+    }
+};
+
+bool is_unusual_network_address(Address const& address) {
+    auto text = ascii::lower(address.text());
+    if (text.ends_with('/')) text.pop_back();
+    return text != address.canonical() || !is_plain_host(Authority(address).host);
+}
+
+bool is_unusual_address(Address const& address) {
+    return address.is_network() ? is_unusual_network_address(address) : address.text() != address.canonical();
+}
+
+// A lenient parser may find an address where TRANSPORT-1 finds none, but no TCP port is above 65535.
+bool is_nearly_an_address(std::string const& service) {
+    auto const text = ascii::lower(service.substr(std::min(service.find_first_not_of(' '), service.size())));
+    if (!text.starts_with("tcp:") || Address::that_begins(service)) return false;
+    auto const port =
+        split_at(std::string_view(text).substr(0, text.find('/', tcp_scheme.size())), ':').back();
+    bool const is_too_high = consists_of(port, decimal_digits) && port.front() != '0' &&
+                             (port.size() > 5 || (port.size() == 5 && port > "65535"));
+    return !is_too_high;
+}
+
+// Whether a loopback address could be another name for the instance, or for another next hop.
+bool has_loopback_alias(std::vector<Address> const& hops, std::vector<Address> const& own) {
+    return has_any(hops, [&](Address const& hop) {
+        Authority const authority(hop);
+        auto const shares_port = [&](Address const& other) {
+            return other != hop && Authority(other).port == authority.port;
+        };
+        return authority.is_loopback() &&
+               (has_any(own, shares_port) || has_any(hops, [&](Address const& other) {
+                    return shares_port(other) && Authority(other).is_loopback();
+                }));
+    });
+}
+
+bool has_unusual_address(ScenarioParts const& parts) {
+    std::vector<Address> hops;
+    for (auto const& database : parts.databases)
+        for (auto const& route : database.routes) {
+            hops.push_back(route.address);
+            if (route.mirror_address) hops.push_back(*route.mirror_address);
+        }
+    if (has_any(hops, [](Address const& hop) { return hop.is_transport(); })) {
+        auto const& service = parts.message.to_service_name.text();
+        if (is_nearly_an_address(service)) return true;
+        if (auto const named = Address::that_begins(service)) hops.push_back(*named);
+    }
+    return has_any(hops, is_unusual_address) || has_any(parts.addresses, is_unusual_network_address) ||
+           has_loopback_alias(hops, parts.addresses);
+}
+
+// ---- time-precision and time-notation
+
+std::string_view fraction_of(std::string_view time) {
+    if (time.find('.') == std::string_view::npos) return {};
+    time.remove_prefix(time.find('.') + 1);
+    return time.substr(0, time.find_first_not_of(decimal_digits));
+}
+
+// datetime starts in 1753, and its milliseconds end in 0, 3 or 7.
+bool exceeds_datetime(UtcTime time) {
+    auto const text = time.text();
+    auto const fraction = fraction_of(text);
+    return text < "1753" || (fraction.size() > 2 && fraction.substr(2) != "3" && fraction.substr(2) != "7");
+}
+
+template <typename Test>
+bool has_any_time(ScenarioParts const& parts, Test const& test) {
+    auto const passes = [&](std::optional<UtcTime> const& time) { return time && test(*time); };
+    return passes(parts.now) || passes(parts.message.conversation_begun_at) ||
+           has_any_route(parts, [&](Route const& route) { return passes(route.lifetime); });
+}
+
+bool has_unusual_time_notation(ScenarioParts const& parts) {
+    return has_any_time(parts, [&](UtcTime time) {
+        auto const spelling = parts.time_spellings.find(time);
+        return spelling != parts.time_spellings.end() &&
+               (spelling->second.find_first_of("tz") != std::string::npos ||
+                fraction_of(spelling->second).size() > 7);
+    });
+}
+
+// ---- name-length
+
+bool has_name_of_invalid_length(ScenarioParts const& parts) {
+    auto const fits = [](std::string const& name, std::size_t limit = 128) {
+        return !name.empty() && utf_16_length(name) <= limit;
+    };
+    auto const is_invalid_target = [&](ServiceName const& name) { return !fits(name.text(), 256); };
+    return is_invalid_target(parts.message.to_service_name) ||
+           has_any(parts.pending_route_requests, is_invalid_target) ||
+           has_any(parts.databases, [&](DatabaseParts const& database) {
+               return !fits(database.name) ||
+                      has_any(database.services, [&](ServiceName const& one) { return !fits(one.text()); }) ||
+                      has_any(database.routes, [&](Route const& one) { return !fits(one.name); });
+           });
+}
+
+// ---- name-collation
+
+template <typename Named>
+bool depends_on_collation(std::vector<Named> const& objects) {
+    std::set<std::string> folded;
+    return has_any(objects, [&](Named const& one) {
+        auto const is_combining_accent = [](char32_t letter) { return letter >= 0x300 && letter <= 0x36F; };
+        return one.name.ends_with(' ') || has_any(letters_of(one.name), is_combining_accent) ||
+               !folded.insert(ascii::lower(one.name)).second;
+    });
+}
+
+// ---- Avoiding the conventions
+
+// Keeps the letter case of a network address.
+void make_plain(Address& address) {
+    if (!is_unusual_address(address)) return;
+    Authority const authority(address);
+    if (!address.is_network())
+        address = Address(address.canonical());
+    else if (is_plain_host(authority.host))
+        address = Address(address.text().substr(0, tcp_scheme.size() + authority.host.size()) + ":" +
+                          authority.port + "/");
+    else
+        address = Address("TCP://plain:4022");
+}
+
+void make_plain(Route& route) {
+    make_plain(route.address);
+    if (route.mirror_address) make_plain(*route.mirror_address);
+    if (is_invalid_route(route)) route.mirror_address.reset();
+    if (is_invalid_route(route)) route.broker_instance.reset();
+    if (is_invalid_route(route)) route.remote_service_name.reset();
+}
+
+}  // namespace
+
+std::string_view convention_of(ScenarioParts const& parts) {
+    if (has_any_route(parts, is_invalid_route)) return "invalid-route";
+    if (has_unusual_identifier(parts)) return "identifier-notation";
+    if (has_unusual_address(parts)) return "address-notation";
+    if (has_any_time(parts, exceeds_datetime)) return "time-precision";
+    if (has_unusual_time_notation(parts)) return "time-notation";
+    if (has_name_of_invalid_length(parts)) return "name-length";
+    if (depends_on_collation(parts.databases) ||
+        has_any(parts.databases, [](DatabaseParts const& one) { return depends_on_collation(one.routes); }))
+        return "name-collation";
+    return {};
+}
+
+std::string_view convention_of(delivery::Timeline const& timeline) {
+    for (auto const& setup : timeline.instances()) {
+        auto const scenario =
+            Scenario::create(setup.instance, {.to_service_name = ServiceName("Any")}, noon());
+        if (auto const convention = convention_of(ScenarioParts::of(scenario.value())); !convention.empty())
+            return convention;
+    }
+    return {};
+}
+
+void avoid_conventions(ScenarioParts& parts) {
+    for_each_identifier(parts, [](BrokerIdentifier& identifier) {
+        if (!is_unusual_identifier(identifier)) return;
+        auto const& text = identifier.text();
+        identifier =
+            identifier.is_guid() ? BrokerIdentifier(text.substr(1, text.size() - 2)) : numbered_guid(0);
+    });
+    std::erase_if(parts.addresses, [](Address const& address) { return !address.is_network(); });
+    for (auto& address : parts.addresses) make_plain(address);
+    for (auto& database : parts.databases)
+        for (auto& route : database.routes) make_plain(route);
+}
+
+}  // namespace ssbroute::generation

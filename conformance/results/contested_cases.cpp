@@ -1,0 +1,31 @@
+#include "conformance/results/contested_cases.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+namespace ssbroute::conformance {
+
+std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report const& report,
+                                                                        ReadingProfile const& profile) {
+    auto const followed = profile.followed(report.declared).answers;
+    auto const undeclared = ~report.declared.fixed;
+    auto const cost = [&](Answers answers) {
+        return std::pair(std::popcount(answers & ~followed), std::popcount(answers & undeclared));
+    };
+    std::map<Answers, std::vector<CaseReport const*>> groups;
+    for (auto const& one : report.cases) {
+        if (one.verdict != Verdict::contested) continue;
+        Answers needed = 0;
+        for (auto const& evidence : one.evidence)
+            needed |= *std::min_element(evidence.allowed.begin(), evidence.allowed.end(),
+                                        [&](Answers a, Answers b) { return cost(a) < cost(b); });
+        needed &= undeclared;
+        if (needed == 0) groups[0].push_back(&one);
+        for (auto const& reading : all_readings)
+            if ((needed & reading.mask) != 0) groups[reading.mask].push_back(&one);
+    }
+    return groups;
+}
+
+}  // namespace ssbroute::conformance

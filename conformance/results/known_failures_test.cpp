@@ -1,0 +1,158 @@
+#include "conformance/results/known_failures.hpp"
+
+#include <gmock/gmock.h>
+
+namespace ssbroute::conformance {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+Report report_of_verdicts(std::vector<std::pair<std::string, Verdict>> const& verdicts) {
+    Report report;
+    for (auto const& [id, verdict] : verdicts) {
+        report.cases.emplace_back();
+        report.cases.back().id = id;
+        report.cases.back().verdict = verdict;
+    }
+    report.selected = report.cases.size();
+    return report;
+}
+
+// The cases in `new/` and all derived cases are of the second edition.
+std::size_t test_edition(std::string const& case_id) {
+    return case_id.starts_with("new/") || case_id.starts_with("derived/") ? 2 : 1;
+}
+
+// Applies the list to the report, and returns the lines that the user must change.
+std::vector<std::string> applied(std::vector<KnownFailure> failures, CaseIds const& existing,
+                                 Report& report) {
+    apply({"k", std::move(failures)}, existing, test_edition, report);
+    return report.ratchet;
+}
+
+TEST(KnownFailures, AreMarkedAndRatchetBothWays) {
+    auto report = report_of_verdicts({{"a/same", Verdict::violates},
+                                      {"a/fixed", Verdict::conforms},
+                                      {"a/other", Verdict::crash},
+                                      {"a/new", Verdict::error}});
+    auto const lines = applied({{1, Verdict::violates, "a/same"},
+                                {2, Verdict::violates, "a/fixed"},
+                                {3, Verdict::violates, "a/other"},
+                                {4, Verdict::violates, "a/gone"},
+                                {5, Verdict::violates, "a/not-run"}},
+                               {"a/same", "a/fixed", "a/other", "a/new", "a/not-run"}, report);
+    EXPECT_EQ(report.cases[0].known, Known::yes);
+    EXPECT_THAT(lines, ElementsAre("k:2: remove `violates a/fixed`: the verdict is conforms now",
+                                   "k:3: change `violates a/other` to `crash a/other`",
+                                   "k:4: remove `violates a/gone`: there is no such case",
+                                   "k: add `error a/new`, or fix the failure"));
+}
+
+TEST(KnownFailures, IgnoreUnsupportedCasesIfNoneIsListed) {
+    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}});
+    EXPECT_THAT(applied({}, {"a/b"}, report), IsEmpty());
+    EXPECT_FALSE(report.is_strict);
+}
+
+TEST(KnownFailures, MustListAllUnsupportedCasesIfOneIsListed) {
+    CaseIds const existing = {"a/1", "a/2", "b/1"};
+    auto const lines = [&](char const* pattern, Verdict a2, Verdict b1) {
+        auto report = report_of_verdicts({{"a/1", Verdict::unsupported}, {"a/2", a2}, {"b/1", b1}});
+        return applied({{1, Verdict::unsupported, pattern}}, existing, report);
+    };
+    EXPECT_THAT(lines("a/*", Verdict::unsupported, Verdict::conforms), IsEmpty());
+    EXPECT_THAT(lines("a/*", Verdict::unsupported, Verdict::unsupported),
+                ElementsAre("k: add `unsupported b/1`, or fix the failure"));
+    EXPECT_THAT(lines("a/*", Verdict::conforms, Verdict::conforms),
+                ElementsAre("k:1: narrow `unsupported a/*`: a/2 is answered now"));
+    EXPECT_THAT(lines("a/*", Verdict::violates, Verdict::conforms),
+                ElementsAre("k: add `violates a/2`, or fix the failure"));
+    EXPECT_THAT(lines("c/*", Verdict::conforms, Verdict::conforms),
+                ElementsAre("k:1: remove `unsupported c/*`: there is no such case",
+                            "k: add `unsupported a/1`, or fix the failure"));
+}
+
+TEST(KnownFailures, AreUpdated) {
+    auto report = report_of_verdicts({{"a/same", Verdict::violates},
+                                      {"a/fixed", Verdict::conforms},
+                                      {"a/new", Verdict::crash},
+                                      {"a/x", Verdict::unsupported}});
+    report.is_strict = true;
+    CaseIds const existing = {"a/same", "a/fixed", "a/new", "a/x", "a/not-run"};
+    auto const update = [&](std::string const& text) {
+        return updated(parse_known_failures("k", text).value(), existing, test_edition, report);
+    };
+    auto const text =
+        update("# why\nviolates a/same # a reason\nviolates a/fixed\nviolates a/gone\n\nerror a/not-run\n");
+    EXPECT_EQ(text,
+              "# why\nviolates a/same # a reason\n\nerror a/not-run\ncomplete decisions\ncrash "
+              "a/new\nunsupported a/x\n");
+    EXPECT_EQ(update(text), text);
+}
+
+TEST(KnownFailures, AnUpdateLeavesTheSectionsOfOtherSuitesAlone) {
+    auto const known =
+        parse_known_failures("k", "complete decisions\nerror a/gone\ncomplete timelines\nerror mine/t\n");
+    EXPECT_EQ(
+        updated(known.value(), {"a/new"}, test_edition, report_of_verdicts({{"a/new", Verdict::crash}})),
+        "complete decisions\ncrash a/new\ncomplete timelines\nerror mine/t\n");
+}
+
+std::vector<std::string> applied_text(std::string const& text, Report& report) {
+    CaseIds existing;
+    for (auto const& one : report.cases) existing.insert(one.id);
+    apply(parse_known_failures("k", text).value(), existing, test_edition, report);
+    return report.ratchet;
+}
+
+TEST(KnownFailures, TolerateUnsupportedCasesOfALaterEdition) {
+    auto report = report_of_verdicts(
+        {{"a/old", Verdict::unsupported}, {"new/1", Verdict::unsupported}, {"new/2", Verdict::violates}});
+    auto current = report;
+    EXPECT_THAT(applied_text("complete decisions\n", report),
+                ElementsAre("k: add `unsupported a/old`, or fix the failure",
+                            "k: add `violates new/2`, or fix the failure"));
+    EXPECT_EQ(report.newer_than_known, 1U);
+    EXPECT_THAT(applied_text("complete decisions edition 2\nunsupported a/old\nviolates new/2\n", current),
+                ElementsAre("k: add `unsupported new/1`, or fix the failure"));
+}
+
+TEST(KnownFailures, DoNotNarrowAPatternForACaseOfALaterEdition) {
+    auto report = report_of_verdicts({{"a/old", Verdict::unsupported}, {"new/1", Verdict::conforms}});
+    auto current = report;
+    EXPECT_THAT(applied_text("unsupported *\n", report), IsEmpty());
+    EXPECT_THAT(applied_text("complete decisions edition 2\nunsupported *\n", current),
+                ElementsAre("k:2: narrow `unsupported *`: new/1 is answered now"));
+}
+
+TEST(KnownFailures, CoverDerivedCasesWithTheVerdictOfTheirOriginal) {
+    auto report = report_of_verdicts({{"a/b/c", Verdict::violates},
+                                      {"derived/a/b/c/same", Verdict::violates},
+                                      {"derived/a/b/c/passes", Verdict::conforms},
+                                      {"derived/a/b/c/worse", Verdict::crash}});
+    EXPECT_EQ(updated({"k", {}}, {}, test_edition, report),
+              "complete decisions edition 2\nviolates a/b/c\ncrash derived/a/b/c/worse\n");
+    EXPECT_THAT(applied_text("violates a/b/c\n", report),
+                ElementsAre("k: add `crash derived/a/b/c/worse`, or fix the failure"));
+}
+
+TEST(KnownFailures, AnUpdateRaisesTheEditionAndKeepsTheComment) {
+    auto const report = report_of_verdicts({{"new/1", Verdict::unsupported}});
+    auto const update = [&](std::string const& text) {
+        return updated(parse_known_failures("k", text).value(), {"new/1"}, test_edition, report);
+    };
+    EXPECT_EQ(update("complete decisions  # ours\n"),
+              "complete decisions edition 2  # ours\nunsupported new/1\n");
+    EXPECT_EQ(update("complete decisions\r\n"), "complete decisions edition 2\r\nunsupported new/1\n");
+    EXPECT_EQ(update("complete decisions edition 3\n"), "complete decisions edition 3\nunsupported new/1\n");
+}
+
+TEST(KnownFailures, RejectAMalformedEdition) {
+    for (auto const* line : {"complete decisions 2", "complete decisions edition",
+                             "complete decisions edition 0", "complete decisions edition two"})
+        EXPECT_FALSE(parse_known_failures("k", line)) << line;
+}
+
+}  // namespace
+}  // namespace ssbroute::conformance

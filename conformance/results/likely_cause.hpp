@@ -1,0 +1,24 @@
+// Selects the failure to debug first, and blames a rule if the answers justify it.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "conformance/results/report.hpp"
+
+namespace ssbroute::conformance {
+
+/// For decisions, the rule of a known mistake that explains every new failure and that no passing case
+/// refutes. Empty if mistakes in different rules qualify. `followed` has the implementation's readings.
+///
+/// For timelines, the three rules that the histories break most often.
+std::vector<Cause> likely_causes(Report const& report, PartialProfile const& followed);
+
+std::optional<SmallestFailure> smallest_failure(Report const& report);
+
+/// Whether the case transcribes one of Microsoft's routing examples, instead of varying it.
+inline bool is_example(CaseReport const& one) {
+    return one.id.starts_with("examples/") && !one.transcribes.empty();
+}
+
+}  // namespace ssbroute::conformance

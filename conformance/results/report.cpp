@@ -1,0 +1,272 @@
+#include "conformance/results/report.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <iterator>
+#include <map>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "conformance/derived/derived_id.hpp"
+#include "conformance/results/json_members.hpp"
+#include "conformance/results/likely_cause.hpp"
+#include "conformance/results/majority.hpp"
+#include "delivery/rules/rule_over_time.hpp"
+#include "formats/json/timelines/history_json.hpp"
+#include "routing/rule.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using formats::Json;
+using formats::OrderedJson;
+
+// Addresses and identifiers in the spelling that equal ones share.
+std::string canonical_history(OrderedJson const& value) {
+    auto history = formats::read_history(Json(value));
+    if (!history) return "";
+    for (auto& one : *history) one.spelled.clear();
+    return formats::to_line(formats::write_history(*history, formats::Account::observable));
+}
+
+// Outcomes are compared as values: the same address may be spelled in several ways. The trace is no part of
+// one.
+std::string canonical_of(OrderedJson const& value) {
+    if (value.is_array()) return canonical_history(value);
+    auto const outcome = outcome_in(value);
+    return outcome ? canonical(*outcome) : "";
+}
+
+std::vector<OrderedJson> outcomes_of(OrderedJson const& response) {
+    for (auto const* one : {"outcome", "history"})
+        if (response.contains(one)) return {response[one]};
+    for (auto const* all : {"permitted", "histories"})
+        if (response.contains(all)) return {response[all].begin(), response[all].end()};
+    return {};
+}
+
+// What differs between reports that cannot be shards of one run; nothing if they can.
+std::string difference(Report const& a, Report const& b) {
+    if (a.suite != b.suite) return "the suite";
+    if (a.suite_version != b.suite_version) return "the version of the suite";
+    if (a.implementation.name != b.implementation.name ||
+        a.implementation.version != b.implementation.version)
+        return "the implementation";
+    if (a.implementation.level != b.implementation.level) return "the level";
+    if (a.shard.of != b.shard.of) return "the number of shards";
+    if (a.requires_optional != b.requires_optional) return "--optional";
+    if (a.repeat != b.repeat) return "the number of repetitions";
+    if (!(a.declared == b.declared)) return "the declared profile";
+    if (a.selection.has_value() != b.selection.has_value()) return "the case selection";
+    if (a.selection && a.selection->filters != b.selection->filters) return "--filter";
+    if (a.selection != b.selection) return "the corpus";
+    return "";
+}
+
+std::vector<RuleScore> scores_of(Report const& report) {
+    std::vector<RuleScore> scores;
+    for (auto const rule : rule_ids()) scores.push_back({rule});
+    for (auto const& one : report.cases)
+        for (auto const rule : one.rules) {
+            auto& score = *std::find_if(scores.begin(), scores.end(),
+                                        [&](RuleScore const& entry) { return entry.rule == rule; });
+            ++score.cases;
+            if (one.verdict == Verdict::conforms) ++score.conform;
+        }
+    scores.erase(
+        std::remove_if(scores.begin(), scores.end(), [](RuleScore const& score) { return score.cases == 0; }),
+        scores.end());
+    return scores;
+}
+
+std::vector<UnsupportedReason> reasons_of(Report const& report) {
+    std::vector<UnsupportedReason> reasons;
+    for (auto const& one : report.cases) {
+        if (one.verdict != Verdict::unsupported) continue;
+        std::string why;
+        for (auto const& seen : one.seen)
+            if (seen.response.contains("unsupported")) why = seen.response["unsupported"].get<std::string>();
+        auto const known = std::find_if(reasons.begin(), reasons.end(),
+                                        [&](UnsupportedReason const& reason) { return reason.why == why; });
+        if (known == reasons.end())
+            reasons.push_back({std::move(why), {one.id}});
+        else
+            known->cases.push_back(one.id);
+    }
+    std::stable_sort(reasons.begin(), reasons.end(),
+                     [](UnsupportedReason const& a, UnsupportedReason const& b) {
+                         return a.cases.size() > b.cases.size();
+                     });
+    return reasons;
+}
+
+}  // namespace
+
+std::optional<Shard> shard_from(std::string_view text) {
+    Shard shard;
+    auto const* const end = text.data() + text.size();
+    auto const [slash, fault] = std::from_chars(text.data(), end, shard.number);
+    if (fault != std::errc() || slash == end || *slash != '/') return std::nullopt;
+    auto const [rest, other_fault] = std::from_chars(slash + 1, end, shard.of);
+    bool const is_sound =
+        other_fault == std::errc() && rest == end && shard.number >= 1 && shard.number <= shard.of;
+    return is_sound ? std::optional(shard) : std::nullopt;
+}
+
+std::vector<std::string_view> rule_ids() {
+    std::vector<std::string_view> ids;
+    ids.reserve(rules.size() + delivery::rules_over_time.size());
+    for (auto const& entry : rules) ids.push_back(entry.id);
+    for (auto const& entry : delivery::rules_over_time)
+        if (!rule_with_id(entry.id)) ids.push_back(entry.id);
+    return ids;
+}
+
+std::optional<std::string_view> rule_id(std::string_view wanted) {
+    if (auto const rule = rule_with_id(wanted)) return id(*rule);
+    if (auto const rule = delivery::rule_over_time_with_id(wanted)) return id(*rule);
+    return std::nullopt;
+}
+
+std::string Summary::rule_text(std::string_view rule) const {
+    auto const found = rule_texts.find(rule);
+    auto text = found == rule_texts.end() ? "" : found->second;
+    std::erase(text, '`');
+    return text;
+}
+
+Summary summarize(Report const& report) {
+    Summary summary;
+    std::vector<EvidenceOfCase> evidence;
+    for (auto const& one : report.cases) {
+        auto const verdict = static_cast<std::size_t>(one.verdict);
+        ++summary.by_verdict[verdict];
+        if (fails(report, one)) ++summary.new_failures;
+        for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
+    }
+    summary.by_rule = scores_of(report);
+    summary.profile = derive_profile(evidence);
+    summary.causes = likely_causes(report, summary.profile.followed(report.declared));
+    if (report.suite == Suite::decisions) summary.smallest_failure = smallest_failure(report);
+    summary.unsupported = reasons_of(report);
+    return summary;
+}
+
+bool is_required(Report const& report, CaseReport const& one) {
+    return one.convention.empty() || report.requires_optional;
+}
+
+void excuse_optional_failures(Report& report) {
+    for (auto& one : report.cases) {
+        if (!is_failure(one.verdict) || is_required(report, one) || !one.was_asked) continue;
+        auto judgement = excused({one.verdict, one.explanation}, one.convention);
+        one.verdict = judgement.verdict;
+        one.explanation = std::move(judgement.explanation);
+    }
+}
+
+bool fails(Report const& report, CaseReport const& one) {
+    bool const is_wrong =
+        is_failure(one.verdict) ||
+        (report.is_strict && one.verdict == Verdict::unsupported && is_required(report, one));
+    return is_wrong && one.known == Known::no;
+}
+
+std::vector<CaseReport const*> informative_cases(Report const& report) {
+    std::map<std::string_view, Verdict> golden;
+    std::vector<CaseReport const*> result;
+    // Derived cases come after all golden cases.
+    for (auto const& one : report.cases) {
+        if (is_derived(one.id)) {
+            auto const original = golden.find(original_of(one.id));
+            if (!is_failure(one.verdict) || (original != golden.end() && original->second == one.verdict))
+                continue;
+        } else {
+            golden.emplace(one.id, one.verdict);
+        }
+        result.push_back(&one);
+    }
+    return result;
+}
+
+std::span<AnyReading const> readings_of(Report const& report) {
+    if (report.suite == Suite::errors) return {};
+    if (report.suite == Suite::timelines) return all_readings;
+    return decision_readings;
+}
+
+bool passes(Report const& report, Summary const& summary) {
+    bool const is_sound = std::all_of(report.checks.begin(), report.checks.end(),
+                                      [](Check const& check) { return check.held == Held::yes; });
+    return report.ending == Ending::complete && is_sound && !report.cases.empty() &&
+           summary.new_failures == 0 && report.ratchet.empty() && summary.profile.is_consistent();
+}
+
+std::size_t times_asked(CaseReport const& report) {
+    std::size_t asked = 0;
+    for (auto const& seen : report.seen) asked += seen.times;
+    return asked;
+}
+
+std::vector<OutcomeFrequency> frequencies(CaseReport const& report) {
+    auto const asked = times_asked(report);
+    std::map<std::string, std::size_t> times_seen;
+    for (auto const& seen : report.seen)
+        for (auto const& outcome : outcomes_of(seen.response))
+            times_seen[canonical_of(outcome)] += seen.times;
+    std::vector<OutcomeFrequency> result;
+    for (auto const& outcome : report.permitted) {
+        auto const times = times_seen[canonical_of(outcome)];
+        auto const frequency = times == 0       ? Frequency::never
+                               : times == asked ? Frequency::always
+                                                : Frequency::sometimes;
+        result.push_back({outcome, frequency, times});
+    }
+    return result;
+}
+
+std::string_view id(Frequency frequency) {
+    switch (frequency) {
+        case Frequency::never: return "never";
+        case Frequency::sometimes: return "sometimes";
+        case Frequency::always: return "always";
+    }
+    return "";
+}
+
+Expected<Report> merge(std::vector<Report> shards) {
+    if (shards.empty()) return tl::unexpected(Error{"", "expected at least one report"});
+    auto result = std::move(shards.front());
+    std::set<std::size_t> numbers = {result.shard.number};
+    for (auto one = std::next(shards.begin()); one != shards.end(); ++one) {
+        if (auto const what = difference(result, *one); !what.empty())
+            return tl::unexpected(
+                Error{"", fmt::format("these reports are not from the same run: {} differs", what)});
+        if (!numbers.insert(one->shard.number).second)
+            return tl::unexpected(Error{"", fmt::format("shard {} was given twice", one->shard.number)});
+        if (one->ending == Ending::interrupted) result.ending = Ending::interrupted;
+        result.selected += one->selected;
+        result.is_strict = result.is_strict || one->is_strict;
+        std::move(one->checks.begin(), one->checks.end(), std::back_inserter(result.checks));
+        std::move(one->cases.begin(), one->cases.end(), std::back_inserter(result.cases));
+        std::move(one->ratchet.begin(), one->ratchet.end(), std::back_inserter(result.ratchet));
+        std::move(one->notes.begin(), one->notes.end(), std::back_inserter(result.notes));
+        if (result.warnings.empty()) result.warnings = std::move(one->warnings);
+    }
+    for (std::size_t number = 1; number <= result.shard.of; ++number)
+        if (!numbers.contains(number))
+            return tl::unexpected(Error{"", fmt::format("shard {}/{} is missing", number, result.shard.of)});
+    std::sort(result.cases.begin(), result.cases.end(),
+              [](CaseReport const& a, CaseReport const& b) { return a.position < b.position; });
+    for (std::size_t i = 1; i < result.cases.size(); ++i)
+        if (result.cases[i - 1].id == result.cases[i].id)
+            return tl::unexpected(Error{"", fmt::format("duplicate case {}", result.cases[i].id)});
+    result.shard = {};
+    overrule_minority(result, [](CaseReport const& one) { return one.known == Known::yes; });
+    excuse_optional_failures(result);
+    return result;
+}
+
+}  // namespace ssbroute::conformance

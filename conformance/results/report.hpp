@@ -1,0 +1,241 @@
+// What a run has found: the one value that every report is made from.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/protocol/reply.hpp"
+#include "conformance/verdicts/evidence.hpp"
+#include "conformance/verdicts/profile.hpp"
+#include "conformance/verdicts/verdict.hpp"
+#include "formats/json/json_text.hpp"
+
+namespace ssbroute::conformance {
+
+/// What a run asks: decisions, conversations over time, or inputs that are errors.
+enum class Suite : std::uint8_t { decisions, timelines, errors };
+/// As a report says what it is about.
+constexpr std::string_view id(Suite suite) {
+    constexpr std::array<std::string_view, 3> ids = {"scenario", "timeline", "error"};
+    return ids[static_cast<std::size_t>(suite)];
+}
+/// What the implementation is asked.
+constexpr Subject subject_of(Suite suite) {
+    return suite == Suite::timelines ? Subject::timeline : Subject::scenario;
+}
+
+/// An answer to a case, and how often it came.
+struct AnswerSeen {
+    formats::OrderedJson response;
+    std::size_t times;
+    std::optional<WrongStep> wrong_step = std::nullopt;
+};
+
+/// Whether a case's failure was known before.
+enum class Known : std::uint8_t { no, yes };
+
+// NOLINTNEXTLINE(bugprone-exception-escape): an empty JSON value, which begins it, throws nothing.
+struct CaseReport {
+    std::size_t position = 0;  // in the corpus
+    std::string id;
+    std::string title;
+    std::string source;
+    std::vector<std::string_view> rules;  // their ids
+    formats::OrderedJson question;        // a scenario or timeline; the text of an input that is an error
+    /// Outcomes, with the trace of each if the run was asked for traces; or histories.
+    formats::OrderedJson permitted;
+    formats::OrderedJson contested;
+    Verdict verdict = Verdict::error;
+    std::string explanation;
+    /// The end of standard error, where the implementation failed.
+    std::string error_tail;
+    std::vector<AnswerSeen> seen;
+    std::vector<Evidence> evidence;
+    Known known = Known::no;
+    /// How long the answers took.
+    double seconds = 0;
+    /// False if the implementation had been given up before; what it did then is the answer seen.
+    bool was_asked = true;
+    /// The id of the rule that a history breaks.
+    std::string_view violated_rule = {};
+    /// The convention that makes the case optional. Empty if it is required.
+    std::string convention = {};
+    /// The passage of `source` that the case transcribes, if any.
+    std::string transcribes = {};
+};
+
+enum class Held : std::uint8_t { no, yes };
+
+/// A check of the run itself.
+struct Check {
+    std::string id;
+    Held held;
+    std::string text;
+};
+
+enum class Ending : std::uint8_t { complete, interrupted };
+
+/// Part `number` of `of` parts.
+struct Shard {
+    std::size_t number = 1;
+    std::size_t of = 1;
+};
+/// From `K/N`; nothing unless K is from 1 to N.
+std::optional<Shard> shard_from(std::string_view text);
+
+/// What has chosen the cases of a run, beside the shard.
+struct Selection {
+    std::vector<std::string> filters;
+    /// Differs for corpora that differ in any case.
+    std::string corpus;
+
+    friend bool operator==(Selection const&, Selection const&) = default;
+};
+
+struct Report {
+    Suite suite = Suite::decisions;
+    std::string suite_version;
+    std::string platform;
+    Identity implementation;
+    std::string command;
+    /// The command line that does the same again.
+    std::string reproduce;
+    std::size_t repeat = 1;
+    Shard shard;
+    Ending ending = Ending::complete;
+    /// How many cases were to be run.
+    std::size_t selected = 0;
+    /// Nothing: ssbroute 0.1.0 did not say.
+    std::optional<Selection> selection;
+    /// An unsupported case fails the run, unless it is known.
+    bool is_strict = false;
+    bool requires_optional = false;
+    PartialProfile declared;
+    std::vector<Check> checks;
+    std::vector<CaseReport> cases;
+    /// Lines to change in the file of known failures.
+    std::vector<std::string> ratchet;
+    /// The number of unsupported cases that count as known because they are newer than that file.
+    std::size_t newer_than_known = 0;
+    /// Whether a filter or shard left out cases that could contradict an answer.
+    bool is_partial = false;
+    /// Observations that do not fail the run.
+    std::vector<std::string> warnings;
+    /// Remarks on the list of known failures. They do not fail the run.
+    std::vector<std::string> notes;
+};
+
+/// Rules of decisions, then those over time that are not also among them.
+std::vector<std::string_view> rule_ids();
+/// The id of a rule of decisions or over time, as long as the program lives; nothing: there is no such rule.
+std::optional<std::string_view> rule_id(std::string_view wanted);
+
+using VerdictCounts = std::array<std::size_t, verdicts.size()>;
+
+struct RuleScore {
+    std::string_view rule;
+    std::size_t cases = 0;
+    std::size_t conform = 0;
+};
+
+/// A rule that the answers show to be broken.
+struct Cause {
+    std::string_view rule;
+    /// The evidence, as a sentence.
+    std::string evidence;
+    /// The id of the simplest failing case.
+    std::string simplest;
+    /// The cases that exercise the rule, and how many of them fail.
+    std::size_t cases = 0;
+    std::size_t failing = 0;
+    /// The known mistake, which completes "It answers as if". Empty for timelines.
+    std::string_view as_if = {};
+};
+
+/// A failing scenario to start debugging with.
+// NOLINTNEXTLINE(bugprone-exception-escape): the default constructor of a JSON value does not throw.
+struct SmallestFailure {
+    std::string case_id;
+    formats::OrderedJson scenario;
+    std::string explanation;
+    /// Whether the scenario is smaller than that of the case.
+    bool is_reduced = false;
+    /// Sentences about what the failure depends on.
+    std::vector<std::string> notes = {};
+};
+
+/// Why cases are unsupported.
+struct UnsupportedReason {
+    std::string why;
+    std::vector<std::string> cases;
+};
+
+struct Summary {
+    VerdictCounts by_verdict{};
+    /// Of the rules that a case passes, in the order of the specification.
+    std::vector<RuleScore> by_rule;
+    ReadingProfile profile;
+    /// Cases that fail the run.
+    std::size_t new_failures = 0;
+    std::vector<Cause> causes;
+    /// For decisions only.
+    std::optional<SmallestFailure> smallest_failure;
+    /// The wording of each rule, by id. The caller adds it, because the kit does not embed the specification.
+    std::map<std::string, std::string, std::less<>> rule_texts;
+    /// The most frequent first.
+    std::vector<UnsupportedReason> unsupported;
+
+    /// Without Markdown. Empty if the caller added no texts.
+    [[nodiscard]] std::string rule_text(std::string_view rule) const;
+    [[nodiscard]] std::size_t count(Verdict verdict) const {
+        return by_verdict[static_cast<std::size_t>(verdict)];
+    }
+};
+
+Summary summarize(Report const& report);
+
+/// Whether the case can fail the run.
+bool is_required(Report const& report, CaseReport const& one);
+
+/// Gives the verdict `differs` to the failing cases that are not required.
+void excuse_optional_failures(Report& report);
+
+/// Whether the case fails the run.
+bool fails(Report const& report, CaseReport const& one);
+
+/// The cases worth listing for a reader: all golden cases, and the derived cases that fail in a way that
+/// their original does not.
+std::vector<CaseReport const*> informative_cases(Report const& report);
+
+/// The readings that the report's cases can show.
+std::span<AnyReading const> readings_of(Report const& report);
+
+/// Whether the run is a success: complete, honest, with cases, without new failures and lines to change, and
+/// with one reading of each question.
+bool passes(Report const& report, Summary const& summary);
+
+/// How often a permitted outcome or history came.
+enum class Frequency : std::uint8_t { never, sometimes, always };
+struct OutcomeFrequency {
+    formats::OrderedJson outcome;
+    Frequency frequency;
+    std::size_t times;
+};
+/// For each permitted outcome or history of a case that was asked several times.
+std::vector<OutcomeFrequency> frequencies(CaseReport const& report);
+std::string_view id(Frequency frequency);
+/// The number of answers to a case.
+std::size_t times_asked(CaseReport const& report);
+
+/// The shards of one run as if they had been one. An Error if they are not from one run, overlap, or one is
+/// missing.
+Expected<Report> merge(std::vector<Report> shards);
+
+}  // namespace ssbroute::conformance

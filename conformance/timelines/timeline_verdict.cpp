@@ -1,0 +1,215 @@
+#include "conformance/timelines/timeline_verdict.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "conformance/verdicts/outcome_text.hpp"
+#include "delivery/judge/judge.hpp"
+#include "delivery/simulation/histories.hpp"
+#include "delivery/timeline/observation_words.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+using delivery::History;
+using delivery::ProfileOverTime;
+using formats::GoldenTimeline;
+using Listed = std::vector<History>;
+
+constexpr std::string_view expected_history = "expected a permitted history";
+
+std::string words_of(delivery::Observation const& step) {
+    return fmt::format("\"{} {} {}: {}\"", step.at.text(), step.instance, step.message, step_in_words(step));
+}
+
+// The wrong or missing step, its rules, and what was permitted instead.
+std::string words_of(delivery::Check const& found, History const& history, std::string_view pointer) {
+    bool const is_missing = found.verdict == delivery::Check::Verdict::incomplete;
+    auto text = fmt::format("{} at {}/{}", is_missing ? "incomplete" : "not permitted", pointer, found.place);
+    if (!found.rules.empty()) text += fmt::format(" ({})", fmt::join(found.rules, ", "));
+    if (!is_missing) text += ": " + words_of(history.at(found.place));
+    if (!found.reason.empty()) text += ": " + found.reason;
+    if (found.instead.empty()) return text;
+    text +=
+        fmt::format("; {}: {}", is_missing ? "missing" : "permitted there", words_of(found.instead.front()));
+    if (found.instead.size() > 1) text += fmt::format(" and {} more", found.instead.size() - 1);
+    return text;
+}
+
+// The steps that are judged at a level.
+History at_level(Level level, History history) {
+    if (level == Level::deliveries)
+        std::erase_if(history, [](delivery::Observation const& one) {
+            return one.kind != delivery::ObservationKind::deliver || one.part != delivery::Part::message;
+        });
+    return history;
+}
+
+// Where each message is sent first, and where it is delivered: what one history has and another has not,
+// however its questions and repeats are ordered.
+std::set<std::string> ends(History const& history) {
+    std::set<std::string> result;
+    std::set<std::string> sent;
+    for (auto const& one : history) {
+        bool const is_sent = one.kind == delivery::ObservationKind::send && sent.insert(one.message).second;
+        if (one.part == delivery::Part::message &&
+            (is_sent || one.kind == delivery::ObservationKind::deliver))
+            result.insert(fmt::format("{} {} {}", one.message, one.instance, one.object));
+    }
+    return result;
+}
+
+// The histories of a response.
+struct GivenHistories {
+    std::span<History const> histories = {};
+    Level level = Level::steps;
+    bool is_whole_set = false;
+
+    static GivenHistories of(Response const& response) {
+        if (auto const* one = std::get_if<OneHistory>(&response)) return {{&one->history, 1}, one->level};
+        if (auto const* all = std::get_if<AllHistories>(&response)) return {all->histories, all->level, true};
+        return {};
+    }
+};
+
+// The permitted histories under one profile.
+class PermittedHistories {
+public:
+    // Without a list, the rules alone decide. If a list has a history that they do not permit, only the list
+    // counts.
+    PermittedHistories(delivery::Timeline const& timeline, Listed const& listed,
+                       ProfileOverTime const& profile)
+        : timeline_(&timeline), listed_(&listed), profile_(&profile) {}
+
+    [[nodiscard]] Fit fit(GivenHistories const& given) const {
+        if (given.histories.empty() || first_wrong(given) != given.histories.size()) return Fit::wrong;
+        return !given.is_whole_set || is_complete(given) ? Fit::right : Fit::part;
+    }
+
+    [[nodiscard]] Judgement violation(GivenHistories const& given) const {
+        auto const index = first_wrong(given);
+        auto const& history = given.histories[index];
+        auto const found = check(history, given.level);
+        if (found.verdict == delivery::Check::Verdict::permitted)
+            return {Verdict::violates,
+                    "the rules permit this history, but the case lists only others, and "
+                    "one of those breaks a rule"};
+        auto const pointer = given.is_whole_set ? fmt::format("/histories/{}", index) : "/history";
+        return {Verdict::violates, words_of(found, history, pointer),
+                found.rules.empty() ? std::string_view() : found.rules.front(),
+                WrongStep{index, found.place}};
+    }
+
+private:
+    [[nodiscard]] delivery::Check check(History const& history, Level level) const {
+        delivery::JudgeOptions options;
+        options.level = level;
+        return delivery::check(*timeline_, *profile_, history, options);
+    }
+
+    [[nodiscard]] bool rules_permit(History const& history, Level level) const {
+        return check(history, level).verdict == delivery::Check::Verdict::permitted;
+    }
+
+    [[nodiscard]] bool follows_the_rules() const {
+        return std::all_of(listed_->begin(), listed_->end(),
+                           [&](History const& one) { return rules_permit(one, Level::steps); });
+    }
+
+    [[nodiscard]] bool is_listed(History const& history, Level level) const {
+        auto const judged = at_level(level, history);
+        return std::any_of(listed_->begin(), listed_->end(),
+                           [&](History const& one) { return at_level(level, one) == judged; });
+    }
+
+    [[nodiscard]] std::size_t first_wrong(GivenHistories const& given) const {
+        bool const rules_count = follows_the_rules();
+        auto const wrong =
+            std::find_if_not(given.histories.begin(), given.histories.end(), [&](History const& one) {
+                return is_listed(one, given.level) || (rules_count && rules_permit(one, given.level));
+            });
+        return static_cast<std::size_t>(wrong - given.histories.begin());
+    }
+
+    // If exploring reaches its bounds, only the histories that it found are required.
+    [[nodiscard]] bool is_complete(GivenHistories const& given) const {
+        bool const rules_count = follows_the_rules();
+        auto const required =
+            listed_->empty() ? delivery::explore(*timeline_, *profile_).histories : *listed_;
+        Listed judged;
+        std::set<std::set<std::string>> given_ends;
+        for (auto const& one : given.histories)
+            given_ends.insert(ends(judged.emplace_back(at_level(given.level, one))));
+        return std::all_of(required.begin(), required.end(), [&](History const& one) {
+            auto const wanted = at_level(given.level, one);
+            return rules_count ? given_ends.contains(ends(wanted))
+                               : std::find(judged.begin(), judged.end(), wanted) != judged.end();
+        });
+    }
+
+    delivery::Timeline const* timeline_;
+    Listed const* listed_;
+    ProfileOverTime const* profile_;
+};
+
+Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
+                          PartialProfile const& declared, std::string const& explanation) {
+    auto const given = GivenHistories::of(response);
+    auto const profile = profile_over_time(declared.answers);
+    PermittedHistories const permitted(golden.timeline, golden.permitted, profile);
+    auto const fit = permitted.fit(given);
+    if (fit == Fit::right) return {Verdict::conforms, explanation};
+    for (auto const& other : golden.otherwise)
+        if (PermittedHistories(golden.timeline, other.permitted, other.profile).fit(given) == Fit::right)
+            return contested_under({answers_in(other.profile), answers_in(other.profile)}, explanation);
+    auto by_readings = judge_by_readings(reading_fit(golden.timeline, response), declared, explanation);
+    if (by_readings && by_readings->verdict == Verdict::contested) return *by_readings;
+    if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
+    if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
+    auto violation = permitted.violation(given);
+    if (by_readings && !violation.wrong_step) return *by_readings;
+    // Only a reading that the profile excludes permits it.
+    if (by_readings) violation.explanation = by_readings->explanation + "; " + violation.explanation;
+    return violation;
+}
+
+}  // namespace
+
+GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
+    if (declared.answers != 0 && !golden.permitted.empty())
+        golden.permitted = delivery::explore(golden.timeline, profile_over_time(declared.answers)).histories;
+    // The case's other lists assume the preferred answer to each reading that they do not name.
+    std::erase_if(golden.otherwise, [&](formats::OtherwisePermitted const& other) {
+        return !declared.agrees_with(answers_in(other.profile)) ||
+               answers_in(other.profile) == declared.answers;
+    });
+    return golden;
+}
+
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response) {
+    Listed const none;
+    return ReadingFit::explore([&](ProfileOverTime const& profile) {
+        return PermittedHistories(timeline, none, profile).fit(GivenHistories::of(response));
+    });
+}
+
+Judgement judge(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared) {
+    auto const explanation = fmt::format("{}, got {}", expected_history, text(response));
+    if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
+    if (std::holds_alternative<Refused>(response)) return {Verdict::error, explanation};
+    if (GivenHistories::of(response).histories.empty()) return {Verdict::garbage, explanation};
+    return judge_histories(golden, response, declared, explanation);
+}
+
+Judgement judge_lost_history(Fault const& fault) {
+    return {verdict_of(fault), fmt::format("{}, but it {}", expected_history, fault.why)};
+}
+
+}  // namespace ssbroute::conformance

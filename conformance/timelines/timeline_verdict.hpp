@@ -1,0 +1,23 @@
+// What an answer to a golden timeline is worth.
+#pragma once
+
+#include "conformance/protocol/implementation.hpp"
+#include "conformance/protocol/reply.hpp"
+#include "conformance/verdicts/verdict.hpp"
+#include "formats/json/timelines/golden_timeline_json.hpp"
+
+namespace ssbroute::conformance {
+
+/// The case with the histories that are permitted under the declared readings.
+formats::GoldenTimeline under(PartialProfile const& declared, formats::GoldenTimeline golden);
+
+/// The readings under which the rules permit the response.
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response);
+
+/// A history conforms if the case lists it or the rules permit it, at the level of the response.
+/// `golden` is the case `under` the declared readings.
+Judgement judge(formats::GoldenTimeline const& golden, Response const& response,
+                PartialProfile const& declared = {});
+Judgement judge_lost_history(Fault const& fault);
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+"""Generates data to embed: bundle.py corpus GOLDEN|rules ROOT OUTPUT DEPFILE.
+
+`corpus` writes two lines for each golden file: its path and its minified JSON. `rules` writes a JSON object that maps each rule id to
+the source locations of the comments that begin with it.
+"""
+import json
+import pathlib
+import re
+import sys
+
+RULE_COMMENT = re.compile(r"^\s*///? ([A-Z]+-\d+)\. ")
+CODE = ("src", "tools/diagnosis")
+
+
+def contents(folder: pathlib.Path) -> list[pathlib.Path]:
+    if not folder.is_dir():
+        sys.exit(f"{folder} is not a folder")
+    return [folder, *sorted(path for path in folder.rglob("*") if "__pycache__" not in path.parts)]
+
+
+def corpus_lines(golden: pathlib.Path) -> list[str]:
+    lines = []
+    for path in sorted(golden.rglob("*.json")):
+        group = json.loads(path.read_text(encoding="utf-8"))
+        lines += [path.relative_to(golden).as_posix(), json.dumps(group, ensure_ascii=False, separators=(",", ":"))]
+    return lines
+
+
+def places_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
+    locations: dict[str, list[str]] = {}
+    for path in (path for folder in CODE for path in contents(root / folder) if path.suffix in (".cpp", ".hpp")):
+        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
+            if found := RULE_COMMENT.match(line):
+                locations.setdefault(found[1], []).append(f"{path.relative_to(root).as_posix()}:{number}")
+    return locations
+
+
+def main() -> None:
+    folder, output, depfile = map(pathlib.Path, sys.argv[2:])
+    text = "\n".join(corpus_lines(folder)) if sys.argv[1] == "corpus" else json.dumps(places_of_rules(folder))
+    output.write_text(text + "\n", encoding="utf-8")
+    # Directories are dependencies too, so that a new file triggers a rebuild.
+    read = contents(folder) if sys.argv[1] == "corpus" else [path for name in CODE for path in contents(folder / name)]
+    depfile.write_text(f"{output}: {' '.join(map(str, read))}\n", encoding="utf-8")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,3 +1,0 @@
-#include "cli/diagnosis/all_commands.hpp"
-
-int main(int argc, char** argv) { return ssbroute::cli::run_all_commands(argc, argv); }

@@ -1,0 +1,38 @@
+// The options and the result of judging a history.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "delivery/rules/parameters.hpp"
+#include "delivery/timeline/observation.hpp"
+
+namespace ssbroute::delivery {
+
+/// How much of a broker's work a history reports (spec/histories.md).
+enum class Level : std::uint8_t { steps, deliveries };
+
+struct JudgeOptions {
+    /// The allowance for latency and clock skew.
+    Seconds tolerance = 1;
+    Level level = Level::steps;
+};
+
+/// The verdict on a history.
+struct Check {
+    enum class Verdict : std::uint8_t { permitted, not_permitted, incomplete };
+    Verdict verdict = Verdict::permitted;
+    /// The index of the first wrong step, or else the length of the history.
+    std::size_t place = 0;
+    /// The steps that were permitted instead, or the step that is missing.
+    std::vector<Observation> instead = {};
+    /// The ids of the rules that the wrong or missing step breaks.
+    std::vector<std::string_view> rules = {};
+    /// Why the step is wrong or required: a clause in lower case, without a period.
+    std::string reason = {};
+};
+
+}  // namespace ssbroute::delivery

@@ -1,0 +1,212 @@
+#include "delivery/judge/chronology.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <variant>
+
+#include "model/match.hpp"
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+template <typename Key>
+std::span<std::size_t const> events_under(std::map<Key, std::vector<std::size_t>> const& index,
+                                          Key const& key) {
+    auto const found = index.find(key);
+    if (found == index.end()) return {};
+    return {found->second.data(), found->second.size()};
+}
+
+std::size_t count_before(std::span<std::size_t const> events, std::size_t version) {
+    return static_cast<std::size_t>(std::lower_bound(events.begin(), events.end(), version) - events.begin());
+}
+
+}  // namespace
+
+Chronology::Chronology(Timeline const& timeline, Seconds tolerance)
+    : timeline_(timeline),
+      tolerance_(tolerance),
+      longest_wait_(timeline.parameters().match_again_after),
+      messages_(timeline),
+      outages_(timeline.instances().size()),
+      dialogs_(timeline.conversations().size()) {
+    for (auto const wait : timeline.parameters().resend_after) longest_wait_ = std::max(longest_wait_, wait);
+    for (auto const& setup : timeline.instances()) {
+        instances_.emplace(setup.name, instances_.size());
+        if (!setup.instance.pending_route_requests().empty()) has_dynamic_routing_ = true;
+        for (auto const& database : setup.instance.databases())
+            for (auto const* route : database.routes.as_given()) index_route(*route);
+    }
+    for (std::size_t i = 0; i < timeline.events().size(); ++i) index(i);
+    std::sort(lifetimes_.begin(), lifetimes_.end());
+    lifetimes_.erase(std::unique(lifetimes_.begin(), lifetimes_.end()), lifetimes_.end());
+    add_phases();
+    add_mirrored_identifiers();
+}
+
+void Chronology::add_mirrored_identifiers() {
+    auto const& network = timeline_.after(0);
+    for (InstanceNumber i = 0; i < timeline_.instances().size(); ++i)
+        for (auto const& mirrored : timeline_.instances()[i].mirrored_databases) {
+            auto const database = network.database({i, mirrored.name}).value_or(0);
+            auto const& identifier = network.identifier(database, i);
+            if (identifier && !restores_.contains(database)) mirrored_.insert(*identifier);
+        }
+}
+
+void Chronology::index(std::size_t number) {
+    auto const& event = timeline_.events()[number];
+    auto const database = [&](Endpoint const& place) {
+        return timeline_.after(number).database(place).value_or(0);
+    };
+    if (changes_network(event.kind)) changes_.push_back(number);
+    std::visit(
+        Match{[&](SendMessage const& one) { index_send(number, one); },
+              [&](Acknowledge const& one) { acknowledgements_[one.message].push_back(number); },
+              [&](RequestEnded const& one) {
+                  request_ends_[{one.instance, one.service}].push_back(number);
+              },
+              [&](InstanceReach const& one) { index_reach(event.at, one); },
+              [&](IdentifierChanged const& one) { restores_[database(one.database)].push_back(number); },
+              [&](RouteCreated const& one) { index_route(one.route); },
+              [&](RouteAltered const& one) {
+                  index_route(one.route);
+                  route_resets_[{database(one.table), one.route.name}].push_back(number);
+              },
+              [&](RouteDropped const& one) {
+                  route_resets_[{database(one.table), one.route}].push_back(number);
+              },
+              [](auto const&) {}},
+        event.kind);
+}
+
+void Chronology::index_route(Route const& route) {
+    if (route.lifetime) lifetimes_.push_back(*route.lifetime);
+    if (route.remote_service_name == ServiceName(dynamic_routing_service)) has_dynamic_routing_ = true;
+}
+
+void Chronology::index_send(std::size_t number, SendMessage const& event) {
+    if (event.count == 0U) return;
+    auto& dialog = dialogs_[event.conversation];
+    if (event.sent_by == SentBy::target) {
+        dialog.target_sends.push_back(number);
+        return;
+    }
+    dialog.initiator_sends.push_back(number);
+    if (dialog.initiator_sends.size() > 1) return;
+    auto const& conversation = timeline_.conversations()[event.conversation];
+    auto const database = timeline_.after(0).database(conversation.initiator).value_or(0);
+    dialog.begun = time_of(number);
+    dialog.initiator = incarnation(database, {number, dialog.begun});
+    dialog.initiator_identifier =
+        timeline_.after(number).identifier(database, conversation.initiator.instance);
+    if (conversation.lifetime) dialog.expires = dialog.begun.after_seconds(*conversation.lifetime);
+}
+
+void Chronology::index_reach(UtcTime at, InstanceReach const& event) {
+    auto& outages = outages_[event.instance];
+    bool const is_down = !outages.empty() && outages.back().up == never();
+    if (event.reach == Reach::down && !is_down) outages.push_back({at, never()});
+    if (event.reach == Reach::up && is_down) outages.back().up = at;
+}
+
+void Chronology::add_phases() {
+    auto const start = timeline_.start();
+    phases_.push_back({start, {0, start}});
+    for (auto const change : changes_) phases_.push_back({time_of(change), {change + 1, time_of(change)}});
+    // A second later, the route has expired under either answer to expiry-instant.
+    for (auto const lifetime : lifetimes_)
+        if (start <= lifetime)
+            phases_.push_back({lifetime, {view_at(lifetime).version, lifetime.after_seconds(1)}});
+    std::stable_sort(phases_.begin(), phases_.end(),
+                     [](Phase const& one, Phase const& other) { return one.begin < other.begin; });
+}
+
+std::optional<InstanceNumber> Chronology::instance(std::string const& name) const {
+    auto const found = instances_.find(name);
+    return found == instances_.end() ? std::nullopt : std::optional(found->second);
+}
+
+View Chronology::view_at(UtcTime at) const {
+    auto const& events = timeline_.events();
+    auto const next = std::partition_point(events.begin(), events.end(),
+                                           [&](Event const& event) { return event.at <= at; });
+    return {static_cast<std::size_t>(next - events.begin()), at};
+}
+
+std::vector<View> Chronology::views(UtcTime at, std::size_t floor) const {
+    auto change = std::partition_point(changes_.begin(), changes_.end(), [&](std::size_t event) {
+        return event < floor || time_of(event) < earliest(at);
+    });
+    std::vector<View> result = {{change == changes_.begin() ? 0 : *(change - 1) + 1, at}};
+    for (; change != changes_.end() && time_of(*change) <= latest(at); ++change)
+        result.push_back({*change + 1, at});
+    auto const from = floor == 0 ? earliest(at) : std::max(earliest(at), time_of(floor - 1));
+    auto const versions = result.size();
+    for (auto const now : {from, latest(at)})
+        if (expiry_epoch(now) != expiry_epoch(at))
+            for (std::size_t i = 0; i < versions; ++i) result.push_back({result[i].version, now});
+    return result;
+}
+
+std::size_t Chronology::expiry_epoch(UtcTime now) const {
+    auto const [first, last] = std::equal_range(lifetimes_.begin(), lifetimes_.end(), now);
+    return static_cast<std::size_t>((first - lifetimes_.begin()) + (last - lifetimes_.begin()));
+}
+
+Outage Chronology::next_outage(InstanceNumber instance, UtcTime from) const {
+    auto const& outages = outages_[instance];
+    auto const found = std::partition_point(outages.begin(), outages.end(),
+                                            [&](Outage const& one) { return one.up < from; });
+    return found == outages.end() ? Outage{never(), never()} : *found;
+}
+
+std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, View view) const {
+    std::set<InstanceNumber> result;
+    for (InstanceNumber i = 0; i < instances_.size(); ++i)
+        result.insert(network(view).place(database, i).instance);
+    return result;
+}
+
+UtcTime Chronology::after_grace(DatabaseNumber database, UtcTime from) const {
+    auto result = from.after_seconds(grace);
+    auto phase = std::partition_point(phases_.begin(), phases_.end(),
+                                      [&](Phase const& one) { return one.begin < earliest(from); });
+    for (; phase != phases_.end() && phase->begin <= result; ++phase) {
+        if (result == never()) result = std::max(from, phase->begin).after_seconds(grace);
+        for (auto const host : hosts(database, phase->view))
+            if (network(phase->view).instance(host).reach == Reach::down) result = never();
+    }
+    return result;
+}
+
+UtcTime Chronology::end_of(Incarnation incarnation) const {
+    auto const restores = events_under(restores_, incarnation.database);
+    return incarnation.restores < restores.size() ? time_of(restores[incarnation.restores]) : never();
+}
+
+std::size_t Chronology::generation(DatabaseNumber table, std::string const& route, View view) const {
+    return count_before(events_under(route_resets_, std::pair(table, route)), view.version);
+}
+
+std::span<std::size_t const> Chronology::request_ends(InstanceNumber instance,
+                                                      ServiceName const& service) const {
+    return events_under(request_ends_, std::pair(instance, service));
+}
+
+std::optional<MessageKey> Chronology::message(std::string const& id) const {
+    auto const event = messages_.event(id);
+    if (!event) return std::nullopt;
+    return MessageKey{*event, messages_.send(*event).count ? number_in(id) : 1};
+}
+
+std::string Chronology::id_of(MessageKey message) const {
+    auto const& event = send(message);
+    return event.count ? fmt::format("{}-{}", event.message, message.number) : event.message;
+}
+
+std::span<std::size_t const> Chronology::acknowledge_events(std::string const& message) const {
+    return events_under(acknowledgements_, message);
+}
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,156 @@
+// Indexes a timeline by time, so that the judge needs no clock of its own.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "delivery/timeline/message_index.hpp"
+#include "delivery/timeline/timeline.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// How long after its due time a retry may come. The documented maximum wait is "approximately one minute".
+inline constexpr Seconds grace = 90;
+
+/// The network after `version` events, with routes expired as of `now`.
+struct View {
+    std::size_t version;
+    UtcTime now;
+};
+
+/// A stretch of time in which neither the network nor the set of expired routes changes.
+struct Phase {
+    UtcTime begin;
+    View view;
+};
+
+struct Outage {
+    UtcTime down;
+    UtcTime up;
+};
+
+/// A message: the event that sends it, and its number within that event, from 1.
+struct MessageKey {
+    std::size_t event = 0;
+    std::uint64_t number = 1;
+
+    /// The number of events that precede every step of the message.
+    [[nodiscard]] std::size_t floor() const { return event + 1; }
+    friend auto operator<=>(MessageKey const&, MessageKey const&) = default;
+};
+
+/// The facts about a conversation that follow from the timeline alone.
+struct Dialog {
+    Incarnation initiator = {};
+    std::optional<BrokerIdentifier> initiator_identifier = std::nullopt;
+    UtcTime begun = never();
+    UtcTime expires = never();
+    /// The `send` events of each side.
+    std::vector<std::size_t> initiator_sends = {};
+    std::vector<std::size_t> target_sends = {};
+
+    [[nodiscard]] std::vector<std::size_t> const& sends(SentBy side) const {
+        return side == SentBy::initiator ? initiator_sends : target_sends;
+    }
+};
+
+class Chronology {
+public:
+    Chronology(Timeline const& timeline, Seconds tolerance);
+
+    [[nodiscard]] Timeline const& timeline() const { return timeline_; }
+    [[nodiscard]] Configuration const& network(View view) const { return timeline_.after(view.version); }
+    [[nodiscard]] std::optional<InstanceNumber> instance(std::string const& name) const;
+
+    // Time.
+    [[nodiscard]] UtcTime earliest(UtcTime at) const { return at.after_seconds(-tolerance_); }
+    [[nodiscard]] UtcTime latest(UtcTime at) const { return at.after_seconds(tolerance_); }
+    [[nodiscard]] UtcTime time_of(std::size_t event) const { return timeline_.events()[event].at; }
+    /// The network after all events up to and including `at`.
+    [[nodiscard]] View view_at(UtcTime at) const;
+    /// Every state of the network that a step at `at` may have seen, on either side of a route's expiry. The
+    /// first `floor` events are known to precede the step.
+    [[nodiscard]] std::vector<View> views(UtcTime at, std::size_t floor) const;
+    [[nodiscard]] std::vector<Phase> const& phases() const { return phases_; }
+    /// Equal for two times if no route expires at either or between them.
+    [[nodiscard]] std::size_t expiry_epoch(UtcTime now) const;
+    [[nodiscard]] bool has_route_lifetimes() const { return !lifetimes_.empty(); }
+    /// Whether any instance can ever have a pending request for a route.
+    [[nodiscard]] bool has_dynamic_routing() const { return has_dynamic_routing_; }
+    /// The longest wait that the timeline's parameters configure.
+    [[nodiscard]] Seconds longest_wait() const { return longest_wait_; }
+
+    // Changes of the network.
+    /// The first outage of the instance that is not over before `from`.
+    [[nodiscard]] Outage next_outage(InstanceNumber instance, UtcTime from) const;
+    /// Whether the instance is down at some time within the tolerance of the interval.
+    [[nodiscard]] bool may_be_down(InstanceNumber instance, UtcTime from, UtcTime to) const {
+        return next_outage(instance, earliest(from)).down <= latest(to);
+    }
+    /// When the database has first been up for `grace` seconds in a row since `from`.
+    [[nodiscard]] UtcTime after_grace(DatabaseNumber database, UtcTime from) const;
+    /// The instances that host the database. There are two if both partners are the principal.
+    [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber database, View view) const;
+    [[nodiscard]] Incarnation incarnation(DatabaseNumber database, View view) const {
+        return network(view).incarnation(database);
+    }
+    [[nodiscard]] UtcTime end_of(Incarnation incarnation) const;
+    /// Whether a mirrored database has the identifier throughout the timeline.
+    [[nodiscard]] bool is_mirrored(BrokerIdentifier const& identifier) const {
+        return mirrored_.contains(identifier);
+    }
+    /// How often the route has been altered or dropped.
+    [[nodiscard]] std::size_t generation(DatabaseNumber table, std::string const& route, View view) const;
+    [[nodiscard]] std::span<std::size_t const> request_ends(InstanceNumber instance,
+                                                            ServiceName const& service) const;
+
+    // Messages.
+    [[nodiscard]] std::optional<MessageKey> message(std::string const& id) const;
+    [[nodiscard]] std::string id_of(MessageKey message) const;
+    [[nodiscard]] SendMessage const& send(MessageKey message) const { return messages_.send(message.event); }
+    [[nodiscard]] MessageKey last_message_of(std::size_t event) const {
+        return {event, messages_.send(event).count.value_or(1)};
+    }
+    [[nodiscard]] Dialog const& dialog(std::size_t conversation) const { return dialogs_[conversation]; }
+    /// Whether a step at that time is after the conversation's lifetime, even with the tolerance.
+    [[nodiscard]] bool has_expired(MessageKey message, UtcTime at) const {
+        return dialog(send(message).conversation).expires < earliest(at);
+    }
+    [[nodiscard]] std::span<std::size_t const> acknowledge_events(std::string const& message) const;
+
+private:
+    void index(std::size_t number);
+    void index_route(Route const& route);
+    void index_send(std::size_t number, SendMessage const& event);
+    void index_reach(UtcTime at, InstanceReach const& event);
+    void add_phases();
+    void add_mirrored_identifiers();
+
+    Timeline const& timeline_;
+    Seconds tolerance_;
+    Seconds longest_wait_;
+    MessageIndex messages_;
+    std::map<std::string, InstanceNumber> instances_;
+    std::vector<UtcTime> lifetimes_;
+    bool has_dynamic_routing_ = false;
+    std::set<BrokerIdentifier> mirrored_;
+    std::vector<Phase> phases_;
+    std::vector<std::vector<Outage>> outages_;
+    std::vector<Dialog> dialogs_;
+    // Numbers of events, in order.
+    std::vector<std::size_t> changes_;
+    std::map<DatabaseNumber, std::vector<std::size_t>> restores_;
+    std::map<std::pair<DatabaseNumber, std::string>, std::vector<std::size_t>> route_resets_;
+    std::map<std::pair<InstanceNumber, ServiceName>, std::vector<std::size_t>> request_ends_;
+    std::map<std::string, std::vector<std::size_t>> acknowledgements_;
+};
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,102 @@
+// Enumerates and caches the permitted results of routing decisions.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <tuple>
+#include <vector>
+
+#include "delivery/judge/chronology.hpp"
+#include "delivery/rules/reading_over_time.hpp"
+#include "delivery/timeline/decided.hpp"
+#include "model/outcome.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// The input of a decision, apart from the state of the network.
+struct Question {
+    /// The sending database of an outgoing copy.
+    std::optional<DatabaseNumber> origin;
+    /// Where the copy is. An outgoing copy follows its database from there.
+    InstanceNumber at;
+    SentBy sent_by;
+    ServiceName service;
+    std::optional<BrokerIdentifier> identifier = std::nullopt;
+    /// When the conversation began, if that can affect the outcome.
+    std::optional<UtcTime> begun = std::nullopt;
+    /// A service for which the instance has a pending request.
+    std::optional<ServiceName> pending = std::nullopt;
+    /// False for an acknowledgement or error.
+    bool is_message = true;
+
+    [[nodiscard]] auto members() const {
+        return std::tie(origin, at, sent_by, service, identifier, begun, pending, is_message);
+    }
+    friend bool operator<(Question const& one, Question const& other) {
+        return one.members() < other.members();
+    }
+};
+
+/// One permitted result of a decision.
+struct Way : RoutedCopy {
+    /// If no mirrored database has the identifier of a mirrored route, a partner may report the role of the
+    /// database that has the service instead. True if this result assumes that it does.
+    bool queries_by_service = false;
+};
+
+/// How an address answers an attempt to send to it.
+struct NextInstance {
+    Address address;
+    /// Nothing if the address is not reachable.
+    std::optional<InstanceNumber> instance;
+    /// True if the address is reachable and, on a mirrored route, belongs to the principal.
+    bool accepts = false;
+};
+
+/// A period in which every attempt makes progress, and the copy's location does not change.
+struct OpenPeriod {
+    UtcTime begin;
+    UtcTime end;
+    InstanceNumber instance;
+};
+
+class Decisions {
+public:
+    Decisions(Chronology const& chronology, ProfileOverTime const& profile)
+        : chronology_(chronology), profile_(profile) {}
+
+    /// The question for a copy that travels in the direction of `sent_by`'s messages, without an identifier.
+    [[nodiscard]] Question question(std::size_t conversation, SentBy sent_by,
+                                    std::optional<DatabaseNumber> origin, InstanceNumber at) const;
+    [[nodiscard]] InstanceNumber location(Question const& question, View view) const;
+    /// The permitted results. There are none while the instance is down.
+    std::shared_ptr<std::vector<Way> const> ways(Question const& question, View view);
+    /// One entry for a plain route, two for a mirrored route, and none if the way does not leave `from`.
+    [[nodiscard]] std::vector<NextInstance> next_instances(Way const& way, InstanceNumber from,
+                                                           View view) const;
+    /// Whether an attempt is certain to reach one of these instances.
+    [[nodiscard]] bool is_passable(std::vector<NextInstance> const& next) const;
+    /// The identifier that the conversation keeps after the initiator's message has taken this way.
+    [[nodiscard]] std::optional<BrokerIdentifier> kept(std::optional<BrokerIdentifier> const& identifier,
+                                                       Way const& way) const;
+
+    /// Whether every way sends, delivers or drops the copy, or requests a route for it.
+    bool is_open(Question const& question, View view);
+    /// The periods in which `is_open` holds, in chronological order. Periods too short to contain a deadline
+    /// are omitted.
+    std::vector<OpenPeriod> const& open_periods(Question const& question);
+
+private:
+    Chronology const& chronology_;
+    ProfileOverTime const& profile_;
+    // Copies of an unchanged instance share their databases, so the address of msdb identifies its state.
+    std::map<std::tuple<void const*, std::size_t, Question>, std::shared_ptr<std::vector<Way> const>> ways_;
+    std::map<Question, std::vector<OpenPeriod>> open_periods_;
+};
+
+/// Whether the way ends at MATCH-4.
+inline bool requests_route(Way const& way) { return way.outcome == Outcome(Delay{RouteRequest::made}); }
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,324 @@
+#include "delivery/judge/delivery_validator.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "delivery/judge/paths.hpp"
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+// "Deliveries only" in spec/histories.md.
+class DeliveryValidator final : public Validator {
+public:
+    DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Seconds tolerance)
+        : profile_(profile), time_(timeline, tolerance), decisions_(time_, profile_) {}
+
+    std::optional<Violation> accept(Observation const& step) override {
+        if (step.kind != ObservationKind::deliver || step.part != Part::message) return std::nullopt;
+        auto const key = time_.message(step.message);
+        auto const instance = time_.instance(step.instance);
+        if (auto violation = check_names(time_, step, key, instance)) return violation;
+        if (time_.has_expired(*key, step.at))
+            return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
+
+        // The step is accepted if any network state that it may have seen permits it.
+        std::optional<Violation> violation =
+            Violation{{id(Rule::locate_1)}, "the database is not available at this instance"};
+        std::set<Incarnation> receivers;
+        for (auto const view : time_.views(step.at, key->event)) {
+            auto const& network = time_.network(view);
+            auto const number = network.database({*instance, step.object});
+            if (!number || network.place(*number, *instance).instance != *instance ||
+                network.instance(*instance).reach == Reach::down)
+                continue;
+            auto const database = time_.incarnation(*number, view);
+            violation = check_route(*key, database, step.at);
+            if (!violation) violation = check_order(*key, database);
+            if (!violation) receivers.insert(database);
+        }
+        if (receivers.empty()) return violation;
+        record(*key, receivers, step.at);
+        return std::nullopt;
+    }
+
+    std::optional<Violation> finish() override {
+        for (std::size_t i = 0; i < time_.timeline().conversations().size(); ++i) {
+            if (time_.dialog(i).initiator_sends.empty()) continue;
+            for (auto const side : {SentBy::initiator, SentBy::target})
+                if (auto violation = missing_delivery(i, side)) return violation;
+        }
+        return std::nullopt;
+    }
+
+private:
+    struct Target {
+        Incarnation side;
+        InstanceNumber instance = 0;
+    };
+
+    // ---- paths
+
+    [[nodiscard]] std::size_t phase_at(UtcTime at) const {
+        return last_phase([&](Phase const& one) { return one.begin <= at; });
+    }
+    [[nodiscard]] std::size_t phase_of(std::size_t event) const {
+        return last_phase(
+            [&](Phase const& one) { return one.begin <= time_.time_of(event) && one.view.version <= event; });
+    }
+    template <typename Predicate>
+    [[nodiscard]] std::size_t last_phase(Predicate const& has_begun) const {
+        auto const& phases = time_.phases();
+        return static_cast<std::size_t>(std::partition_point(phases.begin() + 1, phases.end(), has_begun) -
+                                        (phases.begin() + 1));
+    }
+    [[nodiscard]] std::size_t first_phase(std::size_t conversation) const {
+        return phase_of(time_.dialog(conversation).initiator_sends.front());
+    }
+
+    Paths const& paths(Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
+        auto const [known, is_new] = paths_.try_emplace({sender, side, initiator});
+        if (is_new) known->second = find_paths(time_, decisions_, profile_, sender, side, initiator);
+        return known->second;
+    }
+
+    Paths const& outward_paths(std::size_t conversation) {
+        auto const& given = time_.timeline().conversations()[conversation];
+        auto sender =
+            decisions_.question(conversation, SentBy::initiator,
+                                time_.dialog(conversation).initiator.database, given.initiator.instance);
+        sender.identifier = given.to_broker_instance;
+        return paths(sender, time_.dialog(conversation).initiator, std::nullopt);
+    }
+
+    Paths const& return_paths(std::size_t conversation, Target target) {
+        auto const& dialog = time_.dialog(conversation);
+        auto sender =
+            decisions_.question(conversation, SentBy::target, target.side.database, target.instance);
+        sender.identifier = dialog.initiator_identifier;
+        return paths(sender, target.side, dialog.initiator.database);
+    }
+
+    // The databases that the initiator's messages can reach by that time.
+    std::vector<Target> targets(std::size_t conversation, UtcTime by = never()) {
+        std::vector<Target> result;
+        if (by < time_.dialog(conversation).begun || time_.dialog(conversation).initiator_sends.empty())
+            return result;
+        auto const& outward = outward_paths(conversation);
+        for (auto const& [database, destination] : outward.destinations)
+            if (outward.can_reach(database, first_phase(conversation), phase_at(by)))
+                result.push_back({database, destination.instance});
+        return result;
+    }
+
+    // ---- replies
+
+    // The targets that may have sent the reply.
+    std::vector<Target> senders(MessageKey reply) {
+        auto const& send = time_.send(reply);
+        auto const latest = time_.latest(time_.time_of(reply.event));
+        auto result = targets(send.conversation, latest);
+        if (result.empty()) return result;
+        // A target without a delivery can reply only if it holds a later message that arrived out of order.
+        auto const& sends = time_.dialog(send.conversation).initiator_sends;
+        bool const may_hold = time_.last_message_of(sends.front()).number > 1 ||
+                              (sends.size() > 1 && time_.time_of(sends[1]) <= latest);
+        std::erase_if(result, [&](Target const& one) {
+            auto const first = first_deliveries_.find({send.conversation, one.side});
+            bool const has_received = first != first_deliveries_.end() && first->second <= latest;
+            return !(has_received || may_hold) || !is_named(reply, one) ||
+                   one.side < time_.timeline().after(reply.event).incarnation(one.side.database);
+        });
+        return result;
+    }
+
+    [[nodiscard]] bool is_named(MessageKey reply, Target target) const {
+        auto const& from = time_.send(reply).from;
+        return !from || time_.timeline().after(reply.event).database(*from) == target.side.database;
+    }
+
+    // The conversation's only possible target, unless it is restored during the conversation.
+    std::optional<Target> only_target(std::size_t conversation) {
+        auto const all = targets(conversation);
+        if (all.size() != 1 || time_.end_of(all.front().side) != never()) return std::nullopt;
+        return all.front();
+    }
+
+    bool is_certainly_sent(MessageKey key) {
+        auto const& send = time_.send(key);
+        if (send.sent_by == SentBy::initiator) return true;
+        auto const target = only_target(send.conversation);
+        if (!target || !is_named(key, *target)) return false;
+        auto const first = first_deliveries_.find({send.conversation, target->side});
+        if (first == first_deliveries_.end()) return false;
+        auto const& dialog = time_.dialog(send.conversation);
+        auto const at = time_.time_of(key.event);
+        return first->second < at ||
+               (first->second == at && dialog.begun == at && dialog.initiator_sends.front() < key.event);
+    }
+
+    // ---- permitted deliveries
+
+    std::optional<Violation> check_route(MessageKey key, Incarnation database, UtcTime at) {
+        auto const& send = time_.send(key);
+        auto const can_reach = [&](Paths const& from) {
+            return from.can_reach(database, phase_of(key.event), phase_at(time_.latest(at)));
+        };
+        if (send.sent_by == SentBy::initiator) {
+            if (can_reach(outward_paths(send.conversation))) return std::nullopt;
+        } else {
+            auto const from = senders(key);
+            if (from.empty())
+                return Violation{{id(RuleOverTime::ack_1)}, "no target can have sent the message"};
+            if (database != time_.dialog(send.conversation).initiator)
+                return Violation{{id(Rule::reply_1)}, "the database is not the conversation's initiator"};
+            for (auto const target : from)
+                if (can_reach(return_paths(send.conversation, target))) return std::nullopt;
+        }
+        return Violation{{id(Rule::send_1), id(Rule::forward_2)},
+                         "no permitted path has led to this database since the message was sent"};
+    }
+
+    std::optional<Violation> check_order(MessageKey key, Incarnation database) {
+        auto const& send = time_.send(key);
+        auto const order = id(RuleOverTime::order_1);
+        if (delivered_.contains({key, database}))
+            return Violation{{order}, "the message has already been delivered in this database"};
+        if (send.sent_by == SentBy::target && !only_target(send.conversation)) return std::nullopt;
+        auto const found = last_delivered_.find({send.conversation, send.sent_by, database});
+        auto const last = found == last_delivered_.end() ? std::nullopt : std::optional(found->second);
+        if (last && key < *last) return Violation{{order}, "a later message has already been delivered"};
+        auto const next = first_sent_after(send.conversation, send.sent_by, last, key);
+        if (!next || key <= *next) return std::nullopt;
+        return Violation{{order},
+                         fmt::format("the earlier message {} has not been delivered in this database",
+                                     time_.id_of(*next))};
+    }
+
+    // The side's first message after `last` that was certainly sent. The search ends at `known`.
+    std::optional<MessageKey> first_sent_after(std::size_t conversation, SentBy side,
+                                               std::optional<MessageKey> last,
+                                               std::optional<MessageKey> known = std::nullopt) {
+        if (last && *last < time_.last_message_of(last->event))
+            return MessageKey{last->event, last->number + 1};
+        auto const& sends = time_.dialog(conversation).sends(side);
+        for (auto event = last ? std::upper_bound(sends.begin(), sends.end(), last->event) : sends.begin();
+             event != sends.end(); ++event)
+            if ((known && known->event == *event) || is_certainly_sent({*event, 1}))
+                return MessageKey{*event, 1};
+        return std::nullopt;
+    }
+
+    // A delivery at the time of a restore may have gone to either incarnation, so it can be repeated in both.
+    void record(MessageKey key, std::set<Incarnation> const& receivers, UtcTime at) {
+        auto const& send = time_.send(key);
+        delivered_.emplace(key, *receivers.begin());
+        for (auto const database : receivers) {
+            last_delivered_[{send.conversation, send.sent_by, database}] = key;
+            if (send.sent_by == SentBy::initiator)
+                first_deliveries_.try_emplace({send.conversation, database}, at);
+        }
+    }
+
+    // ---- required deliveries
+
+    // Only the first undelivered message of a side can be required, because the others wait for it.
+    std::optional<Violation> missing_delivery(std::size_t conversation, SentBy side) {
+        std::optional<MessageKey> last;
+        for (auto one = last_delivered_.lower_bound({conversation, side, Incarnation{}});
+             one != last_delivered_.end() && std::get<0>(one->first) == conversation &&
+             std::get<1>(one->first) == side;
+             ++one)
+            last = std::max(last, std::optional(one->second));
+        auto const key = first_sent_after(conversation, side, last);
+        auto const all = key ? targets(conversation) : std::vector<Target>();
+        if (all.empty()) return std::nullopt;
+        auto const due = deadline(*key, last, all);
+        auto const& dialog = time_.dialog(conversation);
+        if (time_.timeline().end() < due || may_have_ended(conversation, all, due)) return std::nullopt;
+
+        auto receiver = all.front();
+        if (side == SentBy::target)
+            receiver = {dialog.initiator, time_.timeline().conversations()[conversation].initiator.instance};
+        auto const& place =
+            time_.network(time_.view_at(due)).place(receiver.side.database, receiver.instance);
+        return Violation{{id(RuleOverTime::ack_1)},
+                         fmt::format("the path works, so the delivery was due by {}", due.text()),
+                         {{due, time_.timeline().instances()[place.instance].name, time_.id_of(*key),
+                           Part::message, ObservationKind::deliver, place.database}}};
+    }
+
+    // When the message must have been delivered, or `never`. `last` is the side's last delivered message.
+    UtcTime deadline(MessageKey key, std::optional<MessageKey> last, std::vector<Target> const& all) {
+        auto const& send = time_.send(key);
+        auto const& parameters = time_.timeline().parameters();
+        auto const begin = first_phase(send.conversation);
+        auto const& own = send.sent_by == SentBy::initiator ? outward_paths(send.conversation)
+                                                            : return_paths(send.conversation, all.front());
+        // An earlier reply may have been sent and lost without a trace, which would block this one.
+        auto const since =
+            send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
+        if (since < own.never_dropped_from) return never();
+        bool const may_arrive_early = last && begin < own.works_from;
+        if (parameters.resend_after.empty() && (since < own.leakproof_from || may_arrive_early))
+            return never();
+        if (begin < own.never_delayed_from && time_.has_dynamic_routing() &&
+            profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end)
+            return never();
+
+        auto works_from = own.works_from;
+        auto wait = time_.longest_wait() + grace;
+        if (all.size() > 1 && last) {
+            // The message may be held by a target that lacks its predecessor, until a pin redirects it.
+            if (parameters.resend_after.empty() || parameters.acknowledgements != Acknowledgements::at_once ||
+                begin < own.never_local_from || begin < own.never_dropped_from)
+                return never();
+            for (auto const target : all) {
+                if (!time_.timeline().after(0).identifier(target.side.database, target.instance))
+                    return never();
+                works_from = std::max(works_from, return_paths(send.conversation, target).works_from);
+            }
+            wait *= 2;
+        } else if (std::max(works_from, own.leakproof_from) <= begin) {
+            return time_.time_of(key.event);
+        }
+        if (works_from >= time_.phases().size()) return never();
+        return std::max(time_.time_of(key.event), time_.phases()[works_from].begin).after_seconds(wait);
+    }
+
+    bool may_have_ended(std::size_t conversation, std::vector<Target> const& all, UtcTime by) {
+        auto const& dialog = time_.dialog(conversation);
+        if (std::min(dialog.expires, time_.end_of(dialog.initiator)) <= time_.latest(by)) return true;
+        auto const begin = first_phase(conversation);
+        bool may_be_dropped = outward_paths(conversation).may_drop(begin);
+        for (auto const target : all) {
+            if (time_.end_of(target.side) != never()) return true;
+            may_be_dropped = may_be_dropped || (!dialog.target_sends.empty() &&
+                                                return_paths(conversation, target).may_drop(begin));
+        }
+        return may_be_dropped && profile_.answer<UnroutableForward>() == UnroutableForward::error;
+    }
+
+    ProfileOverTime profile_;
+    Chronology time_;
+    Decisions decisions_;
+    std::map<std::tuple<Question, Incarnation, std::optional<DatabaseNumber>>, Paths> paths_;
+    std::set<std::pair<MessageKey, Incarnation>> delivered_;
+    // By conversation, side and receiving database.
+    std::map<std::tuple<std::size_t, SentBy, Incarnation>, MessageKey> last_delivered_;
+    // By conversation and target.
+    std::map<std::pair<std::size_t, Incarnation>, UtcTime> first_deliveries_;
+};
+
+}  // namespace
+
+std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
+                                              Seconds tolerance) {
+    return std::make_unique<DeliveryValidator>(timeline, profile, tolerance);
+}
+
+}  // namespace ssbroute::delivery::validation

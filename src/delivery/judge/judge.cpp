@@ -1,0 +1,48 @@
+#include "delivery/judge/judge.hpp"
+
+#include <utility>
+
+#include "delivery/judge/delivery_validator.hpp"
+#include "delivery/judge/step_validator.hpp"
+
+namespace ssbroute::delivery {
+namespace {
+
+Check failed_check(Check::Verdict verdict, std::size_t place, validation::Violation violation) {
+    return {verdict, place, std::move(violation.instead), std::move(violation.rules),
+            std::move(violation.reason)};
+}
+
+}  // namespace
+
+Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options)
+    : validator_(options.level == Level::steps
+                     ? validation::step_validator(timeline, profile, options.tolerance)
+                     : validation::delivery_validator(timeline, profile, options.tolerance)) {}
+Judge::~Judge() = default;
+
+bool Judge::hear(Observation const& step) {
+    if (check_) return false;
+    if (auto violation = validator_->accept(step))
+        check_ = failed_check(Check::Verdict::not_permitted, place_, std::move(*violation));
+    ++place_;
+    return !check_;
+}
+
+Check Judge::finish() {
+    if (check_) return *check_;
+    auto violation = validator_->finish();
+    check_ = violation ? failed_check(Check::Verdict::incomplete, place_, std::move(*violation))
+                       : Check{Check::Verdict::permitted, place_};
+    return *check_;
+}
+
+Check check(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
+            JudgeOptions options) {
+    Judge judge(timeline, profile, options);
+    for (auto const& step : history)
+        if (!judge.hear(step)) break;
+    return judge.finish();
+}
+
+}  // namespace ssbroute::delivery

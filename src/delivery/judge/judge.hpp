@@ -1,0 +1,40 @@
+// Judges a recorded history by spec/histories.md.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+
+#include "delivery/judge/check.hpp"
+#include "delivery/rules/reading_over_time.hpp"
+#include "delivery/timeline/observation.hpp"
+#include "delivery/timeline/timeline.hpp"
+
+namespace ssbroute::delivery {
+namespace validation {
+class Validator;
+}
+
+/// Validates a history in one pass, without a search and without running the simulator. Memory grows with the
+/// number of messages, not with the number of steps. The timeline must outlive the judge.
+class Judge {
+public:
+    Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options = {});
+    ~Judge();
+    Judge(Judge const&) = delete;
+    Judge& operator=(Judge const&) = delete;
+
+    /// Validates the next step. Returns false once the history is known to be wrong.
+    bool hear(Observation const& step);
+    [[nodiscard]] Check finish();
+
+private:
+    std::unique_ptr<validation::Validator> validator_;
+    std::size_t place_ = 0;
+    std::optional<Check> check_;
+};
+
+Check check(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
+            JudgeOptions options = {});
+
+}  // namespace ssbroute::delivery

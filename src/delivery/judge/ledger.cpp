@@ -1,0 +1,202 @@
+#include "delivery/judge/ledger.hpp"
+
+#include <algorithm>
+
+namespace ssbroute::delivery::validation {
+
+void Copies::add(Header const& header) {
+    auto const same = std::find_if(headers.begin(), headers.end(), [&](Header const& one) {
+        return one.identifier == header.identifier && one.acknowledger == header.acknowledger &&
+               one.acknowledged_as == header.acknowledged_as;
+    });
+    if (same == headers.end()) {
+        headers.push_back(header);
+        return;
+    }
+    same->fewest = std::min(same->fewest, header.fewest);
+    same->most = std::max(same->most, header.most);
+}
+
+void Copies::start_waiting(UtcTime now) {
+    auto const oldest = fresh.begin();
+    last_arrival = oldest->first;
+    if (--oldest->second == 0) fresh.erase(oldest);
+    last_seen = waiting == 0 ? now : std::max(last_seen, now);
+    ++waiting;
+}
+
+Receipt const* MessageRecord::receipt(Incarnation database) const {
+    auto const found = std::find_if(receipts.begin(), receipts.end(),
+                                    [&](Receipt const& one) { return one.database == database; });
+    return found == receipts.end() ? nullptr : &*found;
+}
+
+Copies& MessageRecord::copies_at(Part part, std::optional<DatabaseNumber> origin, InstanceNumber at) {
+    auto const found = std::find_if(copies.begin(), copies.end(), [&](Copies const& one) {
+        return one.part == part && one.origin == origin && one.at == at;
+    });
+    if (found != copies.end()) return *found;
+    copies.push_back({part, origin, at});
+    return copies.back();
+}
+
+Ledger::Ledger(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance)
+    : profile(readings),
+      chronology(timeline, tolerance),
+      decisions(chronology, profile),
+      requests(chronology),
+      partners(chronology, decisions, profile) {
+    for (auto const& one : timeline.conversations())
+        conversations_.push_back({{one.to_broker_instance}, timeline.start()});
+}
+
+bool Ledger::precedes(Receipt const& receipt, std::size_t send_event, std::size_t event) const {
+    auto const at = chronology.time_of(event);
+    // Messages in transit are processed before the next event, but retries after it.
+    bool const is_in_transit = receipt.arrived == at && chronology.time_of(send_event) == at;
+    return receipt.is_certain && (receipt.arrived < at || (is_in_transit && send_event < event));
+}
+
+Senders Ledger::senders(MessageKey key) const {
+    auto const& send = chronology.send(key);
+    if (send.sent_by == SentBy::initiator)
+        return {{{chronology.dialog(send.conversation).initiator,
+                  chronology.timeline().conversations()[send.conversation].initiator.instance}},
+                true};
+    auto const at = chronology.time_of(key.event);
+    Senders result;
+    for (auto const& [receipt, event] : conversations_[send.conversation].targets) {
+        if (send.from &&
+            chronology.timeline().after(key.event).database(*send.from) != receipt.database.database)
+            continue;
+        if (receipt.database < chronology.incarnation(receipt.database.database, {key.event, at})) continue;
+        auto const end = end_of_target(send.conversation, receipt.database);
+        if (chronology.latest(at) < receipt.arrived || end < chronology.earliest(at)) continue;
+        result.possible.emplace_back(receipt.database, receipt.at);
+        result.is_certain = precedes(receipt, event, key.event) && chronology.latest(at) < end;
+        if (result.is_certain) break;
+    }
+    return result;
+}
+
+MessageRecord& Ledger::add_message(MessageKey key, Incarnation sender, InstanceNumber at) {
+    auto const& send = chronology.send(key);
+    auto& message =
+        messages.emplace(key, MessageRecord{key, send.conversation, send.sent_by, sender, at}).first->second;
+    message.copies_at(Part::message, sender.database, at).fresh[chronology.time_of(key.event)] = 1;
+    return message;
+}
+
+std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) const {
+    if (message.key.number > 1) {
+        // If a target's side ends during an event, the next target sends the rest.
+        MessageKey const key{message.key.event, message.key.number - 1};
+        auto const found = messages.find(key);
+        if (found == messages.end() || found->second.sender == message.sender) return key;
+    }
+    auto const& sends = dialog(message).sends(message.sent_by);
+    for (auto event = std::lower_bound(sends.begin(), sends.end(), message.key.event);
+         event != sends.begin();) {
+        auto const key = chronology.last_message_of(*--event);
+        if (auto const found = messages.find(key); found != messages.end()) {
+            if (found->second.sender == message.sender) return key;
+            continue;
+        }
+        auto const from = senders(key);
+        if (from.is_certain && from.possible.size() == 1 && from.possible.front().first == message.sender)
+            return key;
+    }
+    return std::nullopt;
+}
+
+std::optional<UtcTime> Ledger::predecessor_delivered(MessageRecord const& message,
+                                                     Incarnation database) const {
+    auto const key = predecessor(message);
+    if (!key) return std::nullopt;
+    auto const found = messages.find(*key);
+    auto const* receipt = found == messages.end() ? nullptr : found->second.receipt(database);
+    return receipt == nullptr ? never() : receipt->delivered.value_or(never());
+}
+
+Receipt* Ledger::doubtful_predecessor(MessageRecord const& message, Incarnation database) {
+    auto const key = predecessor(message);
+    if (!key) return nullptr;
+    auto const found = messages.find(*key);
+    if (found == messages.end()) return nullptr;
+    for (auto& receipt : found->second.receipts)
+        if (receipt.database == database && receipt.is_delivery_in_doubt) return &receipt;
+    return nullptr;
+}
+
+UtcTime Ledger::end_of(std::size_t conversation) const {
+    auto const& facts = chronology.dialog(conversation);
+    return std::min(
+        {facts.expires, chronology.end_of(facts.initiator), conversations_[conversation].failed_at});
+}
+
+UtcTime Ledger::end_of_target(std::size_t conversation, Incarnation target) const {
+    auto const& refused = conversations_[conversation].refused;
+    auto const found = refused.find(target);
+    return std::min(chronology.end_of(target), found == refused.end() ? never() : found->second);
+}
+
+bool Ledger::has_ended_side(std::size_t conversation, UtcTime at) const {
+    auto const& targets = conversations_[conversation].targets;
+    return end_of(conversation) <= at || std::any_of(targets.begin(), targets.end(), [&](Target const& one) {
+               return end_of_target(conversation, one.receipt.database) <= at;
+           });
+}
+
+UtcTime Ledger::end_of_sender(MessageRecord const& message) const {
+    auto const end = end_of(message.conversation);
+    if (message.sent_by == SentBy::initiator) return end;
+    return std::min(end, end_of_target(message.conversation, message.sender));
+}
+
+UtcTime Ledger::end_of_receiver(MessageRecord const& message, Incarnation database) const {
+    auto const end = end_of(message.conversation);
+    if (message.sent_by == SentBy::target) return end;
+    return std::min(end, end_of_target(message.conversation, database));
+}
+
+std::vector<Header> Ledger::headers(MessageRecord const& message, Copies const& copies) const {
+    if (!copies.is_senders()) return copies.headers;
+    if (message.sent_by == SentBy::target) return {Header{dialog(message).initiator_identifier}};
+    std::vector<Header> result;
+    for (auto const& identifier : conversations_[message.conversation].identifiers)
+        result.push_back({identifier});
+    return result;
+}
+
+Question Ledger::question(MessageRecord const& message, Copies const& copies, Header const& header) const {
+    bool const is_message = copies.part == Part::message;
+    // An acknowledgement or error travels like a message from the other side.
+    bool const is_to_target = (message.sent_by == SentBy::initiator) == is_message;
+    auto result = decisions.question(message.conversation, is_to_target ? SentBy::initiator : SentBy::target,
+                                     copies.origin, copies.at);
+    result.identifier = header.identifier;
+    result.is_message = is_message;
+    return result;
+}
+
+bool Ledger::may_be_at(DatabaseNumber database, InstanceNumber instance, UtcTime at) const {
+    auto const views = chronology.views(at, 0);
+    return std::any_of(views.begin(), views.end(), [&](View view) {
+        return chronology.network(view).place(database, instance).instance == instance;
+    });
+}
+
+bool Ledger::is_open(MessageRecord const& message, Copies const& copies, UtcTime at, std::size_t floor) {
+    for (auto const& header : headers(message, copies)) {
+        auto asked = question(message, copies, header);
+        for (auto const view : chronology.views(at, floor))
+            for (auto& pending :
+                 requests.pending(decisions.location(asked, view), asked.service, at, floor)) {
+                asked.pending = std::move(pending);
+                if (!decisions.is_open(asked, view)) return false;
+            }
+    }
+    return true;
+}
+
+}  // namespace ssbroute::delivery::validation

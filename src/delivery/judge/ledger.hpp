@@ -1,0 +1,227 @@
+// The state of messages and conversations, as far as the timeline and the history determine it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <list>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/chronology.hpp"
+#include "delivery/judge/decisions.hpp"
+#include "delivery/judge/partner_log.hpp"
+#include "delivery/judge/request_log.hpp"
+#include "delivery/rules/acknowledgement.hpp"
+#include "delivery/rules/forwarding_count.hpp"
+#include "delivery/timeline/observation.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// The header fields that a copy may have.
+struct Header {
+    std::optional<BrokerIdentifier> identifier = std::nullopt;
+    /// For an acknowledgement, the database that sent it and its identifier.
+    Incarnation acknowledger = {};
+    std::optional<BrokerIdentifier> acknowledged_as = std::nullopt;
+    /// The range of its forward count.
+    ForwardingCount fewest = {};
+    ForwardingCount most = {};
+};
+
+/// An obligation to try a message again.
+struct Retry {
+    enum class After : std::uint8_t { sending, failure, mirror_failure, delay };
+    After after;
+    /// The last attempt that could fail.
+    UtcTime since;
+    /// That attempt was delayed, so the matching timeout applies even after a later query.
+    bool follows_delay = false;
+};
+
+/// All copies of a message, its acknowledgement or its error in one place. A step does not identify the copy
+/// that it uses, so the copies are only counted.
+struct Copies {
+    Part part;
+    /// The sending database. Nothing for copies in transit.
+    std::optional<DatabaseNumber> origin;
+    InstanceNumber at;
+    /// Every header that a copy may have. The sender's copy takes its headers from the conversation instead.
+    std::vector<Header> headers = {};
+    /// The copies that await their first step, by the time of their arrival or creation.
+    std::map<UtcTime, std::size_t> fresh = {};
+    /// The copies that may take a step at any time, and when they were last known to exist.
+    std::size_t waiting = 0;
+    UtcTime last_seen = never();
+    std::optional<UtcTime> last_arrival = std::nullopt;
+
+    /// A message may still be waiting for a retry, even if none is required.
+    bool may_be_held = false;
+    std::optional<Retry> retry = std::nullopt;
+    std::size_t attempts = 0;
+    /// The start of an attempt on a mirrored route that must end with a send.
+    std::optional<UtcTime> unfinished = std::nullopt;
+    /// The time of a delayed first attempt that must still request a route.
+    std::optional<UtcTime> owes_request = std::nullopt;
+    /// The serial number of the request that was pending when they were delayed.
+    std::optional<std::size_t> awaited_request = std::nullopt;
+
+    [[nodiscard]] bool is_senders() const { return origin && part == Part::message; }
+    [[nodiscard]] bool is_delayed() const { return retry && retry->after == Retry::After::delay; }
+    [[nodiscard]] bool has_logged_attempt() const { return attempts > 0 || is_delayed(); }
+    [[nodiscard]] bool is_empty() const { return fresh.empty() && waiting == 0; }
+    void add(Header const& header);
+    /// Turns the oldest fresh copy into a waiting one.
+    void start_waiting(UtcTime now);
+};
+
+/// The arrival of a message in a database.
+struct Receipt {
+    Incarnation database;
+    InstanceNumber at;
+    UtcTime arrived;
+    /// False if it was not logged and may have happened elsewhere or later.
+    bool is_certain = true;
+    bool is_stray = false;
+    std::optional<UtcTime> delivered = std::nullopt;
+    /// The delivery coincided with a restore, so the database's other incarnation may have had it instead.
+    bool is_delivery_in_doubt = false;
+};
+
+struct MessageRecord {
+    MessageKey key;
+    std::size_t conversation;
+    SentBy sent_by;
+    Incarnation sender;
+    InstanceNumber sent_at;
+    UtcTime acknowledged_at = never();
+    /// A list, because a step adds copies while it refers to others.
+    std::list<Copies> copies = {};
+    /// In the order of arrival, which for an omitted step is not the order of discovery.
+    std::vector<Receipt> receipts = {};
+    /// How many of its `acknowledge` events have been applied.
+    std::size_t acknowledge_events = 0;
+    /// The last step of an acknowledgement in the database that sent it.
+    std::optional<UtcTime> acknowledgement_left = std::nullopt;
+    /// The last `delay` of an acknowledgement or error, which a `drop` may follow.
+    std::optional<UtcTime> answer_delayed = std::nullopt;
+    /// When each forwarder began to discard copies that it could have passed on.
+    std::map<std::pair<Part, InstanceNumber>, UtcTime> shed_since = {};
+
+    [[nodiscard]] bool is_acknowledged() const { return acknowledged_at != never(); }
+    [[nodiscard]] Receipt const* receipt(Incarnation database) const;
+    Copies& copies_at(Part part, std::optional<DatabaseNumber> origin, InstanceNumber at);
+};
+
+/// The initiator or one target, as a sender.
+struct SideRecord {
+    /// The messages whose last attempt was delayed.
+    std::size_t delayed_messages = 0;
+    /// When the side was delayed. A later attempt that is not delayed resets it.
+    std::optional<UtcTime> delayed_at = std::nullopt;
+    /// Whether the delay may have ended without a step: a failing retry need not be logged, and an
+    /// acknowledged message is not matched again.
+    bool may_resume_silently = false;
+    /// When one of its messages last left. That message may carry acknowledgements.
+    std::optional<UtcTime> last_departure = std::nullopt;
+    bool has_error = false;
+    bool has_logged_expiry = false;
+
+    [[nodiscard]] bool may_be_delayed() const { return delayed_at || delayed_messages > 0; }
+};
+
+/// A database that a message of the initiator has reached.
+struct Target {
+    Receipt receipt;
+    /// The event that sent that message.
+    std::size_t event;
+};
+
+struct ConversationRecord {
+    /// The identifiers that the initiator's next message may carry, and since when.
+    std::vector<std::optional<BrokerIdentifier>> identifiers;
+    UtcTime identified_at;
+    ConversationIdentifier pin = {};
+    /// In the order in which they were reached.
+    std::vector<Target> targets = {};
+    std::map<Incarnation, UtcTime> refused = {};
+    /// When an error reached either side.
+    UtcTime failed_at = never();
+    std::map<std::pair<SentBy, Incarnation>, SideRecord> sides = {};
+};
+
+/// The possible senders of a message.
+struct Senders {
+    std::vector<std::pair<Incarnation, InstanceNumber>> possible;
+    /// True if the message was certainly sent.
+    bool is_certain = false;
+};
+
+class Ledger {
+public:
+    Ledger(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance);
+    Ledger(Ledger const&) = delete;
+    Ledger& operator=(Ledger const&) = delete;
+
+    ConversationRecord& conversation(MessageRecord const& message) {
+        return conversations_[message.conversation];
+    }
+    SideRecord& side(MessageRecord const& message) {
+        return conversation(message).sides[{message.sent_by, message.sender}];
+    }
+    [[nodiscard]] Dialog const& dialog(MessageRecord const& message) const {
+        return chronology.dialog(message.conversation);
+    }
+    [[nodiscard]] Parameters const& parameters() const { return chronology.timeline().parameters(); }
+
+    // Sending.
+    [[nodiscard]] Senders senders(MessageKey key) const;
+    /// Records the message, with the sender's fresh copy.
+    MessageRecord& add_message(MessageKey key, Incarnation sender, InstanceNumber at);
+    /// The message that the same side sent before this one in the conversation.
+    [[nodiscard]] std::optional<MessageKey> predecessor(MessageRecord const& message) const;
+    /// When the predecessor was delivered in the database: `never` if it was not, nothing if there is none.
+    [[nodiscard]] std::optional<UtcTime> predecessor_delivered(MessageRecord const& message,
+                                                               Incarnation database) const;
+    /// The predecessor's receipt in the database if its delivery is in doubt, or else null.
+    Receipt* doubtful_predecessor(MessageRecord const& message, Incarnation database);
+    /// Whether an arrival came before an event, rather than at the same instant after it.
+    [[nodiscard]] bool precedes(Receipt const& receipt, std::size_t send_event, std::size_t event) const;
+
+    // The end of a conversation.
+    /// When the conversation ends for at least one side.
+    [[nodiscard]] UtcTime end_of(std::size_t conversation) const;
+    /// When a target is refused or restored.
+    [[nodiscard]] UtcTime end_of_target(std::size_t conversation, Incarnation target) const;
+    /// Whether the conversation has ended for the initiator or any target by then.
+    [[nodiscard]] bool has_ended_side(std::size_t conversation, UtcTime at) const;
+    /// The time from which the sender has no obligations.
+    [[nodiscard]] UtcTime end_of_sender(MessageRecord const& message) const;
+    /// The time from which the receiving database has no obligations.
+    [[nodiscard]] UtcTime end_of_receiver(MessageRecord const& message, Incarnation database) const;
+
+    // Routing.
+    [[nodiscard]] std::vector<Header> headers(MessageRecord const& message, Copies const& copies) const;
+    [[nodiscard]] Question question(MessageRecord const& message, Copies const& copies,
+                                    Header const& header = {}) const;
+    /// Whether the database may be at the instance at that time.
+    [[nodiscard]] bool may_be_at(DatabaseNumber database, InstanceNumber instance, UtcTime at) const;
+    /// Whether an attempt at that time is certain to move one of the copies on.
+    bool is_open(MessageRecord const& message, Copies const& copies, UtcTime at, std::size_t floor);
+
+    ProfileOverTime const profile;
+    Chronology const chronology;
+    Decisions decisions;
+    RequestLog requests;
+    PartnerLog partners;
+    /// The broker has matched a message before its timeout, so its next attempt may come at any time.
+    bool matches_early = false;
+    /// The messages that the history has mentioned.
+    std::map<MessageKey, MessageRecord> messages;
+
+private:
+    std::vector<ConversationRecord> conversations_;
+};
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,72 @@
+// The steps that a copy can take: the tables under "Steps" in spec/histories.md.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "delivery/judge/ledger.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// What a step does to its copy.
+enum class Effect : std::uint8_t {
+    // The copy waits.
+    fail,
+    hear_claim,
+    delay,
+    wait_with_side,
+    request_route,
+    announce_pin,
+    // The copy moves on.
+    depart,
+    drop,
+    discard,
+    /// A forwarder discards a copy that it could pass on.
+    shed,
+    receive,
+    stray,
+    acknowledge,
+    end_with_error,
+};
+
+constexpr bool moves_on(Effect effect) { return effect >= Effect::depart; }
+
+/// A step that a copy can take, with everything needed to record it.
+struct Move {
+    Copies* copies;
+    Header header;
+    View view;
+    Observation step;
+    Effect effect;
+    /// Other kinds of step with the same meaning.
+    std::vector<ObservationKind> synonyms = {};
+    /// Set if a rule forbids the step. It is kept to explain a violation.
+    std::optional<Objection> objection = std::nullopt;
+    /// The history may leave the step out.
+    bool is_optional = false;
+    /// The step is accepted, but not suggested in a report.
+    bool is_alternative = false;
+    /// The decision ended at MATCH-4, so the instance must request a route.
+    bool owes_request = false;
+    /// The identifier that the conversation keeps if this is the initiator's copy.
+    std::optional<BrokerIdentifier> kept = std::nullopt;
+    /// Where the step happens, and where a departing copy arrives.
+    InstanceNumber at = 0;
+    InstanceNumber to = 0;
+    /// The database in which the copy arrives.
+    Incarnation database = {};
+    std::optional<Partner> partner = std::nullopt;
+
+    [[nodiscard]] bool matches(Observation const& recorded) const;
+};
+
+/// Whether the moves are for a step of the history, or for one that it may have left out.
+enum class Logged : std::uint8_t { yes, no };
+
+/// Every move of one of the copies at that time, including the forbidden ones. An outgoing copy is taken to
+/// be at `instance` if its database can be there.
+std::vector<Move> moves_of(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
+                           UtcTime at, Logged logged = Logged::yes);
+
+}  // namespace ssbroute::delivery::validation

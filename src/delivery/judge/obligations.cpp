@@ -1,0 +1,441 @@
+#include "delivery/judge/obligations.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "delivery/judge/effects.hpp"
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+struct Deadline {
+    UtcTime at;
+    std::string_view rule;
+    std::string_view obligation;
+};
+
+template <typename Predicate>
+std::vector<Move> optional_moves(Ledger& ledger, MessageRecord& message, Copies& copies, UtcTime at,
+                                 Predicate const& is_wanted) {
+    auto moves = moves_of(ledger, message, copies, copies.at, at, Logged::no);
+    std::erase_if(moves,
+                  [&](Move const& one) { return one.objection || !one.is_optional || !is_wanted(one); });
+    return moves;
+}
+
+bool is_receipt(Move const& move) { return move.effect == Effect::receive; }
+
+// Where copies that await a retry may be. If both partners are the principal, the sender's copy may be at
+// either of them until it takes a step.
+std::set<InstanceNumber> possible_hosts(Ledger const& ledger, Copies const& copies) {
+    if (!copies.is_senders() || copies.has_logged_attempt()) return {copies.at};
+    return ledger.chronology.hosts(*copies.origin, ledger.chronology.view_at(copies.retry->since));
+}
+
+class Settlement {
+public:
+    Settlement(Ledger& ledger, MessageRecord& message, Copies& copies, std::optional<UtcTime> now)
+        : ledger_(ledger), time_(ledger.chronology), message_(message), copies_(copies), now_(now) {}
+
+    std::optional<Violation> settle() {
+        while (!copies_.fresh.empty() && (!now_ || first_step_deadline() < *now_)) {
+            // Each copy is judged by the state at its arrival.
+            Settlement at_arrival(ledger_, message_, copies_,
+                                  std::min(copies_.fresh.begin()->first, horizon()));
+            if (auto violation = at_arrival.settle_waiting()) return violation;
+            if (auto violation = settle_oldest_fresh()) return violation;
+        }
+        return settle_waiting();
+    }
+
+private:
+    [[nodiscard]] bool has_passed(UtcTime deadline) const {
+        return now_ ? deadline < *now_ : deadline <= time_.timeline().end();
+    }
+    [[nodiscard]] UtcTime horizon() const { return now_.value_or(time_.timeline().end()); }
+
+    // The time from which the copies have no obligations.
+    [[nodiscard]] UtcTime end() const {
+        if (copies_.is_senders()) return ledger_.end_of_sender(message_);
+        return std::min(ledger_.dialog(message_).expires,
+                        time_.next_outage(copies_.at, time_.earliest(copies_.last_seen)).down);
+    }
+
+    // Reports the step that would have moved the copy furthest.
+    Violation missed(Deadline const& deadline, std::string_view when = "by") {
+        auto moves = moves_of(ledger_, message_, copies_, copies_.at, deadline.at);
+        std::stable_partition(moves.begin(), moves.end(), [](Move const& one) {
+            return one.effect == Effect::request_route || one.effect == Effect::hear_claim;
+        });
+        std::stable_partition(moves.begin(), moves.end(),
+                              [](Move const& one) { return moves_on(one.effect); });
+        Violation violation{{deadline.rule},
+                            fmt::format("{} was due {} {}", deadline.obligation, when, deadline.at.text())};
+        suggest(ledger_, message_, moves, violation.instead);
+        if (violation.instead.size() > 1)
+            violation.instead.erase(violation.instead.begin() + 1, violation.instead.end());
+        return violation;
+    }
+
+    // ---- first steps
+
+    [[nodiscard]] UtcTime first_step_deadline() const {
+        auto const arrival = copies_.fresh.begin()->first;
+        bool const is_answer = copies_.origin && copies_.part != Part::message;
+        return is_answer ? time_.latest(arrival.after_seconds(grace)) : time_.latest(arrival);
+    }
+
+    std::optional<Violation> settle_oldest_fresh() {
+        auto const arrival = copies_.fresh.begin()->first;
+        // Another copy that the instance holds absorbs this one.
+        if (copies_.may_be_held) {
+            copies_.start_waiting(arrival);
+            return std::nullopt;
+        }
+        if (may_be_down(arrival) || is_cut_short(arrival)) {
+            copies_.start_waiting(arrival);
+            if (copies_.is_senders()) copies_.retry = {Retry::After::failure, arrival};
+            return std::nullopt;
+        }
+        auto moves = optional_moves(ledger_, message_, copies_, arrival, is_receipt);
+        if (moves.empty()) {
+            // It may be the duplicate of an earlier copy whose arrival was left out too.
+            assume_arrival(ledger_, message_, copies_, copies_.at, arrival);
+            moves = optional_moves(ledger_, message_, copies_, arrival, is_receipt);
+        }
+        if (moves.empty())
+            moves = optional_moves(ledger_, message_, copies_, arrival, [](Move const&) { return true; });
+        if (moves.empty()) {
+            auto violation = missed(first_step(arrival), "at");
+            if (!copies_.origin && !violation.instead.empty() &&
+                violation.instead.front().kind == ObservationKind::forward)
+                violation.rules = {id(RuleOverTime::forward_2)};
+            return violation;
+        }
+        record_step(ledger_, message_, moves, moves.front().step, Logged::no);
+        return std::nullopt;
+    }
+
+    // Whether the side ends, or an outage may lose its answer, before the first step is due.
+    [[nodiscard]] bool is_cut_short(UtcTime arrival) const {
+        if (!copies_.origin) return false;
+        if (copies_.is_senders()) return end() <= first_step_deadline();
+        auto const side = time_.incarnation(*copies_.origin, time_.view_at(arrival));
+        return ledger_.end_of_receiver(message_, side) <= first_step_deadline() ||
+               arrival.after_seconds(grace) < time_.after_grace(side.database, arrival);
+    }
+
+    [[nodiscard]] bool may_be_down(UtcTime arrival) const {
+        auto const until = time_.earliest(first_step_deadline());
+        if (!copies_.origin) return time_.may_be_down(copies_.at, arrival, until);
+        for (auto const view : time_.views(arrival, message_.key.event))
+            for (auto const host : time_.hosts(*copies_.origin, view)) {
+                // The sender's copy survives an outage, so only an outage at the time of sending counts.
+                if (copies_.is_senders() ? time_.network(view).instance(host).reach == Reach::down
+                                         : time_.may_be_down(host, arrival, until))
+                    return true;
+            }
+        return false;
+    }
+
+    [[nodiscard]] Deadline first_step(UtcTime at) const {
+        if (copies_.is_senders()) return {at, id(Rule::send_1), "the first attempt to route the message"};
+        if (copies_.part == Part::message)
+            return {at, id(RuleOverTime::forward_2), "a step for the message that arrived"};
+        if (copies_.part == Part::error) return {at, id(RuleOverTime::forward_2), "a step for the error"};
+        return {at, id(RuleOverTime::ack_1),
+                copies_.origin ? "an acknowledgement" : "a step for the acknowledgement that arrived"};
+    }
+
+    // ---- later steps
+
+    std::optional<Violation> settle_waiting() {
+        if (copies_.waiting == 0) return std::nullopt;
+        if (auto violation = missed_request()) return violation;
+        if (auto const since = copies_.unfinished;
+            since && !now_ && time_.latest(*since) < end() && !may_be_left_out(*since))
+            return missed({*since, id(RuleOverTime::mirror_2), "sending to the principal"}, "at");
+        if (auto const deadline = copies_.retry ? missed_retry() : std::nullopt) {
+            if (!may_be_left_out(deadline->at)) return missed(*deadline);
+            if (copies_.is_senders() && copies_.is_delayed()) --ledger_.side(message_).delayed_messages;
+            copies_.retry.reset();
+        }
+        if (!copies_.origin && now_) lose_in_outage(*now_);
+        return std::nullopt;
+    }
+
+    bool may_be_left_out(UtcTime at) {
+        return !optional_moves(ledger_, message_, copies_, at, [](Move const&) { return true; }).empty();
+    }
+
+    // A forwarder holds a message in memory only (FORWARD-2).
+    void lose_in_outage(UtcTime now) {
+        if (!time_.may_be_down(copies_.at, copies_.last_seen, now)) return;
+        copies_.retry.reset();
+        copies_.unfinished.reset();
+        copies_.awaited_request.reset();
+        auto const outage = time_.next_outage(copies_.at, time_.latest(copies_.last_seen).after_seconds(1));
+        if (time_.earliest(now) <= outage.down) return;
+        copies_.waiting = 0;
+        copies_.may_be_held = false;
+    }
+
+    // The first attempt that ends at MATCH-4 requests a route (DYNAMIC-1).
+    std::optional<Violation> missed_request() {
+        auto const since = copies_.owes_request;
+        if (!since || (now_ && *now_ <= time_.latest(*since))) return std::nullopt;
+        copies_.owes_request.reset();
+        auto const* request =
+            ledger_.requests.latest(copies_.at, ledger_.question(message_, copies_).service);
+        bool const is_made = request != nullptr && time_.earliest(*since) <= request->made;
+        if (is_made || end() <= time_.latest(*since)) return std::nullopt;
+        return missed({*since, id(RuleOverTime::dynamic_1), "a request to the dynamic routing service"},
+                      "at");
+    }
+
+    std::optional<Deadline> missed_retry() {
+        if (auto deadline = missed_match_at_request_end()) return deadline;
+        auto const retry = *copies_.retry;
+        if (!has_passed(retry.since.after_seconds(grace))) return std::nullopt;
+        // The retry is overdue only if the deadline has passed for every possible header and host.
+        auto latest = retry.since;
+        for (auto const& header : ledger_.headers(message_, copies_))
+            for (auto const host : possible_hosts(ledger_, copies_)) {
+                auto question = ledger_.question(message_, copies_, header);
+                question.at = host;
+                latest = std::max(latest, retry_deadline(std::move(question)));
+                if (!has_passed(latest) || end() <= latest) return std::nullopt;
+            }
+        if (retry.after == Retry::After::delay) {
+            if (requests_at(latest))
+                return Deadline{latest, id(RuleOverTime::dynamic_1), "another request for a route"};
+            return Deadline{latest, id(RuleOverTime::delay_1), "matching the delayed message again"};
+        }
+        if (retry.after == Retry::After::mirror_failure)
+            return Deadline{latest, id(RuleOverTime::mirror_6), "a retry of the mirrored route"};
+        if (retry.after == Retry::After::sending)
+            return Deadline{latest, id(RuleOverTime::ack_1), "a resend of the unacknowledged message"};
+        if (copies_.origin) return Deadline{latest, id(RuleOverTime::ack_1), "a retry of the queued message"};
+        return Deadline{latest, id(RuleOverTime::forward_2),
+                        "a retry of the message that the forwarder holds"};
+    }
+
+    bool requests_at(UtcTime at, std::size_t floor = 0) {
+        auto const version = time_.views(at, floor).front().version;
+        auto const moves = moves_of(ledger_, message_, copies_, copies_.at, at);
+        return std::any_of(moves.begin(), moves.end(), [&](Move const& one) {
+            return one.effect == Effect::request_route && version <= one.view.version;
+        });
+    }
+
+    // The request ends when its dialog ends, and matching is then retried (DYNAMIC-1).
+    std::optional<Deadline> missed_match_at_request_end() {
+        if (!copies_.is_delayed()) return std::nullopt;
+        auto const question = ledger_.question(message_, copies_);
+        auto const* request = ledger_.requests.latest(copies_.at, question.service);
+        if (request == nullptr || request->first_end != request->last_end) return std::nullopt;
+        auto const at = ledger_.requests.time_of(request->last_end);
+        auto const since = copies_.retry->since;
+        if (at <= since || !has_passed(now_ ? time_.latest(at) : at) || end() <= time_.latest(at))
+            return std::nullopt;
+        if (at <= identified_at() || time_.may_be_down(copies_.at, since, at)) return std::nullopt;
+        auto const floor = request->last_end + 1;
+        for (auto const view : time_.views(at, floor))
+            if (ledger_.decisions.location(question, view) != copies_.at) return std::nullopt;
+        if (!ledger_.is_open(message_, copies_, at, floor)) return std::nullopt;
+        if (requests_at(at, floor) &&
+            ledger_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out)
+            return std::nullopt;
+        return Deadline{at, id(RuleOverTime::dynamic_1), "matching the message at the end of the request"};
+    }
+
+    // When the copies got their current headers.
+    [[nodiscard]] UtcTime identified_at() const {
+        bool const can_change = copies_.is_senders() && message_.sent_by == SentBy::initiator;
+        return can_change ? ledger_.conversation(message_).identified_at : time_.timeline().start();
+    }
+
+    // A request stays at its instance, so its end does not resume a message whose database is elsewhere.
+    [[nodiscard]] bool is_away_at_request_end(Question const& question) const {
+        auto const* request = ledger_.requests.latest(copies_.at, question.service);
+        if (request == nullptr) return false;
+        auto const views = time_.views(ledger_.requests.time_of(request->first_end), 0);
+        return std::any_of(views.begin(), views.end(), [&](View view) {
+            return ledger_.decisions.location(question, view) != copies_.at;
+        });
+    }
+
+    // A repeated delay is not a step, so the message may have joined a later request at another host of its
+    // database.
+    bool may_await_request_elsewhere(Question const& question, OpenPeriod const& period) {
+        auto const& periods = ledger_.decisions.open_periods(question);
+        return std::any_of(periods.begin(), periods.end(), [&](OpenPeriod const& earlier) {
+            if (earlier.instance == period.instance || period.begin < earlier.begin) return false;
+            auto const* request = ledger_.requests.latest(earlier.instance, question.service);
+            return request != nullptr && copies_.retry->since <= request->made;
+        });
+    }
+
+    // The first deadline that falls into an open period, or `never`. Whether a period is open can depend on
+    // the instance's latest request, so the times with and without it are searched separately.
+    UtcTime retry_deadline(Question question) {
+        auto const& requests = ledger_.requests;
+        auto const& profile = ledger_.profile;
+        auto const waits_for_request_end = [&] {
+            return copies_.is_delayed() &&
+                   profile.answer<WaitingForARequest>() == WaitingForARequest::request_end;
+        };
+        bool has_request = false;
+        auto const without = first_deadline(question, [&](OpenPeriod& period) {
+            if (auto const* request = requests.latest(period.instance, question.service))
+                period.begin = std::max(period.begin, requests.time_of(request->last_end));
+            auto const others = requests.end_of_others(period.instance, question.service);
+            if (period.begin < others && profile.answer(Reading::pending_request_for) ==
+                                             static_cast<AnswerNumber>(PendingRequestFor::any_service))
+                period.begin = *others;
+            if (copies_.awaited_request && waits_for_request_end() &&
+                (period.instance != copies_.at || is_away_at_request_end(question)))
+                period.begin = never();
+            if (copies_.is_delayed() && may_await_request_elsewhere(question, period) &&
+                waits_for_request_end())
+                period.begin = never();
+        });
+        for (InstanceNumber i = 0; i < time_.timeline().instances().size() && !has_request; ++i)
+            has_request = requests.latest(i, question.service) != nullptr;
+        if (!has_request || waits_for_request_end()) return without;
+        question.pending = question.service;
+        return std::min(without, first_deadline(question, [&](OpenPeriod& period) {
+                            auto const* request = requests.latest(period.instance, question.service);
+                            period.begin =
+                                request == nullptr ? never() : std::max(period.begin, request->made);
+                            if (request != nullptr)
+                                period.end = std::min(period.end, requests.time_of(request->first_end));
+                        }));
+    }
+
+    template <typename Narrow>
+    UtcTime first_deadline(Question const& question, Narrow const& narrow) {
+        auto const& parameters = ledger_.parameters();
+        auto const since = copies_.retry->since;
+        auto wait = copies_.is_delayed() || parameters.resend_after.empty()
+                        ? parameters.match_again_after
+                        : parameters.wait_after(std::max<std::size_t>(copies_.attempts, 1) - 1);
+        if (copies_.retry->follows_delay) wait = std::max(wait, parameters.match_again_after);
+        auto const after_due = since.after_seconds(wait + grace);
+        auto const& periods = ledger_.decisions.open_periods(question);
+        auto next = std::partition_point(periods.begin(), periods.end(),
+                                         [&](OpenPeriod const& one) { return one.end <= after_due; });
+        for (; next != periods.end() && next->begin < horizon(); ++next) {
+            auto period = *next;
+            narrow(period);
+            auto const unblocked = std::max({since, period.begin, identified_at()});
+            auto const deadline = std::max({after_due, unblocked.after_seconds(grace),
+                                            time_.latest(unblocked.after_seconds(time_.longest_wait()))});
+            if (deadline < period.end) return deadline;
+        }
+        return never();
+    }
+
+    Ledger& ledger_;
+    Chronology const& time_;
+    MessageRecord& message_;
+    Copies& copies_;
+    std::optional<UtcTime> now_;
+};
+
+Observation step_for(Ledger const& ledger, MessageRecord const& message, InstanceNumber instance,
+                     Observation step) {
+    step.instance = ledger.chronology.timeline().instances()[instance].name;
+    step.message = ledger.chronology.id_of(message.key);
+    return step;
+}
+
+}  // namespace
+
+std::optional<Violation> settle(Ledger& ledger, MessageRecord& message, Copies& copies,
+                                std::optional<UtcTime> now) {
+    return Settlement(ledger, message, copies, now).settle();
+}
+
+void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
+                    UtcTime now) {
+    if (copies.part != Part::message) return;
+    auto const at = copies.fresh.empty() ? now : std::min(now, copies.fresh.begin()->first);
+    auto const is_wanted = [&](Move const& one) {
+        return is_receipt(one) && ledger.may_be_at(one.database.database, instance, now);
+    };
+    auto moves = optional_moves(ledger, message, copies, at, is_wanted);
+    // A copy that an outage might have lost may instead have been held when it arrived.
+    if (moves.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 && copies.last_arrival)
+        moves = optional_moves(ledger, message, copies, *copies.last_arrival, is_wanted);
+    // A retry within the instance may have arrived in any recent state of the network.
+    if (copies.waiting > 0 && (copies.origin || copies.may_be_held)) {
+        auto const since = std::max(copies.last_seen, now.after_seconds(-grace));
+        auto const& phases = ledger.chronology.phases();
+        auto next = std::partition_point(phases.begin(), phases.end(),
+                                         [&](Phase const& one) { return one.begin <= since; });
+        if (moves.empty()) moves = optional_moves(ledger, message, copies, since, is_wanted);
+        for (; moves.empty() && next != phases.end() && next->begin < now; ++next)
+            moves = optional_moves(ledger, message, copies, next->begin, is_wanted);
+    }
+    if (!moves.empty()) record_step(ledger, message, moves, moves.front().step, Logged::no);
+}
+
+std::optional<Violation> missing_release(Ledger& ledger, MessageRecord const& message) {
+    auto const& chronology = ledger.chronology;
+    for (auto const& receipt : message.receipts) {
+        if (receipt.delivered || receipt.is_stray || !receipt.is_certain) continue;
+        auto const due = ledger.predecessor_delivered(message, receipt.database).value_or(never());
+        auto const deadline = chronology.after_grace(receipt.database.database, due);
+        if (ledger.end_of_receiver(message, receipt.database) <= chronology.latest(deadline)) continue;
+        auto const& place =
+            chronology.network(chronology.view_at(due)).place(receipt.database.database, receipt.at);
+        Observation const step{due, {}, {}, Part::message, ObservationKind::deliver, place.database};
+        return Violation{{id(RuleOverTime::order_1)},
+                         fmt::format("the delivery of the held message was due at {}", due.text()),
+                         {step_for(ledger, message, place.instance, step)}};
+    }
+    return std::nullopt;
+}
+
+std::optional<Violation> missing_expiry(Ledger& ledger, MessageRecord const& message) {
+    auto const& chronology = ledger.chronology;
+    auto const expires = ledger.dialog(message).expires;
+    auto const deadline = expires.after_seconds(chronology.longest_wait() + grace);
+    auto const queued = std::find_if(message.copies.begin(), message.copies.end(),
+                                     [](Copies const& one) { return one.is_senders() && one.retry; });
+    if (chronology.timeline().end() < deadline || queued == message.copies.end()) return std::nullopt;
+    if (ledger.side(message).has_logged_expiry ||
+        chronology.earliest(expires) <= chronology.time_of(message.key.event))
+        return std::nullopt;
+    auto other_end =
+        std::min(chronology.end_of(ledger.dialog(message).initiator), ledger.conversation(message).failed_at);
+    if (message.sent_by == SentBy::target)
+        other_end = std::min(other_end, ledger.end_of_target(message.conversation, message.sender));
+    if (other_end <= deadline) return std::nullopt;
+    auto instance = queued->at;
+    for (auto const host : possible_hosts(ledger, *queued)) {
+        instance =
+            chronology.network(chronology.view_at(expires)).place(message.sender.database, host).instance;
+        if (chronology.may_be_down(instance, expires, deadline)) return std::nullopt;
+    }
+    return Violation{
+        {id(RuleOverTime::loop_2)},
+        fmt::format("the conversation's lifetime ended at {}", expires.text()),
+        {step_for(ledger, message, instance, {expires, {}, {}, Part::message, ObservationKind::expire})}};
+}
+
+void suggest(Ledger const& ledger, MessageRecord const& message, std::vector<Move> const& moves,
+             std::vector<Observation>& steps) {
+    constexpr std::size_t most = 20;
+    for (auto const& move : moves) {
+        if (move.objection || move.is_alternative || steps.size() == most) continue;
+        auto step = step_for(ledger, message, move.at, move.step);
+        if (std::find(steps.begin(), steps.end(), step) == steps.end()) steps.push_back(std::move(step));
+    }
+}
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,69 @@
+#include "delivery/judge/omitted_retries.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+// The times from `since` to `now` at which the result of a retry can change.
+std::set<UtcTime> retry_times(Chronology const& chronology, UtcTime since, UtcTime now) {
+    std::set times = {since, now};
+    auto const& phases = chronology.phases();
+    auto phase = std::partition_point(phases.begin(), phases.end(),
+                                      [&](Phase const& one) { return one.begin <= since; });
+    for (; phase != phases.end() && phase->begin < now; ++phase) times.insert(phase->begin);
+    return times;
+}
+
+// Like `first_omitted_retry`, for all the other messages of the same side.
+std::optional<UtcTime> first_omitted_retry_of_side(Ledger& ledger, MessageRecord const& message, UtcTime now,
+                                                   Effect effect) {
+    auto first = never();
+    for (auto const event : ledger.dialog(message).sends(message.sent_by))
+        for (auto next = ledger.messages.lower_bound({event, 1});
+             next != ledger.messages.end() && next->first.event == event; ++next) {
+            auto& other = next->second;
+            if (other.key == message.key || other.sender != message.sender) continue;
+            for (auto& copies : other.copies)
+                if (copies.is_senders())
+                    first = std::min(first,
+                                     first_omitted_retry(ledger, other, copies, now, effect).value_or(first));
+        }
+    return first == never() ? std::nullopt : std::optional(first);
+}
+
+}  // namespace
+
+std::optional<UtcTime> first_omitted_retry(Ledger& ledger, MessageRecord& message, Copies& copies,
+                                           UtcTime now, Effect effect) {
+    auto const since = copies.retry ? copies.retry->since : copies.last_seen;
+    if (copies.waiting == 0 || now <= since) return std::nullopt;
+    auto const version = ledger.chronology.view_at(since).version;
+    for (auto const at : retry_times(ledger.chronology, since, now)) {
+        // A partner's denial does not make an attempt fail if the other partner accepts the message.
+        if (effect == Effect::fail && ledger.is_open(message, copies, at, version)) continue;
+        auto const moves = moves_of(ledger, message, copies, copies.at, at, Logged::no);
+        if (std::any_of(moves.begin(), moves.end(), [&](Move const& one) {
+                return one.effect == effect && !one.objection && !one.owes_request &&
+                       version <= one.view.version;
+            }))
+            return at;
+    }
+    return std::nullopt;
+}
+
+void assume_delay(Ledger& ledger, MessageRecord const& message, UtcTime now) {
+    auto& side = ledger.side(message);
+    if (!side.may_be_delayed())
+        side.delayed_at = first_omitted_retry_of_side(ledger, message, now, Effect::delay);
+}
+
+void assume_end_of_delay(Ledger& ledger, MessageRecord const& message, UtcTime now) {
+    auto& side = ledger.side(message);
+    if (side.delayed_at && !side.may_resume_silently)
+        side.may_resume_silently =
+            first_omitted_retry_of_side(ledger, message, now, Effect::fail).has_value();
+}
+
+}  // namespace ssbroute::delivery::validation

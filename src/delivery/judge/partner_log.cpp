@@ -1,0 +1,127 @@
+#include "delivery/judge/partner_log.hpp"
+
+#include <algorithm>
+
+#include "delivery/rules/mirroring.hpp"
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+// The facts that queries would reveal to a sender that takes one of the partners for the principal.
+MirrorFacts facts_for(std::size_t principal, std::vector<NextInstance> const& pair, bool has_delivered) {
+    auto const answer = [](NextInstance const& one) {
+        if (!one.instance) return Heard::unreachable;
+        return one.accepts ? Heard::claims : Heard::denies;
+    };
+    return {has_delivered, answer(pair[principal]), answer(pair[1 - principal])};
+}
+
+}  // namespace
+
+PartnerLog::Knowledge PartnerLog::knowledge(Partner const& partner) const {
+    auto const found = routes_.find(partner.route);
+    return found == routes_.end() ? Knowledge{} : found->second;
+}
+
+// A sender can notice an outage without logging it: its connection breaks, or a failed retry is omitted.
+bool PartnerLog::has_other_stayed_available(Partner const& partner, std::size_t since_version) const {
+    auto const& phases = chronology_.phases();
+    auto const first_after = [&](std::size_t version) {
+        return std::partition_point(phases.begin(), phases.end(),
+                                    [&](Phase const& one) { return one.view.version <= version; });
+    };
+    auto const is_available = [&](Phase const& one) {
+        return decisions_.next_instances(partner.way, std::get<0>(partner.route), one.view)[1 - partner.side]
+            .accepts;
+    };
+    return partner.version <= since_version ||
+           std::all_of(first_after(since_version), first_after(partner.version), is_available);
+}
+
+std::optional<Objection> PartnerLog::may_send(Partner const& partner,
+                                              std::vector<NextInstance> const& pair) const {
+    auto const known = knowledge(partner);
+    auto const side = partner.side;
+    auto const other = 1 - side;
+    auto const as_principal = facts_for(side, pair, known.has_delivered);
+    auto const as_mirror = facts_for(other, pair, known.has_delivered);
+    if (known.in_use == other && mirror_3(as_mirror))
+        return Objection{RuleOverTime::mirror_3, "the route's known principal is still available"};
+    if (!known.has_claimed[side]) {
+        if (mirror_2(as_mirror))
+            return Objection{RuleOverTime::mirror_2,
+                             "the partner has not claimed the role since the route was created or altered"};
+        return Objection{mirror_4(as_mirror) ? RuleOverTime::mirror_4 : RuleOverTime::mirror_5,
+                         "the partner has not claimed the role"};
+    }
+    if (!mirror_3(as_principal) && !keeps_last_principal(as_principal, profile_))
+        return Objection{RuleOverTime::mirror_4, "the partner is unreachable or no longer the principal"};
+    if (mirror_2(as_principal) && known.has_claimed[other] && pair[other].accepts &&
+        profile_.answer<BothClaim>() == BothClaim::neither)
+        return Objection{RuleOverTime::mirror_2, "both partners claim the role (both-claim=neither)"};
+    return std::nullopt;
+}
+
+std::optional<Objection> PartnerLog::may_query(Partner const& partner, std::vector<NextInstance> const& pair,
+                                               UtcTime at) const {
+    auto const known = knowledge(partner);
+    auto const other = 1 - partner.side;
+    if (known.in_use != other || !mirror_3(facts_for(other, pair, known.has_delivered))) return std::nullopt;
+    if (chronology_.may_be_down(std::get<0>(partner.route), known.used_at, at)) return std::nullopt;
+    if (!has_other_stayed_available(partner, known.used_version)) return std::nullopt;
+    return Objection{RuleOverTime::mirror_3,
+                     "the mirror is not contacted while the principal accepts messages"};
+}
+
+void PartnerLog::record_claim(Partner const& partner) {
+    auto& known = routes_[partner.route];
+    known.has_claimed[partner.side] = true;
+    if (known.in_use != partner.side) known.in_use.reset();
+}
+
+void PartnerLog::record_failure(Partner const& partner) { routes_[partner.route].in_use.reset(); }
+
+void PartnerLog::record_send(Partner const& partner, View view, bool is_certain) {
+    auto const at = view.now;
+    auto& known = routes_[partner.route];
+    if (known.in_use != partner.side || !partner.is_principal) {
+        auto& queries = open_queries_[{std::get<0>(partner.route), partner.other}];
+        std::erase_if(queries, [&](auto const& one) { return chronology_.latest(one.second.at) < at; });
+        queries.insert_or_assign(partner.route, OpenQuery{at, partner.way.decided});
+        known.in_use.reset();
+    }
+    known.has_delivered = true;
+    if (!is_certain) return;
+    known.has_claimed[1 - partner.side] = false;
+    if (partner.is_principal) known.in_use = partner.side;
+    known.used_at = at;
+    known.used_version = view.version;
+}
+
+bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& step) {
+    Address const address(step.object);
+    auto const found = open_queries_.find({instance, address});
+    if (found == open_queries_.end()) return false;
+    auto const views = chronology_.views(step.at, 0);
+    auto const is_answer_to = [&](auto const& entry) {
+        OpenQuery const& query = entry.second;
+        return step.at <= chronology_.latest(query.at) &&
+               std::any_of(views.begin(), views.end(), [&](View view) {
+                   auto const& network = chronology_.network(view);
+                   auto const there = network.reached(instance, address);
+                   if (!there)
+                       return step.kind == ObservationKind::no_answer ||
+                              step.kind == ObservationKind::unreachable;
+                   bool const claims =
+                       network.claims(*there, query.decided.identifier, query.decided.service);
+                   return step.kind == (claims ? ObservationKind::claims : ObservationKind::denies);
+               });
+    };
+    auto& queries = found->second;
+    auto const answered = std::find_if(queries.begin(), queries.end(), is_answer_to);
+    if (answered == queries.end()) return false;
+    queries.erase(answered);
+    return true;
+}
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,88 @@
+// What each instance knows about the partners of its mirrored routes, according to the history.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/chronology.hpp"
+#include "delivery/judge/decisions.hpp"
+#include "delivery/rules/rule_over_time.hpp"
+#include "delivery/timeline/observation.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// One partner of a mirrored route at an instance.
+struct Partner {
+    /// The instance, the table, the route's name and its generation.
+    using Route = std::tuple<InstanceNumber, DatabaseNumber, std::string, std::size_t>;
+
+    Route route;
+    /// 0 for the address, 1 for the mirror address.
+    std::size_t side;
+    bool is_principal;
+    /// The other partner's address, and the decision that chose the route.
+    Address other;
+    Way way;
+    /// The version of the network that the decision saw.
+    std::size_t version;
+};
+
+/// Why a step on a mirrored route is forbidden.
+struct Objection {
+    RuleOverTime rule;
+    std::string_view reason;
+};
+
+/// Unlike `Mirroring`, which prescribes the next query, this tracks only what MIRROR-2 to MIRROR-6 forbid.
+/// A step can fit several routes. It is then recorded for each as uncertain, which never forbids anything.
+class PartnerLog {
+public:
+    PartnerLog(Chronology const& chronology, Decisions const& decisions, ProfileOverTime const& profile)
+        : chronology_(chronology), decisions_(decisions), profile_(profile) {}
+
+    /// `pair` is the true state of both partners.
+    [[nodiscard]] std::optional<Objection> may_send(Partner const& partner,
+                                                    std::vector<NextInstance> const& pair) const;
+    [[nodiscard]] std::optional<Objection> may_query(Partner const& partner,
+                                                     std::vector<NextInstance> const& pair, UtcTime at) const;
+
+    void record_claim(Partner const& partner);
+    void record_failure(Partner const& partner);
+    /// `view` has the time of the step, and the earliest version of the network that it can have seen.
+    void record_send(Partner const& partner, View view, bool is_certain);
+    /// Accepts the mirror's answer to a query that was under way when the principal got its first message.
+    bool accept_late_answer(InstanceNumber instance, Observation const& step);
+
+private:
+    struct Knowledge {
+        /// The partner has claimed the role since the route last used the other one.
+        std::array<bool, 2> has_claimed = {false, false};
+        bool has_delivered = false;
+        /// The partner that accepted the last message, unless it has failed since.
+        std::optional<std::size_t> in_use = std::nullopt;
+        UtcTime used_at = never();
+        /// The earliest version of the network that the last message can have seen.
+        std::size_t used_version = 0;
+    };
+    struct OpenQuery {
+        UtcTime at;
+        Decided decided;
+    };
+
+    [[nodiscard]] Knowledge knowledge(Partner const& partner) const;
+    [[nodiscard]] bool has_other_stayed_available(Partner const& partner, std::size_t since_version) const;
+
+    Chronology const& chronology_;
+    Decisions const& decisions_;
+    ProfileOverTime const& profile_;
+    std::map<Partner::Route, Knowledge> routes_;
+    std::map<std::pair<InstanceNumber, Address>, std::map<Partner::Route, OpenQuery>> open_queries_;
+};
+
+}  // namespace ssbroute::delivery::validation

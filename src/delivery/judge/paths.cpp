@@ -1,0 +1,237 @@
+#include "delivery/judge/paths.hpp"
+
+#include <algorithm>
+#include <set>
+#include <variant>
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+class PathFinder {
+public:
+    PathFinder(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
+               Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator)
+        : chronology_(chronology),
+          decisions_(decisions),
+          profile_(profile),
+          sender_(sender),
+          side_(side),
+          initiator_(initiator),
+          identifiers_{sender.identifier},
+          view_(chronology.phases().front().view) {}
+
+    Paths find() {
+        for (auto const& phase : chronology_.phases()) {
+            view_ = phase.view;
+            add_principals();
+            spread();
+            if (phase.begin <= chronology_.timeline().end()) assess();
+            ++phase_;
+        }
+        return std::move(paths_);
+    }
+
+private:
+    [[nodiscard]] Configuration const& network() const { return chronology_.network(view_); }
+
+    [[nodiscard]] std::vector<Question> at_sender() const {
+        auto const hosts = chronology_.hosts(side_.database, view_);
+        std::vector<Question> questions;
+        for (auto const host : hosts)
+            for (auto const& identifier : identifiers_) {
+                questions.push_back(sender_);
+                questions.back().at = host;
+                questions.back().identifier = identifier;
+            }
+        return questions;
+    }
+
+    static Question at_next(Question question, Way const& way, InstanceNumber next) {
+        question.origin.reset();
+        question.at = next;
+        question.identifier = way.decided.carried;
+        return question;
+    }
+
+    // Deliveries do not show whether a request is pending, so both cases count.
+    std::vector<Way> ways(Question question) {
+        auto result = *decisions_.ways(question, view_);
+        if (std::none_of(result.begin(), result.end(), requests_route)) return result;
+        question.pending = question.service;
+        auto const while_pending = decisions_.ways(question, view_);
+        result.insert(result.end(), while_pending->begin(), while_pending->end());
+        return result;
+    }
+
+    [[nodiscard]] std::optional<DatabaseNumber> receiver(Way const& way, InstanceNumber instance) const {
+        auto const* deliver = std::get_if<Deliver>(&way.outcome);
+        if (deliver == nullptr) return std::nullopt;
+        auto const database = network().database({instance, deliver->database});
+        return !initiator_ || database == initiator_ ? database : std::nullopt;
+    }
+
+    void add_principals() {
+        for (InstanceNumber i = 0; i < chronology_.timeline().instances().size(); ++i) {
+            auto const& instance = network().instance(i);
+            if (instance.role == MirrorRole::principal) principals_.insert(i);
+            for (auto const& database : instance.mirrored_databases)
+                if (database.role == MirrorRole::principal) principals_.insert(i);
+        }
+    }
+
+    [[nodiscard]] bool may_accept(NextInstance const& one, std::vector<NextInstance> const& next) const {
+        return one.accepts ||
+               (one.instance && principals_.contains(*one.instance) && !decisions_.is_passable(next) &&
+                profile_.answer<RoleGivenUp>() == RoleGivenUp::last_principal);
+    }
+
+    // ---- possible deliveries
+
+    void spread() {
+        std::erase_if(in_transit_,
+                      [&](auto const& one) { return network().instance(one.first.at).reach == Reach::down; });
+        for (auto const& [question, sent] : std::map(in_transit_)) follow(question, sent);
+        if (side_ < network().incarnation(side_.database)) return;
+        for (std::size_t known = 0; known != identifiers_.size();) {
+            known = identifiers_.size();
+            for (auto const& question : at_sender()) follow(question, phase_);
+            if (!initiator_) add_pins();
+        }
+    }
+
+    // Any target that has been reached may have pinned the conversation (ACK-1).
+    void add_pins() {
+        for (auto const& [target, destination] : paths_.destinations)
+            if (auto const& identifier = network().identifier(target.database, destination.instance);
+                identifier && target == network().incarnation(target.database))
+                identifiers_.insert(identifier);
+    }
+
+    void follow(Question const& question, std::size_t sent) {
+        auto const instance = decisions_.location(question, view_);
+        for (auto const& way : ways(question)) {
+            if (question.origin && !initiator_)
+                identifiers_.insert(decisions_.kept(question.identifier, way));
+            if (auto const database = receiver(way, instance)) arrive(*database, instance, sent);
+            if (!question.origin && std::holds_alternative<Drop>(way.outcome))
+                paths_.never_dropped_in_transit_from = phase_ + 1;
+            auto const next = decisions_.next_instances(way, instance, view_);
+            for (auto const& one : next) {
+                if (!may_accept(one, next)) continue;
+                auto const there = at_next(question, way, one.instance.value_or(0));
+                auto const [known, is_new] = in_transit_.emplace(there, sent);
+                if (!is_new && sent <= known->second) continue;
+                known->second = sent;
+                follow(there, sent);
+            }
+        }
+    }
+
+    void arrive(DatabaseNumber database, InstanceNumber instance, std::size_t sent) {
+        auto& destination = paths_.destinations[network().incarnation(database)];
+        destination.instance = instance;
+        auto& arrivals = destination.arrivals;
+        if (!arrivals.empty() && sent <= arrivals.back().second) return;
+        if (!arrivals.empty() && arrivals.back().first == phase_) arrivals.pop_back();
+        arrivals.emplace_back(phase_, sent);
+    }
+
+    // ---- required deliveries
+
+    void assess() {
+        forwards_.clear();
+        auto const next_phase = phase_ + 1;
+        for (auto const& question : at_sender()) {
+            auto const instance = decisions_.location(question, view_);
+            auto const all = ways(question);
+            if (all.empty()) paths_.works_from = next_phase;
+            for (auto const& way : all) {
+                auto const next = decisions_.next_instances(way, instance, view_);
+                bool const is_delay = std::holds_alternative<Delay>(way.outcome);
+                if (receiver(way, instance)) paths_.never_local_from = next_phase;
+                auto const count = forwards(question, way);
+                // Any forwarder may discard the message (FORWARD-2).
+                if (count > 0U) paths_.leakproof_from = next_phase;
+                if (is_within_limit(count)) continue;
+                paths_.works_from = next_phase;
+                if (is_delay) paths_.never_delayed_from = next_phase;
+                bool const is_discarded = std::holds_alternative<Forward>(way.outcome) && !is_within_limit(1);
+                if (is_discarded || (!is_delay && next.empty())) paths_.never_dropped_from = next_phase;
+                if (std::any_of(next.begin(), next.end(),
+                                [&](auto const& one) { return may_accept(one, next); }))
+                    paths_.leakproof_from = next_phase;
+            }
+        }
+    }
+
+    [[nodiscard]] bool is_within_limit(std::optional<std::size_t> count) const {
+        return count && *count <= chronology_.timeline().parameters().forward_limit;
+    }
+
+    // The maximum number of forwards before delivery, or nothing if delivery is not guaranteed.
+    std::optional<std::size_t> forwards(Question const& question, Way const& way) {
+        auto const instance = decisions_.location(question, view_);
+        if (receiver(way, instance)) return 0;
+        auto const next = decisions_.next_instances(way, instance, view_);
+        if (!decisions_.is_passable(next)) return std::nullopt;
+        std::size_t most = 0;
+        for (auto const& one : next) {
+            auto const rest = one.accepts ? forwards(at_next(question, way, one.instance.value_or(0))) : most;
+            if (!rest) return std::nullopt;
+            most = std::max(most, *rest);
+        }
+        return std::holds_alternative<Forward>(way.outcome) ? most + 1 : most;
+    }
+
+    std::optional<std::size_t> forwards(Question const& question) {
+        // Reaching a question that is still being evaluated means that the routes loop.
+        auto const [known, is_new] = forwards_.try_emplace(question);
+        if (!is_new) return known->second;
+        std::size_t most = 0;
+        for (auto const& way : ways(question)) {
+            auto const count = forwards(question, way);
+            if (!count) return std::nullopt;
+            most = std::max(most, *count);
+        }
+        return known->second = most;
+    }
+
+    Chronology const& chronology_;
+    Decisions& decisions_;
+    ProfileOverTime const& profile_;
+    Question const& sender_;
+    Incarnation side_;
+    std::optional<DatabaseNumber> initiator_;
+    std::set<std::optional<BrokerIdentifier>> identifiers_;
+    // The instances that have been a principal so far.
+    std::set<InstanceNumber> principals_;
+    // The copies that may be waiting in transit, each with the last phase in which it can have left the
+    // sender.
+    std::map<Question, std::size_t> in_transit_;
+    std::map<Question, std::optional<std::size_t>> forwards_;
+    std::size_t phase_ = 0;
+    View view_;
+    Paths paths_;
+};
+
+}  // namespace
+
+bool Paths::can_reach(Incarnation database, std::size_t sent, std::size_t by) const {
+    auto const found = destinations.find(database);
+    if (found == destinations.end()) return false;
+    auto const& arrivals = found->second.arrivals;
+    auto const later = std::partition_point(arrivals.begin(), arrivals.end(),
+                                            [&](auto const& one) { return one.first <= by; });
+    return later != arrivals.begin() && sent <= (later - 1)->second;
+}
+
+bool Paths::may_drop(std::size_t from) const {
+    return from < never_dropped_from || from < std::min(leakproof_from, never_dropped_in_transit_from);
+}
+
+Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
+                 Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
+    return PathFinder(chronology, decisions, profile, sender, side, initiator).find();
+}
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,48 @@
+// The databases that one side's messages can reach during a timeline.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/chronology.hpp"
+#include "delivery/judge/decisions.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// Phases are given by their index in `Chronology::phases`.
+struct Paths {
+    struct Destination {
+        InstanceNumber instance = 0;
+        /// Pairs of an arrival phase and the latest phase in which such a message can have been sent. Both
+        /// are in ascending order.
+        std::vector<std::pair<std::size_t, std::size_t>> arrivals = {};
+    };
+
+    /// Whether a message that is at its sender from phase `sent` on can be in the database by phase `by`.
+    [[nodiscard]] bool can_reach(Incarnation database, std::size_t sent, std::size_t by) const;
+    /// Whether the sender or a later instance may drop a message in phase `from` or later.
+    [[nodiscard]] bool may_drop(std::size_t from) const;
+
+    std::map<Incarnation, Destination> destinations;
+    // Each member below is the phase from which its condition stays false until the timeline ends.
+    /// An attempt may fail to deliver the message.
+    std::size_t works_from = 0;
+    /// The message may leave its sender and not be delivered.
+    std::size_t leakproof_from = 0;
+    /// An instance that the message can have reached would drop it.
+    std::size_t never_dropped_in_transit_from = 0;
+    /// The sender may drop the message, delay it, or deliver it on its own instance.
+    std::size_t never_dropped_from = 0;
+    std::size_t never_delayed_from = 0;
+    std::size_t never_local_from = 0;
+};
+
+/// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply counts
+/// as delivered only in `initiator`.
+Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
+                 Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator);
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,418 @@
+#include "delivery/judge/step_validator.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <iterator>
+#include <utility>
+
+#include "delivery/judge/effects.hpp"
+#include "delivery/judge/ledger.hpp"
+#include "delivery/judge/moves.hpp"
+#include "delivery/judge/obligations.hpp"
+#include "delivery/judge/omitted_retries.hpp"
+
+namespace ssbroute::delivery::validation {
+namespace {
+
+// If several copies match a step, the one with the most urgent obligation takes it. The sender's copy is
+// never consumed, so it ranks above other waiting copies.
+int urgency(Copies const& copies) {
+    if (!copies.fresh.empty()) return copies.origin ? 2 : 3;
+    return copies.is_senders() ? 1 : 0;
+}
+
+// The ids of the rules that permit the moves but not the wrong step. A rule that is rarely applied is the
+// likeliest to have been overlooked, so those come first.
+std::vector<std::string_view> rules_behind(std::vector<Move> const& moves, Observation const& wrong,
+                                           bool ignores_pin) {
+    auto const member = entry(wrong.kind).object;
+    bool const is_arrival =
+        member == "database" || member == "identifier" || wrong.kind == ObservationKind::acknowledge;
+    RuleSet routing;
+    RuleOverTimeSet over_time;
+    for (auto const& move : moves) {
+        routing |= move.step.rules;
+        if (is_arrival || (move.effect != Effect::receive && move.effect != Effect::acknowledge))
+            over_time |= move.step.rules_over_time;
+        if (move.partner) over_time.insert(RuleOverTime::mirror_2);
+    }
+    if (ignores_pin) over_time.insert(RuleOverTime::ack_1);
+    if (wrong.kind == ObservationKind::discard || wrong.kind == ObservationKind::go_round)
+        over_time.insert(RuleOverTime::loop_2);
+    std::vector<std::string_view> ids;
+    auto const add = [&](auto const& applied, auto rule) {
+        if (applied.contains(rule) && std::find(ids.begin(), ids.end(), id(rule)) == ids.end())
+            ids.push_back(id(rule));
+    };
+    for (auto const rule : {Rule::enabled_2, Rule::enabled_3, Rule::expiry_1, Rule::forward_1, Rule::loop_1})
+        add(routing, rule);
+    for (auto const& one : rules_over_time)
+        if (one.rule != RuleOverTime::delay_1) add(over_time, one.rule);
+    for (auto const& one : rules)
+        if (one.rule != Rule::scope_1 && one.rule != Rule::scope_2) add(routing, one.rule);
+    add(over_time, RuleOverTime::delay_1);
+    return ids;
+}
+
+bool gives_up(Observation const& step) {
+    return step.part == Part::message &&
+           (step.kind == ObservationKind::error || step.kind == ObservationKind::discard ||
+            step.kind == ObservationKind::drop);
+}
+
+bool gives_up_expired(Chronology const& time, MessageKey key, Observation const& step) {
+    return (gives_up(step) || (step.part == Part::message && step.kind == ObservationKind::expire)) &&
+           is_past_lifetime(time.latest(step.at), time.dialog(time.send(key).conversation).expires);
+}
+
+// Checks one step of a known message at a known instance.
+class StepCheck {
+public:
+    StepCheck(Ledger& ledger, MessageRecord& message, InstanceNumber instance, Observation const& step)
+        : ledger_(ledger), time_(ledger.chronology), message_(message), instance_(instance), step_(step) {}
+
+    std::optional<Violation> run() {
+        if (auto violation = settle_here()) return violation;
+        if (gives_up_expired(time_, message_.key, step_) && is_at_sender()) {
+            ledger_.side(message_).has_logged_expiry = true;
+            // Only a `drop` can also be the outcome of a decision.
+            if (step_.kind != ObservationKind::drop) return std::nullopt;
+        }
+        if (auto const held = held_here()) return release(held->first, held->second);
+        if (step_.kind == ObservationKind::delay && is_first_attempt())
+            assume_delay(ledger_, message_, step_.at);
+        if (take_move() || needs_no_copy()) return std::nullopt;
+        if (is_first_attempt()) {
+            assume_end_of_delay(ledger_, message_, step_.at);
+            if (take_move()) return std::nullopt;
+        }
+        if (step_.part == Part::acknowledgement) {
+            for (auto& copies : message_.copies)
+                assume_arrival(ledger_, message_, copies, instance_, step_.at);
+            record_acknowledge_events(ledger_, message_, time_.latest(step_.at));
+            if (take_move()) return std::nullopt;
+            record_optional_acknowledgements(ledger_, message_, step_.at);
+            if (take_move()) return std::nullopt;
+        }
+        if (step_.part == Part::message &&
+            (step_.kind == ObservationKind::deliver || step_.kind == ObservationKind::duplicate)) {
+            // The message may have been held, without a step, before its database failed over or moved here.
+            for (auto& copies : message_.copies)
+                if (!is_here(copies)) assume_arrival(ledger_, message_, copies, instance_, step_.at);
+            if (auto const held = held_here()) return release(held->first, held->second);
+            if (take_move()) return std::nullopt;
+        }
+        auto violation = explain();
+        if (repeats_unlogged_hold()) return std::nullopt;
+        return violation;
+    }
+
+private:
+    [[nodiscard]] bool is_here(Copies const& copies) const {
+        return copies.origin ? ledger_.may_be_at(*copies.origin, instance_, step_.at)
+                             : copies.at == instance_;
+    }
+    [[nodiscard]] bool is_at_sender() const {
+        return ledger_.may_be_at(message_.sender.database, instance_, step_.at);
+    }
+    [[nodiscard]] bool is_first_attempt() const {
+        return step_.part == Part::message &&
+               std::any_of(message_.copies.begin(), message_.copies.end(), [&](Copies const& one) {
+                   return one.is_senders() && !one.has_logged_attempt() && is_here(one);
+               });
+    }
+
+    // Only this instance's log is known to be complete up to the step.
+    std::optional<Violation> settle_here() {
+        auto const settle_all = [&](bool of_message) -> std::optional<Violation> {
+            for (auto& copies : message_.copies)
+                if ((copies.part == Part::message) == of_message && is_here(copies))
+                    if (auto violation = settle(ledger_, message_, copies, step_.at)) return violation;
+            return std::nullopt;
+        };
+        if (auto violation = settle_all(true)) return violation;
+        if (step_.part == Part::acknowledgement) record_acknowledge_events(ledger_, message_, step_.at);
+        return settle_all(false);
+    }
+
+    [[nodiscard]] std::vector<Move> moves_here() const {
+        std::vector<Move> result;
+        for (auto& copies : message_.copies) {
+            if (copies.part != step_.part || copies.is_empty() || !is_here(copies)) continue;
+            if (copies.waiting == 0 && time_.latest(step_.at) < copies.fresh.begin()->first) continue;
+            auto moves = moves_of(ledger_, message_, copies, instance_, step_.at);
+            std::copy_if(std::make_move_iterator(moves.begin()), std::make_move_iterator(moves.end()),
+                         std::back_inserter(result), [&](Move const& one) { return one.at == instance_; });
+        }
+        return result;
+    }
+
+    bool take_move() {
+        auto moves = moves_here();
+        std::erase_if(moves, [&](Move const& one) { return one.objection || !one.matches(step_); });
+        if (moves.empty()) return false;
+        // An event at the very end of the tolerance window is used only if nothing else explains the step.
+        auto const is_far_ahead = [&](Move const& one) {
+            return one.view.version > 0 && time_.time_of(one.view.version - 1) == time_.latest(step_.at);
+        };
+        if (step_.at < time_.latest(step_.at) && !std::all_of(moves.begin(), moves.end(), is_far_ahead))
+            std::erase_if(moves, is_far_ahead);
+        auto const rank = [](Move const& one) {
+            return std::pair(urgency(*one.copies), !one.is_alternative);
+        };
+        std::iter_swap(moves.begin(),
+                       std::max_element(moves.begin(), moves.end(), [&](Move const& one, Move const& other) {
+                           return rank(one) < rank(other);
+                       }));
+        record_step(ledger_, message_, moves, step_, Logged::yes);
+        return true;
+    }
+
+    // Of two copies that arrive together, the first may have been held without a step.
+    bool repeats_unlogged_hold() {
+        if (step_.kind != ObservationKind::duplicate) return false;
+        for (auto& copies : message_.copies) assume_arrival(ledger_, message_, copies, instance_, step_.at);
+        return take_move();
+    }
+
+    // ---- steps that use no copy
+
+    // If the step delivers a held message, returns the database that holds it.
+    [[nodiscard]] std::optional<std::pair<Incarnation, View>> held_here() const {
+        if (step_.kind != ObservationKind::deliver || step_.part != Part::message) return std::nullopt;
+        for (auto const view : time_.views(step_.at, message_.key.event)) {
+            auto const& network = time_.network(view);
+            auto const number = network.database({instance_, step_.object});
+            if (!number || network.place(*number, instance_).instance != instance_) continue;
+            auto const database = time_.incarnation(*number, view);
+            auto const* receipt = message_.receipt(database);
+            if (receipt != nullptr && !receipt->delivered && !receipt->is_stray &&
+                network.instance(instance_).reach == Reach::up)
+                return std::pair(database, view);
+        }
+        return std::nullopt;
+    }
+
+    std::optional<Violation> release(Incarnation database, View view) {
+        if (time_.has_expired(message_.key, step_.at))
+            return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
+        auto const due = ledger_.predecessor_delivered(message_, database).value_or(step_.at);
+        auto const order = id(RuleOverTime::order_1);
+        if (due == never())
+            return Violation{{order}, "an earlier message has not been delivered in this database"};
+        if (message_.receipt(database)->is_certain && time_.after_grace(database.database, due) < step_.at)
+            return Violation{{order},
+                             fmt::format("the delivery of the held message was due at {}", due.text())};
+        record_release(ledger_, message_, database, view);
+        return std::nullopt;
+    }
+
+    bool needs_no_copy() {
+        auto const kind = step_.kind;
+        if (gives_up(step_))
+            return is_at_sender() && ledger_.end_of_sender(message_) <= time_.latest(step_.at);
+        if (kind == ObservationKind::drop || kind == ObservationKind::discard)
+            return time_.earliest(step_.at) <= std::exchange(message_.answer_delayed, std::nullopt);
+        if (kind == ObservationKind::acknowledge)
+            return step_.part == Part::acknowledgement && message_.is_acknowledged() && is_at_sender();
+        return entry(kind).object == "address" && ledger_.partners.accept_late_answer(instance_, step_);
+    }
+
+    // ---- reporting
+
+    Violation explain() {
+        auto violation = objection();
+        auto const suggest_moves_of = [&](auto const& is_wanted) {
+            if (!violation.instead.empty()) return;
+            for (auto& copies : message_.copies)
+                if (is_wanted(copies))
+                    suggest(ledger_, message_, moves_of(ledger_, message_, copies, copies.at, step_.at),
+                            violation.instead);
+        };
+        // Copies that await their first step explain more than the possible retries do.
+        suggest_moves_of([](Copies const& one) { return !one.fresh.empty(); });
+        suggest_moves_of([&](Copies const& one) { return is_here(one); });
+        suggest_moves_of([](Copies const&) { return true; });
+        return violation;
+    }
+
+    [[nodiscard]] Violation objection() const {
+        auto const moves = moves_here();
+        for (auto const& move : moves)
+            if (move.objection && move.matches(step_))
+                return {{id(move.objection->rule)}, std::string(move.objection->reason)};
+        if (step_.kind == ObservationKind::expire && !gives_up_expired(time_, message_.key, step_))
+            return {{id(RuleOverTime::loop_2)}, "the conversation's lifetime is not over"};
+        if (step_.kind == ObservationKind::error && step_.part == Part::message)
+            return {{id(RuleOverTime::forward_2)},
+                    "the conversation has not ended for a sender at this instance"};
+        if (moves.empty()) return missing_copy();
+        if (step_.kind == ObservationKind::request_route)
+            return {{id(Rule::match_4), id(RuleOverTime::dynamic_1)},
+                    "matching does not end at MATCH-4, or a request is already pending"};
+
+        return {rules_behind(moves, step_, ignores_pin()), "no permitted decision leads to this step"};
+    }
+
+    // Whether the step would be permitted if the conversation were not pinned.
+    [[nodiscard]] bool ignores_pin() const {
+        auto& conversation = ledger_.conversation(message_);
+        auto const& given = time_.timeline().conversations()[message_.conversation].to_broker_instance;
+        auto pinned = std::exchange(conversation.identifiers, {given});
+        auto unpinned = message_;
+        for (auto& copies : unpinned.copies) {
+            if (copies.part != Part::message || message_.sent_by != SentBy::initiator) continue;
+            for (auto& header : copies.headers)
+                if (header.identifier == conversation.pin.pinned()) header.identifier = given;
+        }
+        auto const moves = StepCheck(ledger_, unpinned, instance_, step_).moves_here();
+        conversation.identifiers = std::move(pinned);
+        return std::any_of(moves.begin(), moves.end(), [&](Move const& one) { return one.matches(step_); });
+    }
+
+    [[nodiscard]] Violation missing_copy() const {
+        auto const in_transit = id(RuleOverTime::forward_2);
+        if (time_.network(time_.view_at(step_.at)).instance(instance_).reach == Reach::down)
+            return {{in_transit}, "the instance is down"};
+        if (step_.part == Part::error) return {{in_transit}, "no error for this message is at the instance"};
+        if (step_.part == Part::acknowledgement)
+            return {{id(RuleOverTime::ack_1)}, "no acknowledgement of this message is at the instance"};
+        if (is_at_sender())
+            return {{id(RuleOverTime::ack_1)},
+                    message_.is_acknowledged()
+                        ? "the message has already been acknowledged"
+                        : "the message has left, and the timeline turns resending off"};
+        return {
+            {step_.kind == ObservationKind::deliver && !message_.receipts.empty() ? id(RuleOverTime::order_1)
+                                                                                  : in_transit},
+            "no copy of the message is at the instance"};
+    }
+
+    Ledger& ledger_;
+    Chronology const& time_;
+    MessageRecord& message_;
+    InstanceNumber instance_;
+    Observation const& step_;
+};
+
+class StepValidator final : public Validator {
+public:
+    StepValidator(Timeline const& timeline, ProfileOverTime const& profile, Seconds tolerance)
+        : ledger_(timeline, profile, tolerance) {}
+
+    std::optional<Violation> accept(Observation const& step) override {
+        auto const& chronology = ledger_.chronology;
+        auto const key = chronology.message(step.message);
+        auto const instance = chronology.instance(step.instance);
+        if (auto violation = check_names(chronology, step, key, instance)) return violation;
+        auto* message = find_or_add(*key, *instance, step.at);
+        if (message == nullptr) {
+            if (rejects_reply(*key, step)) return std::nullopt;
+            return Violation{{id(RuleOverTime::ack_1)},
+                             "no target at this instance can have sent the message"};
+        }
+        if (step.kind == ObservationKind::request_route)
+            if (auto violation = settle_delayed(*instance, step)) return violation;
+        auto violation = StepCheck(ledger_, *message, *instance, step).run();
+        message->copies.remove_if([](Copies const& one) { return one.is_empty(); });
+        return violation;
+    }
+
+    std::optional<Violation> finish() override {
+        // Arrivals that were left out come first, because they create targets and acknowledgements.
+        for (auto& [key, message] : ledger_.messages)
+            if (auto violation = finish_copies(message)) return violation;
+        if (auto violation = finish_unmentioned_messages()) return violation;
+        for (auto& [key, message] : ledger_.messages) {
+            if (auto violation = missing_release(ledger_, message)) return violation;
+            if (auto violation = missing_expiry(ledger_, message)) return violation;
+        }
+        return std::nullopt;
+    }
+
+private:
+    MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, UtcTime at) {
+        if (auto const found = ledger_.messages.find(key); found != ledger_.messages.end())
+            return &found->second;
+        auto const add = [&]() -> MessageRecord* {
+            for (auto const& [sender, last] : ledger_.senders(key).possible)
+                if (ledger_.chronology.send(key).sent_by == SentBy::initiator ||
+                    ledger_.may_be_at(sender.database, instance, at))
+                    return &ledger_.add_message(key, sender, last);
+            return nullptr;
+        };
+        if (auto* message = add()) return message;
+        assume_target(key, instance);
+        return add();
+    }
+
+    // A request must not excuse the earlier requests that other messages failed to make.
+    std::optional<Violation> settle_delayed(InstanceNumber instance, Observation const& request) {
+        for (auto& [key, message] : ledger_.messages)
+            for (auto& copies : message.copies)
+                if (copies.is_delayed() && copies.at == instance &&
+                    ledger_.question(message, copies).service.text() == request.object)
+                    if (auto violation = settle(ledger_, message, copies, request.at)) return violation;
+        return std::nullopt;
+    }
+
+    // The sender of a reply may have been reached only by a held message that was not logged, even one that
+    // another target has received.
+    void assume_target(MessageKey reply, InstanceNumber instance) {
+        auto const& chronology = ledger_.chronology;
+        auto const conversation = chronology.send(reply).conversation;
+        auto const at = chronology.time_of(reply.event);
+        if (ledger_.end_of(conversation) < chronology.earliest(at)) return;
+        for (auto const event : chronology.dialog(conversation).initiator_sends)
+            for (auto next = ledger_.messages.lower_bound({event, 1});
+                 next != ledger_.messages.end() && next->first.event == event; ++next)
+                for (auto& copies : next->second.copies)
+                    assume_arrival(ledger_, next->second, copies, instance, chronology.latest(at));
+    }
+
+    // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.
+    [[nodiscard]] bool rejects_reply(MessageKey key, Observation const& step) const {
+        auto const& time = ledger_.chronology;
+        return gives_up_expired(time, key, step) ||
+               (gives_up(step) && ledger_.has_ended_side(time.send(key).conversation, time.latest(step.at)));
+    }
+
+    std::optional<Violation> finish_copies(MessageRecord& message) {
+        for (auto& copies : message.copies)
+            if (copies.part == Part::message)
+                if (auto violation = settle(ledger_, message, copies, std::nullopt)) return violation;
+        record_acknowledge_events(ledger_, message, never());
+        for (auto& copies : message.copies)
+            if (copies.part != Part::message)
+                if (auto violation = settle(ledger_, message, copies, std::nullopt)) return violation;
+        return std::nullopt;
+    }
+
+    // The first unmentioned message of an event stands for the rest, which may be too many to list.
+    std::optional<Violation> finish_unmentioned_messages() {
+        auto const& chronology = ledger_.chronology;
+        auto const& events = chronology.timeline().events();
+        for (std::size_t event = 0; event < events.size(); ++event) {
+            if (!std::holds_alternative<SendMessage>(events[event].kind)) continue;
+            MessageKey key{event, 1};
+            while (ledger_.messages.contains(key)) ++key.number;
+            if (chronology.last_message_of(event) < key) continue;
+            auto const senders = ledger_.senders(key);
+            if (!senders.is_certain) continue;
+            auto const& [sender, at] = senders.possible.back();
+            if (auto violation = finish_copies(ledger_.add_message(key, sender, at))) return violation;
+        }
+        return std::nullopt;
+    }
+
+    Ledger ledger_;
+};
+
+}  // namespace
+
+std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverTime const& profile,
+                                          Seconds tolerance) {
+    return std::make_unique<StepValidator>(timeline, profile, tolerance);
+}
+
+}  // namespace ssbroute::delivery::validation

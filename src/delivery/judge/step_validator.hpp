@@ -1,0 +1,15 @@
+// Validates a history that reports every step.
+#pragma once
+
+#include <memory>
+
+#include "delivery/judge/validator.hpp"
+#include "delivery/rules/reading_over_time.hpp"
+#include "delivery/timeline/timeline.hpp"
+
+namespace ssbroute::delivery::validation {
+
+std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverTime const& profile,
+                                          Seconds tolerance);
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,39 @@
+// The interface that the two levels of the judge share.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "delivery/judge/chronology.hpp"
+#include "delivery/timeline/observation.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// A wrong or missing step. The members are those of `Check`.
+struct Violation {
+    std::vector<std::string_view> rules;
+    std::string reason;
+    std::vector<Observation> instead = {};
+};
+
+/// Rejects a step whose message or instance is unknown, or that comes before its message is sent.
+std::optional<Violation> check_names(Chronology const& chronology, Observation const& step,
+                                     std::optional<MessageKey> message,
+                                     std::optional<InstanceNumber> instance);
+
+class Validator {
+public:
+    Validator() = default;
+    Validator(Validator const&) = delete;
+    Validator& operator=(Validator const&) = delete;
+    virtual ~Validator() = default;
+
+    /// Records the step, unless it is forbidden or late.
+    virtual std::optional<Violation> accept(Observation const& step) = 0;
+    /// Finds a required step that the history lacks.
+    virtual std::optional<Violation> finish() = 0;
+};
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,41 @@
+// Every permitted history of a timeline, or one of them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "delivery/simulation/moment.hpp"
+#include "delivery/timeline/observation.hpp"
+#include "delivery/timeline/timeline.hpp"
+
+namespace ssbroute::delivery {
+
+/// How far exploring goes.
+struct Bounds {
+    std::size_t states = 100'000;
+    std::size_t histories = 1'000;
+};
+
+/// What exploring found, and whether a bound stopped it.
+struct Histories {
+    /// No two of them can be told apart by who observes them.
+    std::vector<History> histories;
+    /// Distinct states, each visited once.
+    std::size_t states = 0;
+    enum class End : std::uint8_t { complete, too_many_states, too_many_histories };
+    End end = End::complete;
+    /// One for each history.
+    std::vector<Backlog> backlogs = {};
+};
+
+/// Every permitted history, in the order of the choices that lead there.
+Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Bounds bounds = {},
+                  Statuses statuses = Statuses::left_out);
+
+/// One permitted history, drawn from a seed; `listener` hears it as it happens, and nothing of it is kept.
+Backlog sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile,
+               Listener const& listener, Statuses statuses = Statuses::left_out);
+
+}  // namespace ssbroute::delivery

@@ -1,0 +1,384 @@
+#include "delivery/timeline/configuration.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "model/match.hpp"
+
+namespace ssbroute::delivery {
+namespace {
+
+std::pair<InstanceNumber, InstanceNumber> link(InstanceNumber one, InstanceNumber other) {
+    return std::minmax(one, other);
+}
+
+tl::unexpected<Error> fault(std::string where, std::string message) {
+    return tl::unexpected(Error{std::move(where), std::move(message)});
+}
+
+InstanceParts parts_of(Instance const& instance) {
+    InstanceParts parts;
+    parts.message_forwarding = instance.message_forwarding();
+    parts.addresses.assign(instance.addresses().begin(), instance.addresses().end());
+    parts.databases.assign(instance.databases().begin(), instance.databases().end());
+    return parts;
+}
+
+template <typename Mirrored>
+auto find_mirrored(Mirrored& databases, std::string const& name) {
+    return std::find_if(databases.begin(), databases.end(),
+                        [&](MirroredDatabase const& one) { return one.name == name; });
+}
+
+// The instance as routing sees it. A mirror copy has its broker disabled, and a listener's address belongs to
+// the principal.
+Expected<Instance> routing_view(InstanceState const& now) {
+    if (now.mirrored_databases.empty() && now.configured.pending_route_requests().empty())
+        return now.configured;
+    auto parts = parts_of(now.configured);
+    for (auto const& one : now.mirrored_databases) {
+        if (one.role == MirrorRole::mirror)
+            for (auto& database : parts.databases)
+                if (database.name == one.name) database.broker = Broker::disabled;
+        bool const has_listener = one.role == MirrorRole::principal && one.listener &&
+                                  !now.configured.is_own_address(*one.listener);
+        if (has_listener) parts.addresses.push_back(*one.listener);
+    }
+    return Instance::create(std::move(parts));
+}
+
+}  // namespace
+
+bool is_loopback(Address const& address) {
+    auto const text = address.canonical();
+    auto const begins = [&](std::string_view host) { return text.rfind(host, 0) == 0; };
+    return begins("tcp://localhost:") || begins("tcp://127.0.0.1:") || begins("tcp://[::1]:");
+}
+
+Instance with_pending_requests(Instance const& instance, std::vector<ServiceName> services) {
+    auto parts = parts_of(instance);
+    parts.pending_route_requests = std::move(services);
+    return Instance::create(std::move(parts)).value();
+}
+
+Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
+    for (auto const& setup : setups) {
+        InstanceState now{setup.instance, setup.instance,           Reach::up,
+                          setup.role,     setup.mirrored_databases, setup.links};
+        for (auto& one : now.mirrored_databases)
+            if (!one.role) one.role = setup.role;
+        // This cannot fail: the mirrored databases exist, and disabling a broker causes no conflict.
+        now.instance = routing_view(now).value_or(setup.instance);
+        instances_.push_back(std::make_shared<InstanceState const>(std::move(now)));
+    }
+    number_databases();
+    synchronize_mirrors();
+}
+
+// Mirrored databases on different instances are copies of one database if they have the same name, unless
+// their identifiers differ.
+void Configuration::number_databases() {
+    Databases databases;
+    std::vector<std::pair<Endpoint, Database const*>> mirrored;
+    for (InstanceNumber i = 0; i < instances_.size(); ++i) {
+        auto const& now = *instances_[i];
+        for (auto const& database : now.configured.databases()) {
+            Endpoint const place{i, database.name};
+            auto const as = find_mirrored(now.mirrored_databases, database.name);
+            bool const is_mirrored = as != now.mirrored_databases.end();
+            auto const copy = std::find_if(mirrored.begin(), mirrored.end(), [&](auto const& one) {
+                auto const& other = one.second->service_broker_guid;
+                auto const& own = database.service_broker_guid;
+                return one.first.database == database.name && (!own || !other || own == other);
+            });
+            if (!is_mirrored || copy == mirrored.end()) {
+                databases.numbers.emplace(place, databases.places.size());
+                databases.places.push_back(place);
+                if (is_mirrored) mirrored.emplace_back(place, &database);
+                continue;
+            }
+            auto const number = databases.numbers.at(copy->first);
+            databases.numbers.emplace(place, number);
+            auto const& first = databases.places[number];
+            auto const& role =
+                find_mirrored(instances_[first.instance]->mirrored_databases, first.database)->role;
+            if (as->role == MirrorRole::principal && role != MirrorRole::principal)
+                databases.places[number] = place;
+        }
+    }
+    databases_ = std::make_shared<Databases const>(std::move(databases));
+}
+
+std::optional<InstanceNumber> Configuration::reached(InstanceNumber from, Address const& address) const {
+    auto const to = resolve(from, address);
+    if (is_loopback(address) && !instances_[from]->links) return to;
+    return to && instances_[*to]->reach == Reach::up && !links_down_.contains(link(from, *to)) ? to
+                                                                                               : std::nullopt;
+}
+
+std::optional<InstanceNumber> Configuration::resolve(InstanceNumber from, Address const& address) const {
+    if (auto const& links = instances_[from]->links) {
+        auto const found = links->find(address);
+        return found == links->end() ? std::nullopt : std::optional(found->second);
+    }
+    if (is_loopback(address))
+        return instances_[from]->instance.is_own_address(address) ? std::optional(from) : std::nullopt;
+    auto const there = std::find_if(instances_.begin(), instances_.end(),
+                                    [&](auto const& one) { return one->instance.is_own_address(address); });
+    if (there == instances_.end()) return std::nullopt;
+    return static_cast<InstanceNumber>(there - instances_.begin());
+}
+
+std::optional<DatabaseNumber> Configuration::database(Endpoint const& place) const {
+    auto const found = databases_->numbers.find(place);
+    return found == databases_->numbers.end() ? std::nullopt : std::optional(found->second);
+}
+
+Endpoint const& Configuration::place(DatabaseNumber number, InstanceNumber last) const {
+    auto const& live = databases_->places[number];
+    if (live.instance == last) return live;
+    // If both partners claim to be the principal, each uses its own copy.
+    auto const found = databases_->numbers.find({last, live.database});
+    if (found == databases_->numbers.end() || found->second != number) return live;
+    auto const& mirrored = instances_[last]->mirrored_databases;
+    auto const as = find_mirrored(mirrored, live.database);
+    return as != mirrored.end() && as->role == MirrorRole::principal ? found->first : live;
+}
+
+std::optional<BrokerIdentifier> const& Configuration::identifier(DatabaseNumber number,
+                                                                 InstanceNumber last) const {
+    auto const& found = place(number, last);
+    return instances_[found.instance]->configured.database(found.database)->service_broker_guid;
+}
+
+Incarnation Configuration::incarnation(DatabaseNumber number) const {
+    auto const found = restores_.find(number);
+    return {number, found == restores_.end() ? 0 : found->second};
+}
+
+bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
+                           ServiceName const& service) const {
+    auto const& now = *instances_[number];
+    for (auto const& one : now.mirrored_databases) {
+        auto const* database = now.configured.database(one.name);
+        if (database == nullptr) continue;
+        auto const& services = database->services;
+        bool const is_target = identifier && database->service_broker_guid
+                                   ? *identifier == *database->service_broker_guid
+                                   : std::find(services.begin(), services.end(), service) != services.end();
+        if (is_target) return one.role == MirrorRole::principal;
+    }
+    return now.role == MirrorRole::principal;
+}
+
+Expected<void> Configuration::replace(InstanceNumber number, InstanceState now) {
+    auto view = routing_view(now);
+    if (!view) return fault("", view.error().message);
+    now.instance = std::move(*view);
+    instances_[number] = std::make_shared<InstanceState const>(std::move(now));
+    return {};
+}
+
+// Applies a change to every copy of a database. Only the named copy has to accept it.
+template <typename Change>
+Expected<void> Configuration::change(Endpoint const& place, Change const& change) {
+    auto const number = database(place);
+    if (!number)
+        return fault(
+            "/database",
+            fmt::format("expected a database of the instance at that time, found \"{}\"", place.database));
+    if (auto changed = change_copy(place, change); !changed) return changed;
+    for (auto const& [copy, of] : databases_->numbers)
+        if (of == *number && copy != place) static_cast<void>(change_copy(copy, change));
+    return {};
+}
+
+template <typename Change>
+Expected<void> Configuration::change_copy(Endpoint const& place, Change const& change) {
+    auto now = *instances_[place.instance];
+    auto parts = parts_of(now.configured);
+    auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
+                                    [&](Database const& one) { return one.name == place.database; });
+    if (auto changed = change(*found); !changed) return changed;
+    auto configured = Instance::create(std::move(parts));
+    if (!configured) return fault("", configured.error().message);
+    now.configured = std::move(*configured);
+    return replace(place.instance, std::move(now));
+}
+
+// A mirror is a copy of its principal, whatever the timeline lists for it.
+void Configuration::synchronize_mirrors() {
+    for (auto const& [copy, number] : databases_->numbers) {
+        auto const& live = databases_->places[number];
+        if (copy == live ||
+            find_mirrored(instances_[copy.instance]->mirrored_databases, copy.database)->role !=
+                MirrorRole::mirror)
+            continue;
+        auto const& principal = *instances_[live.instance]->configured.database(live.database);
+        // This fails only if another database of the mirror's instance has the principal's identifier.
+        static_cast<void>(change_copy(copy, [&](Database& database) -> Expected<void> {
+            database = principal;
+            return {};
+        }));
+    }
+}
+
+Expected<void> Configuration::change_role(RoleChanged const& event) {
+    auto now = *instances_[event.instance];
+    if (!event.database) now.role = event.role;
+    std::vector<std::string> taken_over;
+    bool is_known = !event.database;
+    for (auto& one : now.mirrored_databases) {
+        if (event.database && one.name != *event.database) continue;
+        is_known = true;
+        one.role = event.role;
+        if (event.role == MirrorRole::principal) taken_over.push_back(one.name);
+    }
+    if (!is_known)
+        return fault("/database", fmt::format("expected a mirrored database of the instance, found \"{}\"",
+                                              *event.database));
+    if (auto replaced = replace(event.instance, std::move(now)); !replaced) return replaced;
+    for (auto const& name : taken_over) take_over(event.instance, name);
+    if (event.role == MirrorRole::mirror) follow_remaining_principals(event.instance);
+    return {};
+}
+
+// If both partners were the principal, the database stays with the one that keeps the role.
+void Configuration::follow_remaining_principals(InstanceNumber instance) {
+    for (auto const& one : instances_[instance]->mirrored_databases) {
+        auto const number = database({instance, one.name});
+        if (!number || one.role != MirrorRole::mirror) continue;
+        for (InstanceNumber other = 0; other < instances_.size(); ++other) {
+            auto const live = place(*number, other);
+            if (live.instance == instance || databases_->places[*number].instance != instance) continue;
+            auto databases = *databases_;
+            databases.places[*number] = live;
+            databases_ = std::make_shared<Databases const>(std::move(databases));
+        }
+    }
+}
+
+void Configuration::take_over(InstanceNumber instance, std::string const& database) {
+    auto databases = *databases_;
+    auto const number = databases.numbers.at({instance, database});
+    databases.places[number] = {instance, database};
+    for (auto const& [copy, of] : databases.numbers) {
+        if (of != number || copy.instance == instance) continue;
+        auto other = *instances_[copy.instance];
+        find_mirrored(other.mirrored_databases, copy.database)->role = MirrorRole::mirror;
+        static_cast<void>(replace(copy.instance, std::move(other)));
+    }
+    databases_ = std::make_shared<Databases const>(std::move(databases));
+}
+
+Expected<void> Configuration::move(DatabaseMoved const& event) {
+    auto const number = database(event.database);
+    if (!number)
+        return fault("/database",
+                     fmt::format("expected a database of the instance at that time, found \"{}\"",
+                                 event.database.database));
+    auto here = *instances_[event.database.instance];
+    auto parts = parts_of(here.configured);
+    auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
+                                    [&](Database const& one) { return one.name == event.database.database; });
+    auto moved = std::move(*found);
+    parts.databases.erase(found);
+    auto without = Instance::create(std::move(parts));
+    if (!without) return fault("", without.error().message);
+    here.configured = std::move(*without);
+    if (auto replaced = replace(event.database.instance, std::move(here)); !replaced) return replaced;
+
+    auto there = *instances_[event.to];
+    auto others = parts_of(there.configured);
+    others.databases.push_back(std::move(moved));
+    auto with = Instance::create(std::move(others));
+    if (!with) return fault("", with.error().message);
+    there.configured = std::move(*with);
+    if (auto replaced = replace(event.to, std::move(there)); !replaced) return replaced;
+
+    auto databases = *databases_;
+    Endpoint const place{event.to, event.database.database};
+    databases.numbers.erase(event.database);
+    databases.numbers.insert_or_assign(place, *number);
+    if (databases.places[*number] == event.database) databases.places[*number] = place;
+    databases_ = std::make_shared<Databases const>(std::move(databases));
+    return {};
+}
+
+namespace {
+
+std::vector<Route> copied(RoutingTable const& table) {
+    std::vector<Route> routes;
+    for (auto const* route : table.as_given()) routes.push_back(*route);
+    return routes;
+}
+
+std::vector<Route>::iterator named(std::vector<Route>& routes, std::string const& name) {
+    return std::find_if(routes.begin(), routes.end(), [&](Route const& one) { return one.name == name; });
+}
+
+tl::unexpected<Error> no_such_route(std::string where, std::string const& name) {
+    return fault(std::move(where),
+                 fmt::format("expected a route of the table at that time, found \"{}\"", name));
+}
+
+Expected<void> change_routes(Database& database, EventKind const& event) {
+    auto routes = copied(database.routes);
+    if (auto const* created = std::get_if<RouteCreated>(&event)) {
+        routes.push_back(created->route);
+    } else if (auto const* altered = std::get_if<RouteAltered>(&event)) {
+        auto const place = named(routes, altered->route.name);
+        if (place == routes.end()) return no_such_route("/route/name", altered->route.name);
+        *place = altered->route;
+    } else if (auto const* dropped = std::get_if<RouteDropped>(&event)) {
+        auto const place = named(routes, dropped->route);
+        if (place == routes.end()) return no_such_route("/name", dropped->route);
+        routes.erase(place);
+    }
+    auto table = RoutingTable::create(std::move(routes));
+    if (!table) return fault("/route/name", "a route with this name already exists at that time");
+    database.routes = std::move(*table);
+    return {};
+}
+
+}  // namespace
+
+Expected<void> Configuration::apply(EventKind const& event) {
+    auto const with_routes = [&](Endpoint const& table) {
+        return change(table, [&](Database& database) { return change_routes(database, event); });
+    };
+    return std::visit(Match{[&](RouteCreated const& one) { return with_routes(one.table); },
+                            [&](RouteAltered const& one) { return with_routes(one.table); },
+                            [&](RouteDropped const& one) { return with_routes(one.table); },
+                            [&](InstanceReach const& one) {
+                                auto now = *instances_[one.instance];
+                                now.reach = one.reach;
+                                return replace(one.instance, std::move(now));
+                            },
+                            [&](LinkReach const& one) -> Expected<void> {
+                                if (one.reach == Reach::down)
+                                    links_down_.insert(link(one.one, one.other));
+                                else
+                                    links_down_.erase(link(one.one, one.other));
+                                return {};
+                            },
+                            [&](RoleChanged const& one) { return change_role(one); },
+                            [&](BrokerChanged const& one) {
+                                return change(one.database, [&](Database& database) -> Expected<void> {
+                                    database.broker = one.broker;
+                                    return {};
+                                });
+                            },
+                            [&](IdentifierChanged const& one) {
+                                if (auto const number = database(one.database)) ++restores_[*number];
+                                return change(one.database, [&](Database& database) -> Expected<void> {
+                                    database.service_broker_guid = one.identifier;
+                                    return {};
+                                });
+                            },
+                            [&](DatabaseMoved const& one) { return move(one); },
+                            [](auto const&) -> Expected<void> { return {}; }},
+                      event);
+}
+
+}  // namespace ssbroute::delivery

@@ -1,0 +1,99 @@
+// The state of a timeline's instances, databases and links between two events.
+#pragma once
+
+#include <compare>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "delivery/timeline/event.hpp"
+#include "model/error.hpp"
+#include "model/instance.hpp"
+
+namespace ssbroute::delivery {
+
+/// Identifies a database across moves and failovers. All copies of a mirrored database share one number.
+using DatabaseNumber = std::size_t;
+
+/// A database between two changes of its broker identifier. Each change removes its conversations.
+struct Incarnation {
+    DatabaseNumber database = 0;
+    std::size_t restores = 0;
+
+    friend auto operator<=>(Incarnation const&, Incarnation const&) = default;
+};
+
+struct InstanceState {
+    /// The instance as configured, without the effects of mirroring roles.
+    Instance configured;
+    /// The input of routing decisions: mirroring roles are applied, and no route request is pending.
+    Instance instance;
+    Reach reach = Reach::up;
+    MirrorRole role = MirrorRole::none;
+    /// `role` is copied from the instance where the timeline omits it.
+    std::vector<MirroredDatabase> mirrored_databases = {};
+    std::optional<std::map<Address, InstanceNumber>> links = std::nullopt;
+};
+
+/// Whether the host is `localhost`, `127.0.0.1` or `[::1]`.
+bool is_loopback(Address const& address);
+
+/// The instance with requests pending for these services.
+Instance with_pending_requests(Instance const& instance, std::vector<ServiceName> services);
+
+class Configuration {
+public:
+    /// Each of an instance's `mirrored_databases` must name one of its databases.
+    explicit Configuration(std::vector<InstanceSetup> const& setups);
+
+    [[nodiscard]] InstanceState const& instance(InstanceNumber number) const { return *instances_[number]; }
+    /// The instance that `address` means at `from`, even if that instance or the link is down.
+    [[nodiscard]] std::optional<InstanceNumber> resolve(InstanceNumber from, Address const& address) const;
+    /// The instance that `from` reaches at `address`, or nothing if the address is unreachable.
+    [[nodiscard]] std::optional<InstanceNumber> reached(InstanceNumber from, Address const& address) const;
+
+    /// The database with that name at that instance, if there is one.
+    [[nodiscard]] std::optional<DatabaseNumber> database(Endpoint const& place) const;
+    /// The current location of a database that was last seen at `last`. It may have moved or failed over.
+    [[nodiscard]] Endpoint const& place(DatabaseNumber number, InstanceNumber last) const;
+    /// The broker identifier of the database that `place` finds.
+    [[nodiscard]] std::optional<BrokerIdentifier> const& identifier(DatabaseNumber number,
+                                                                    InstanceNumber last) const;
+    [[nodiscard]] Incarnation incarnation(DatabaseNumber number) const;
+    /// Whether the instance claims to be the principal for a route with this identifier and service.
+    [[nodiscard]] bool claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
+                              ServiceName const& service) const;
+
+    /// Applies the event. The JSON pointer of an Error is relative to the event.
+    Expected<void> apply(EventKind const& event);
+
+private:
+    // The database number of every copy, and the location of each database's active copy.
+    struct Databases {
+        std::map<Endpoint, DatabaseNumber> numbers;
+        std::vector<Endpoint> places;
+    };
+
+    void number_databases();
+    void synchronize_mirrors();
+    template <typename Change>
+    Expected<void> change(Endpoint const& place, Change const& change);
+    template <typename Change>
+    Expected<void> change_copy(Endpoint const& place, Change const& change);
+    Expected<void> change_role(RoleChanged const& event);
+    void take_over(InstanceNumber instance, std::string const& database);
+    void follow_remaining_principals(InstanceNumber instance);
+    Expected<void> move(DatabaseMoved const& event);
+    Expected<void> replace(InstanceNumber number, InstanceState now);
+
+    std::vector<std::shared_ptr<InstanceState const>> instances_;
+    std::shared_ptr<Databases const> databases_;
+    std::set<std::pair<InstanceNumber, InstanceNumber>> links_down_;
+    std::map<DatabaseNumber, std::size_t> restores_;
+};
+
+}  // namespace ssbroute::delivery

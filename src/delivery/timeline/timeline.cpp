@@ -1,0 +1,126 @@
+#include "delivery/timeline/timeline.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fmt/format.h>
+#include <map>
+#include <optional>
+
+namespace ssbroute::delivery {
+namespace {
+
+std::optional<Error> fault_of_names(TimelineParts const& parts) {
+    std::set<std::string> names;
+    std::map<Address, std::size_t> owners;
+    for (std::size_t i = 0; i < parts.instances.size(); ++i) {
+        auto const& setup = parts.instances[i];
+        if (!names.insert(setup.name).second)
+            return Error{fmt::format("/instances/{}/name", i), "duplicate instance name"};
+        auto const& mirrored = setup.mirrored_databases;
+        auto const unknown = std::find_if(mirrored.begin(), mirrored.end(), [&](MirroredDatabase const& one) {
+            return setup.instance.database(one.name) == nullptr;
+        });
+        if (unknown != mirrored.end())
+            return Error{fmt::format("/instances/{}/mirrored_databases/{}", i, unknown - mirrored.begin()),
+                         "expected a database of the instance"};
+        auto const own = setup.instance.addresses();
+        for (std::size_t j = 0; j < own.size(); ++j)
+            if (!is_loopback(own[j]) && owners.emplace(own[j], i).first->second != i)
+                return Error{fmt::format("/instances/{}/instance/addresses/{}", i, j),
+                             "another instance has this address"};
+    }
+    for (std::size_t i = 0; i < parts.instances.size(); ++i) {
+        auto const& mirrored = parts.instances[i].mirrored_databases;
+        for (std::size_t j = 0; j < mirrored.size(); ++j) {
+            if (!mirrored[j].listener) continue;
+            auto const owner = owners.find(*mirrored[j].listener);
+            if (owner != owners.end() && owner->second != i)
+                return Error{fmt::format("/instances/{}/mirrored_databases/{}/listener", i, j),
+                             "this is another instance's own address"};
+        }
+    }
+    std::set<std::string> conversations;
+    for (std::size_t i = 0; i < parts.conversations.size(); ++i) {
+        auto const& one = parts.conversations[i];
+        if (!conversations.insert(one.id).second)
+            return Error{fmt::format("/conversations/{}/id", i), "duplicate conversation id"};
+        if (parts.instances[one.initiator.instance].instance.database(one.initiator.database) == nullptr)
+            return Error{fmt::format("/conversations/{}/database", i), "expected a database of the instance"};
+    }
+    return std::nullopt;
+}
+
+// Whether an id is one of `name-1` to `name-count`.
+bool is_counted(std::string const& id, std::string const& name, std::uint64_t count) {
+    std::uint64_t const number = std::strtoull(id.c_str() + (id.rfind('-') + 1), nullptr, 10);
+    return number >= 1 && number <= count && id == fmt::format("{}-{}", name, number);
+}
+
+// The ids of the messages that were sent. Those of a counted event can be too many to list.
+class SentMessages {
+public:
+    [[nodiscard]] bool contains(std::string const& id) const {
+        if (single_.contains(id)) return true;
+        auto const counted = counted_.find(id.substr(0, id.rfind('-')));
+        if (counted == counted_.end()) return false;
+        return is_counted(id, counted->first, counted->second);
+    }
+    // False if an earlier message has the id, or one of the ids.
+    bool insert(SendMessage const& send) {
+        auto const& name = send.message;
+        if (!send.count) return !contains(name) && single_.insert(name).second;
+        // In between are those that begin with the name and a dash.
+        bool const is_taken =
+            std::any_of(single_.lower_bound(name + "-"), single_.lower_bound(name + "."),
+                        [&](std::string const& id) { return is_counted(id, name, *send.count); });
+        return !is_taken && counted_.emplace(name, *send.count).second;
+    }
+
+private:
+    std::set<std::string> single_;
+    std::map<std::string, std::uint64_t> counted_;
+};
+
+// The messages that an event sends, and those that are acknowledged, are known.
+std::optional<Error> fault_of_messages(EventKind const& event, SentMessages& sent) {
+    if (auto const* send = std::get_if<SendMessage>(&event))
+        if (!sent.insert(*send)) return Error{"/message", "duplicate message id"};
+    if (auto const* acknowledge = std::get_if<Acknowledge>(&event))
+        if (!sent.contains(acknowledge->message))
+            return Error{"/message", "no earlier event sends this message"};
+    return std::nullopt;
+}
+
+}  // namespace
+
+Expected<Timeline> Timeline::create(TimelineParts parts) {
+    if (auto fault = fault_of_names(parts)) return tl::unexpected(std::move(*fault));
+    Timeline timeline(std::move(parts));
+    auto now = std::make_shared<Configuration const>(timeline.parts_.instances);
+    timeline.configurations_.push_back(now);
+    SentMessages sent;
+    auto last = timeline.parts_.start;
+    for (std::size_t i = 0; i < timeline.parts_.events.size(); ++i) {
+        auto const& event = timeline.parts_.events[i];
+        auto const at = [&](Error error) {
+            return tl::unexpected(
+                Error{fmt::format("/events/{}{}", i, error.where), std::move(error.message)});
+        };
+        if (event.at < last)
+            return at({"/at",
+                       fmt::format("expected a time not before {}, found {}", last.text(), event.at.text())});
+        last = event.at;
+        if (auto fault = fault_of_messages(event.kind, sent)) return at(std::move(*fault));
+        if (auto const* acknowledge = std::get_if<Acknowledge>(&event.kind))
+            timeline.acknowledged_.insert(acknowledge->message);
+        if (changes_network(event.kind)) {
+            auto next = std::make_shared<Configuration>(*now);
+            if (auto applied = next->apply(event.kind); !applied) return at(std::move(applied.error()));
+            now = std::move(next);
+        }
+        timeline.configurations_.push_back(now);
+    }
+    return timeline;
+}
+
+}  // namespace ssbroute::delivery

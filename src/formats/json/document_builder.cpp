@@ -1,0 +1,80 @@
+#include "formats/json/document_builder.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// nlohmann's error message, without its prefix and with the quoted input shortened.
+std::string syntax_error_text(std::string_view what) {
+    auto const place = what.find("line ");
+    if (place != std::string_view::npos) what.remove_prefix(place);
+    constexpr std::string_view quote = "last read: '";
+    auto const begin = what.find(quote);
+    auto const end = what.rfind('\'');
+    if (begin == std::string_view::npos || end <= begin + quote.size()) return shortened(what);
+    auto const quoted = what.substr(begin + quote.size(), end - begin - quote.size());
+    auto const rest = what.substr(end);
+    return std::string(what.substr(0, begin + quote.size())) + shortened(quoted) + shortened(rest);
+}
+
+// The offset of the comma, if `read` ends with a comma and a closing bracket.
+std::optional<std::size_t> trailing_comma(std::string_view read) {
+    if (!read.ends_with('}') && !read.ends_with(']')) return std::nullopt;
+    auto const before = read.substr(0, read.size() - 1).find_last_not_of(" \t\r\n");
+    return before != std::string_view::npos && read[before] == ',' ? std::optional(before) : std::nullopt;
+}
+
+}  // namespace
+
+std::string end_of(std::string_view text) {
+    auto const line = 1 + std::count(text.begin(), text.end(), '\n');
+    auto const before = text.rfind('\n');
+    auto const column = before == std::string_view::npos ? text.size() : text.size() - before - 1;
+    return fmt::format("line {}, column {}", line, column);
+}
+
+bool DocumentBuilder::parse_error(std::size_t position, std::string const& token,
+                                  Json::exception const& error) {
+    // The parser reports a string that is cut off at a position beyond the text.
+    if (auto const comma = trailing_comma(text_.substr(0, position)); comma && position <= text_.size())
+        return fail({"", fmt::format("{}: {}", end_of(text_.substr(0, *comma + 1)), trailing_comma_message)});
+    if (auto const rest = text_.substr(std::min(position - 1, text_.size()));
+        rest.starts_with("//") || rest.starts_with("/*"))
+        return fail({"", end_of(text_.substr(0, position)) + ": JSON does not allow a comment; remove it"});
+    // Number overflow is the only error for which the parser gives no position.
+    constexpr int number_overflow = 406;
+    if (error.id != number_overflow) return fail({"", syntax_error_text(error.what())});
+    return fail({"", fmt::format("{}: expected a number within the range of a double, found {}",
+                                 end_of(text_.substr(0, position)), shortened(token))});
+}
+
+// A parsed value takes many times the memory of its text, so limiting the file size is not enough.
+bool DocumentBuilder::count_value() {
+    constexpr std::size_t most_values = 10'000'000;
+    return ++values_ <= most_values ||
+           fail({"", "the JSON has more than the limit of 10,000,000 values; split it into smaller parts"});
+}
+
+bool DocumentBuilder::start(Json::value_t container) {
+    if (!count_value()) return false;
+    if (open_.size() == deepest_nesting)
+        return fail(
+            {pointer(), fmt::format("expected at most {} nested arrays and objects", deepest_nesting)});
+    open_.push_back({place(container)});
+    return true;
+}
+
+std::string DocumentBuilder::pointer() const {
+    std::string result;
+    for (auto const& open : open_) {
+        auto const number = open.value->size() - (&open == &open_.back() ? 0 : 1);
+        result += open.value->is_array() ? "/" + std::to_string(number) : pointer_token(*open.name);
+    }
+    return result;
+}
+
+}  // namespace ssbroute::formats

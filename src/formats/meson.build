@@ -1,0 +1,6 @@
+subdir('json')
+if whole
+    subdir('picture')
+    subdir('sql')
+    subdir('status')
+endif

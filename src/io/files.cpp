@@ -1,0 +1,130 @@
+#include "io/files.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <optional>
+#include <set>
+#include <system_error>
+#include <utility>
+
+namespace ssbroute::formats {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string reason(int error_number) { return std::generic_category().message(error_number); }
+
+Expected<std::string> read_all(std::istream& stream, std::string const& name, std::size_t most_bytes) {
+    std::string text;
+    constexpr std::size_t piece = 1U << 16U;
+    for (auto size = text.size(); stream; size = text.size()) {
+        text.resize(size + piece);
+        stream.read(text.data() + size, piece);
+        text.resize(size + static_cast<std::size_t>(stream.gcount()));
+        if (text.size() > most_bytes) return tl::unexpected(Error{name, too_large(most_bytes)});
+    }
+    if (stream.bad()) return tl::unexpected(Error{name, "cannot read the file: " + reason(errno)});
+    text.shrink_to_fit();
+    return text;
+}
+
+Expected<std::string> read_file(std::string const& path, std::size_t most_bytes) {
+    record_input(path);
+    std::error_code has_no_size;
+    if (auto const size = fs::file_size(path, has_no_size); !has_no_size && size > most_bytes)
+        return tl::unexpected(Error{path, too_large(most_bytes)});
+    errno = 0;
+    std::ifstream file(path, std::ios::binary);
+    if (!file) return tl::unexpected(Error{path, "cannot open the file: " + reason(errno)});
+    return read_all(file, path, most_bytes);
+}
+
+Expected<std::vector<std::string>> files_below(std::string const& directory) {
+    std::vector<std::string> files;
+    std::error_code fault;
+    std::error_code no_matter;
+    for (fs::recursive_directory_iterator entry(directory, fault), end; !fault && entry != end;
+         entry.increment(fault))
+        if (entry->path().extension() == ".json" && entry->is_regular_file(no_matter))
+            files.push_back(entry->path().string());
+    if (fault) return tl::unexpected(Error{directory, "cannot read the directory: " + fault.message()});
+    if (files.empty()) return tl::unexpected(Error{directory, "the directory has no .json files"});
+    std::sort(files.begin(), files.end());
+    return files;
+}
+
+std::string const standard_input = "-";
+
+std::set<std::string>& input_paths() {
+    static std::set<std::string> paths;
+    return paths;
+}
+
+}  // namespace
+
+void record_input(std::string const& path) { input_paths().insert(path); }
+
+std::vector<std::string> recorded_inputs() { return {input_paths().begin(), input_paths().end()}; }
+
+Source read_beginning(std::string const& path, std::size_t bytes) {
+    Source source{path, ""};
+    std::error_code fault;
+    auto const size = fs::file_size(path, fault);
+    if (fault) {
+        source.read_error = "cannot open the file: " + fault.message();
+        return source;
+    }
+    source.text.resize(static_cast<std::size_t>(std::min<std::uintmax_t>(size, bytes)));
+    source.unread_bytes = size - source.text.size();
+    errno = 0;
+    std::ifstream file(path, std::ios::binary);
+    if (!file.read(source.text.data(), static_cast<std::streamsize>(source.text.size())))
+        source.read_error = "cannot read the file: " + reason(errno);
+    return source;
+}
+
+LineRead read_line(std::istream& stream, std::string& line, std::size_t most_bytes) {
+    line.clear();
+    std::array<char, 4096> piece{};
+    while (line.size() <= most_bytes) {
+        stream.getline(piece.data(), piece.size());
+        bool const has_line_feed = stream.good();
+        line.append(piece.data(), static_cast<std::size_t>(stream.gcount()) - (has_line_feed ? 1 : 0));
+        if (line.size() > most_bytes) break;
+        if (has_line_feed) return LineRead::line;
+        if (stream.eof() || stream.bad())
+            return line.empty() || stream.bad() ? LineRead::end : LineRead::line;
+        stream.clear();  // the piece was full
+    }
+    return LineRead::too_long;
+}
+
+Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths, std::size_t most_bytes) {
+    std::vector<Source> sources;
+    for (auto const& path : paths) {
+        if (path == standard_input) {
+            if (std::cin.eof()) return tl::unexpected(Error{known_as(path), "can be read only once"});
+            record_input(path);
+            auto text = read_all(std::cin, known_as(path), most_bytes);
+            if (!text) return tl::unexpected(std::move(text.error()));
+            sources.push_back({path, std::move(*text)});
+            continue;
+        }
+        std::error_code no_matter;
+        Expected<std::vector<std::string>> files = std::vector{path};
+        if (fs::is_directory(path, no_matter)) files = files_below(path);
+        if (!files) return tl::unexpected(std::move(files.error()));
+        for (auto const& file : *files) {
+            auto text = read_file(file, most_bytes);
+            if (!text) return tl::unexpected(std::move(text.error()));
+            sources.push_back({file, std::move(*text)});
+        }
+    }
+    return sources;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,33 @@
+// Inputs named on a command line: files, directories, standard input.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <iosfwd>
+#include <string>
+#include <vector>
+
+#include "io/source.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::formats {
+
+/// Reads each path; `-` is standard input; of a directory, recursively, every file that ends in `.json`, in
+/// the order of their names. An Error's place is the path that cannot be read, that has more than
+/// `most_bytes`, or the directory without such files.
+Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths,
+                                           std::size_t most_bytes = largest_document);
+
+/// Reads the beginning of a regular file, without recording it as an input. Sets `read_error` on failure.
+Source read_beginning(std::string const& path, std::size_t bytes);
+
+enum class LineRead : std::uint8_t { line, end, too_long };
+
+/// Like std::getline, but gives up on a line that has more than `most_bytes`.
+LineRead read_line(std::istream& stream, std::string& line, std::size_t most_bytes = largest_document);
+
+/// Protects a file from being overwritten by this process. read_sources calls it for everything it reads.
+void record_input(std::string const& path);
+std::vector<std::string> recorded_inputs();
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,27 @@
+# Reading files and decoding their text.
+io_library = static_library(
+    'ssbroute-io',
+    files('files.cpp', 'source.cpp', 'text_encoding.cpp'),
+    dependencies: ssbroute_dep,
+    build_by_default: whole,
+)
+io_dep = declare_dependency(link_with: io_library, dependencies: ssbroute_dep)
+if not whole
+    subdir_done()
+endif
+
+subdir('system')
+subdir('output')
+
+io_tests = executable(
+    'io-tests',
+    files(
+        'files_test.cpp',
+        'output/output_file_test.cpp',
+        'source_test.cpp',
+        'text_encoding_test.cpp',
+    ),
+    dependencies: [output_dep, json, gtest, gmock],
+    override_options: 'optimization=0',
+)
+test('io', io_tests, protocol: 'gtest', suite: ['units', 'io'])

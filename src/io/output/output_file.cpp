@@ -1,0 +1,143 @@
+#include "io/output/output_file.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <filesystem>
+#include <fmt/format.h>
+#include <fstream>
+#include <system_error>
+
+#include "io/files.hpp"
+#include "io/output/script_file.hpp"
+#include "io/system/file.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+namespace fs = std::filesystem;
+using system::status_of;
+
+tl::unexpected<Error> write_error(std::string const& path, std::string const& cause) {
+    return tl::unexpected(Error{path, "could not be written: " + cause});
+}
+
+std::string last_system_error() { return std::generic_category().message(errno); }
+
+bool is_input(std::string const& path) {
+    auto const inputs = recorded_inputs();
+    return std::any_of(inputs.begin(), inputs.end(), [&](std::string const& input) {
+        std::error_code ignored;
+        return input == "-" ? system::is_open_as(stdin, path) : fs::equivalent(input, path, ignored);
+    });
+}
+
+// Renaming over a file that a standard stream is redirected to would discard the stream's output.
+std::FILE* standard_stream_named(std::string const& path) {
+    if (path == "-" || system::is_open_as(stdout, path)) return stdout;
+    return system::is_open_as(stderr, path) ? stderr : nullptr;
+}
+
+// Unlike fs::canonical, this also follows a link whose target does not exist yet.
+fs::path link_target(fs::path path) {
+    constexpr int max_links = 40;
+    std::error_code ignored;
+    for (int links = 0; links < max_links && fs::is_symlink(path, ignored); ++links)
+        path = path.parent_path() / fs::read_symlink(path, ignored);
+    return path;
+}
+
+// Creates STEM.EXTENSION, or STEM.2.EXTENSION and so on if that exists. Returns the name.
+tl::expected<std::string, std::error_code> create_unique(std::string const& stem, std::string_view extension,
+                                                         std::string_view text, std::string const& original) {
+    for (int number = 1;; ++number) {
+        auto name = number == 1 ? fmt::format("{}.{}", stem, extension)
+                                : fmt::format("{}.{}.{}", stem, number, extension);
+        auto const error = system::create_file(name, text, original);
+        if (!error) return name;
+        if (error != std::errc::file_exists) return tl::unexpected(error);
+    }
+}
+
+Expected<void> replace_atomically(std::string const& path, std::string_view text) {
+    auto const target = link_target(path);
+    auto const temporary = create_unique((target.parent_path() / ".ssbroute").string(), "tmp", text, path);
+    if (!temporary) return write_error(path, temporary.error().message());
+    std::error_code error;
+    fs::rename(*temporary, target, error);
+    if (!error) return {};
+    std::remove(temporary->c_str());
+    return write_error(path, error.message());
+}
+
+Expected<void> write_in_place(std::string const& path, std::string_view text) {
+    std::ofstream device(path, std::ios::binary);
+    if (device << text << std::flush) return {};
+    return write_error(path, last_system_error());
+}
+
+Expected<std::string> back_up_if_needed(std::string const& path, std::string_view replacement) {
+    if (!replaces_file(path)) return "";
+    std::error_code error;
+    auto const size = fs::file_size(path, error);
+    if (error) return write_error(path, error.message());
+    std::string old(static_cast<std::size_t>(size), '\0');
+    if (!std::ifstream(path, std::ios::binary).read(old.data(), static_cast<std::streamsize>(size)))
+        return write_error(path, "cannot read it to make a backup: " + last_system_error());
+    if (old.empty() || old == replacement || is_unedited_script(old)) return "";
+    auto const backup = create_unique(path, "bak", old, path);
+    if (!backup) return write_error(path, "cannot create a backup: " + backup.error().message());
+    return *backup;
+}
+
+}  // namespace
+
+bool replaces_file(std::string const& path) {
+    return standard_stream_named(path) == nullptr && fs::is_regular_file(status_of(path));
+}
+
+Expected<void> check_output(std::string const& path, Overwrite overwrite) {
+    if (path == "-") return {};
+    if (path.empty()) return tl::unexpected(Error{"", "the output file name is empty"});
+    auto const status = status_of(path);
+    if (fs::is_directory(status)) return write_error(path, "it is a directory");
+    if (status.type() == fs::file_type::not_found) {
+        auto const directory = link_target(path).parent_path();
+        if (!directory.empty() && !fs::is_directory(status_of(directory)))
+            return write_error(path, "no such directory: " + directory.string());
+    }
+    if (!fs::is_regular_file(status)) return {};
+    if (overwrite == Overwrite::refuse_input && is_input(path))
+        return tl::unexpected(
+            Error{"", fmt::format("refusing to overwrite input file {}; choose another output file", path)});
+    // A rename would succeed even on a read-only file.
+    if (standard_stream_named(path) == nullptr && !std::ofstream(path, std::ios::app))
+        return write_error(path, last_system_error());
+    return {};
+}
+
+Expected<void> write_output(std::string const& path, std::string_view text, Overwrite overwrite) {
+    if (auto checked = check_output(path, overwrite); !checked) return checked;
+    if (auto* const stream = standard_stream_named(path); stream != nullptr) {
+        bool const written = text.empty() || std::fwrite(text.data(), text.size(), 1, stream) == 1;
+        if (written && std::fflush(stream) == 0) return {};
+        return write_error(path == "-" ? "standard output" : path, last_system_error());
+    }
+    auto const type = status_of(path).type();
+    bool const is_replaceable = type == fs::file_type::regular || type == fs::file_type::not_found;
+    return is_replaceable ? replace_atomically(path, text) : write_in_place(path, text);
+}
+
+Expected<std::string> write_script(std::string const& path, std::string_view script) {
+    if (auto const checked = check_output(path); !checked) return tl::unexpected(checked.error());
+    auto const content = script_file_content(script);
+    auto backup = back_up_if_needed(path, content);
+    if (!backup) return backup;
+    auto const written = write_output(path, content);
+    if (written) return backup;
+    // The original is still in place.
+    if (!backup->empty()) std::remove(backup->c_str());
+    return tl::unexpected(written.error());
+}
+
+}  // namespace ssbroute::formats

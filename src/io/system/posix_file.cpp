@@ -1,0 +1,67 @@
+#include <cerrno>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <tuple>
+#include <unistd.h>
+
+#include "io/system/file.hpp"
+
+namespace ssbroute::system {
+namespace {
+
+using FileStatus = struct stat;
+
+// Best effort: only root may change an owner, and some file systems have no permissions.
+void copy_access(FileStatus const& original, [[maybe_unused]] int descriptor,
+                 [[maybe_unused]] std::string const& path) {
+#ifdef __EMSCRIPTEN__
+    // Emscripten reports every file as owned by root.
+    chmod(path.c_str(), original.st_mode & 0777U);
+#else
+    if (fchown(descriptor, original.st_uid, original.st_gid) != 0)
+        std::ignore = fchown(descriptor, static_cast<uid_t>(-1), original.st_gid);
+    fchmod(descriptor, original.st_mode & 0777U);
+#endif
+}
+
+bool write_to_disk(int descriptor, std::string_view text) {
+    while (!text.empty()) {
+        auto const count = write(descriptor, text.data(), text.size());
+        if (count < 0 && errno != EINTR) return false;
+        if (count > 0) text.remove_prefix(static_cast<std::size_t>(count));
+    }
+    return fsync(descriptor) == 0 || errno == EINVAL;
+}
+
+}  // namespace
+
+std::filesystem::file_status status_of(std::filesystem::path const& path) {
+    std::error_code ignored;
+    return std::filesystem::status(path, ignored);
+}
+
+bool is_open_as(std::FILE* stream, std::string const& path) {
+    FileStatus opened{};
+    FileStatus named{};
+    int const descriptor = fileno(stream);
+    // Under Node.js, fstat fails on the standard streams.
+    if (fstat(descriptor, &opened) != 0 &&
+        stat(("/dev/fd/" + std::to_string(descriptor)).c_str(), &opened) != 0)
+        return false;
+    return stat(path.c_str(), &named) == 0 && opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
+}
+
+std::error_code create_file(std::string const& path, std::string_view text, std::string const& original) {
+    FileStatus status{};
+    bool const has_original = stat(original.c_str(), &status) == 0;
+    int const descriptor =
+        open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, has_original ? 0600 : 0666);
+    if (descriptor < 0) return {errno, std::generic_category()};
+    if (has_original) copy_access(status, descriptor, path);
+    int error = write_to_disk(descriptor, text) ? 0 : errno;
+    if (close(descriptor) != 0 && error == 0) error = errno;
+    if (error != 0) unlink(path.c_str());
+    return {error, std::generic_category()};
+}
+
+}  // namespace ssbroute::system

@@ -1,0 +1,62 @@
+#include <cerrno>
+#include <fcntl.h>
+#include <io.h>
+#include <optional>
+#include <sys/stat.h>
+#include <tuple>
+#include <windows.h>
+
+#include "io/system/file.hpp"
+
+namespace ssbroute::system {
+namespace {
+
+std::optional<std::tuple<DWORD, DWORD, DWORD>> file_identity(HANDLE file) {
+    BY_HANDLE_FILE_INFORMATION info{};
+    if (GetFileType(file) != FILE_TYPE_DISK || GetFileInformationByHandle(file, &info) == 0)
+        return std::nullopt;
+    return std::tuple(info.dwVolumeSerialNumber, info.nFileIndexHigh, info.nFileIndexLow);
+}
+
+bool write_to_disk(int descriptor, std::string_view text) {
+    while (!text.empty()) {
+        auto const chunk = text.substr(0, 1U << 20U);
+        int const count = _write(descriptor, chunk.data(), static_cast<unsigned>(chunk.size()));
+        if (count < 0) return false;
+        text.remove_prefix(static_cast<std::size_t>(count));
+    }
+    return _commit(descriptor) == 0;
+}
+
+}  // namespace
+
+std::filesystem::file_status status_of(std::filesystem::path const& path) {
+    std::error_code ignored;
+    if (std::filesystem::absolute(path, ignored).native().starts_with(LR"(\\.\)"))
+        return std::filesystem::file_status(std::filesystem::file_type::character);
+    return std::filesystem::status(path, ignored);
+}
+
+bool is_open_as(std::FILE* stream, std::string const& path) {
+    auto const opened = file_identity(reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(stream))));
+    if (!opened) return false;
+    auto* const named = CreateFileA(path.c_str(), 0, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
+                                    nullptr, OPEN_EXISTING, 0, nullptr);
+    if (named == INVALID_HANDLE_VALUE) return false;
+    bool const is_same = file_identity(named) == opened;
+    CloseHandle(named);
+    return is_same;
+}
+
+// A new file inherits its access rights from the directory.
+std::error_code create_file(std::string const& path, std::string_view text, std::string const& /*original*/) {
+    int const descriptor =
+        _open(path.c_str(), _O_WRONLY | _O_CREAT | _O_EXCL | _O_BINARY | _O_NOINHERIT, _S_IREAD | _S_IWRITE);
+    if (descriptor < 0) return {errno, std::generic_category()};
+    int error = write_to_disk(descriptor, text) ? 0 : errno;
+    if (_close(descriptor) != 0 && error == 0) error = errno;
+    if (error != 0) _unlink(path.c_str());
+    return {error, std::generic_category()};
+}
+
+}  // namespace ssbroute::system

@@ -1,4 +1,0 @@
-// Makes <ssbroute/ssbroute.hpp> available in the source tree and in a Meson subproject. Not installed.
-#pragma once
-
-#include "../ssbroute.hpp"

@@ -1,0 +1,401 @@
+#include "cli/commands/conform.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <fmt/format.h>
+#include <memory>
+#include <optional>
+#include <system_error>
+#include <type_traits>
+#include <utility>
+
+#include "cli/bundled.hpp"
+#include "cli/commands/conform_laws.hpp"
+#include "cli/interrupts.hpp"
+#include "cli/options/seconds.hpp"
+#include "cli/text/output.hpp"
+#include "cli/text/report_text.hpp"
+#include "cli/text/shell_word.hpp"
+#include "conformance/derived/built_in_cases.hpp"
+#include "conformance/derived/derived_id.hpp"
+#include "conformance/derived/edition.hpp"
+#include "conformance/fingerprint.hpp"
+#include "conformance/reports/comparison.hpp"
+#include "conformance/runner/error_case.hpp"
+#include "conformance/runner/investigation.hpp"
+#include "conformance/runner/sampling.hpp"
+#include "conformance/sql_server/judge.hpp"
+#include "formats/json/corpus.hpp"
+#include "formats/json/timelines/golden_timeline_json.hpp"
+#include "io/files.hpp"
+#include "io/output/output_file.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using conformance::ErrorCase;
+using conformance::Report;
+using formats::GoldenCase;
+using formats::GoldenTimeline;
+
+template <typename Case>
+std::vector<std::string> ids_of(std::vector<Case> const& corpus) {
+    std::vector<std::string> ids;
+    ids.reserve(corpus.size());
+    for (auto const& one : corpus) ids.push_back(one.id);
+    return ids;
+}
+
+// All that there is to a case, as text.
+std::string text_of(GoldenCase const& one) { return formats::to_line(formats::write_flat(one)); }
+std::string text_of(GoldenTimeline const& one) { return one.id + one.timeline_json.dump(); }
+std::string text_of(ErrorCase const& one) { return one.id + one.scenario; }
+
+template <typename Case>
+std::string fingerprint(std::vector<Case> const& corpus) {
+    std::string text;
+    for (auto const& one : corpus) text += text_of(one) + "\n";
+    return conformance::fingerprint_of(text);
+}
+
+std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
+                                                   conformance::RunOptions const& options,
+                                                   ReportOptions const& reports) {
+    using conformance::Traces;
+    auto traces = Traces::left_out;
+    if (reports.show_traces())
+        traces = conformance::is_derived(golden.id) ? Traces::on_failure : Traces::told;
+    return std::make_unique<conformance::DecisionCase>(golden, options.declared, options.conventions(),
+                                                       traces);
+}
+
+std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
+                                                   conformance::RunOptions const& options,
+                                                   ReportOptions const& /*reports*/) {
+    return std::make_unique<conformance::TimelineCase>(golden, options.declared, options.conventions());
+}
+
+std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
+                                                   conformance::RunOptions const& /*options*/,
+                                                   ReportOptions const& /*reports*/) {
+    return std::make_unique<conformance::RefusalCase>(input);
+}
+
+Expected<std::vector<ErrorCase>> built_in_error_cases() {
+    return formats::parse_json(embedded::error_cases()).and_then(conformance::read_error_cases);
+}
+
+// Of all suites, because they can share one list of known failures.
+conformance::CaseIds built_in_ids(bool with_derived) {
+    auto const sources = conformance::golden_corpus();
+    conformance::CaseIds all;
+    for (auto const& ids :
+         {ids_of(conformance::built_in_decisions(with_derived).value()),
+          ids_of(formats::timelines_of(sources).value()), ids_of(built_in_error_cases().value())})
+        all.insert(ids.begin(), ids.end());
+    return all;
+}
+
+}  // namespace
+
+Conform::Conform(CLI::App& program)
+    : command_(
+          program.add_subcommand("conform", "Test an implementation against the golden and derived cases")) {
+    command_
+        ->add_option("--impl", implementations_,
+                     "Command that starts the implementation; repeat to compare several")
+        ->type_name("CMD")
+        ->take_all()
+        ->expected(1);
+    command_
+        ->add_option("--cases", paths_,
+                     "Golden groups, or the output of `cases` (default: the built-in cases)")
+        ->type_name("PATH")
+        ->take_all()
+        ->expected(1);
+    command_->add_option("--filter", globs_, "Run only cases whose id matches; * matches / too")
+        ->type_name("GLOB")
+        ->take_all()
+        ->expected(1);
+    command_->add_flag_callback(
+        "--derived", [this] { derived_ = true; },
+        "Include the derived cases (default, except with --cases or --results)");
+    command_
+        ->add_flag_callback(
+            "--no-derived", [this] { derived_ = false; }, "Run only the golden cases")
+        ->excludes("--derived");
+    command_->add_flag("--list", list_, "List the cases without running them");
+    command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
+    command_->add_flag("--errors", errors_, "Test that invalid scenarios are rejected");
+    command_->add_flag("--laws", laws_, "Test the laws that reduce any scenario to those of --exhaustive");
+    auto* exhaustive = command_->add_flag("--exhaustive", exhaustive_,
+                                          "Test the complete two-route scope (about a million scenarios)");
+    command_->add_option("--every", every_, "Run only one of every N scenarios")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""))
+        ->needs(exhaustive);
+    command_->add_option("--jobs", jobs_, "Number of processes to run in parallel (default: 1)")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
+    command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
+        ->check(seconds_up_to(a_day));
+    command_->add_option("--repeat", repeat_, "Ask each case N times and count the permitted outcomes")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000}).description(""));
+    command_
+        ->add_option("--max-failures", most_failures_,
+                     "Stop after N failures (default: no limit, or 100 with --exhaustive)")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""));
+    command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
+    auto* known =
+        command_->add_option("--known", known_, "Pass only if the failures are exactly those listed in FILE")
+            ->type_name("FILE");
+    command_
+        ->add_option("--update-known", known_to_update_,
+                     "Record this run's failures and unsupported cases in FILE")
+        ->type_name("FILE")
+        ->excludes(known);
+    command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
+    command_->add_flag("--optional", optional_,
+                       "Also require the optional cases, and fail on tolerated replies");
+    command_
+        ->add_option("--profile", profile_,
+                     "Require the readings (answers to open questions) in this JSON file")
+        ->type_name("FILE");
+    command_
+        ->add_option("--results", results_,
+                     "Judge the output of the `cases --format tsql` script on SQL Server")
+        ->type_name("FILE")
+        ->excludes("--impl", "--timelines", "--errors", "--exhaustive", "--repeat", "--max-failures");
+    reports_.add_to(*command_);
+}
+
+ExitStatus Conform::run() const {
+    if (auto const sound = reports_.check(); !sound) return complain(sound.error());
+    if (auto const error = contradiction()) return complain(*error);
+    if (exhaustive_) return run_exhaustive();
+    if (laws_) {
+        auto const options = this->options();
+        return options ? check_laws(implementations_, *options, strict_, stop_on_interrupt())
+                       : complain(options.error());
+    }
+    if (errors_) {
+        auto const corpus = built_in_error_cases();
+        return corpus ? run(*corpus) : complain(corpus.error());
+    }
+    if (!timelines_ && paths_.empty()) {
+        auto const corpus = conformance::built_in_decisions(derived_.value_or(results_.empty()), globs_);
+        return corpus ? run(*corpus) : complain(corpus.error());
+    }
+    auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
+                                        : formats::read_sources(paths_);
+    if (!sources) return complain(sources.error());
+    if (timelines_) {
+        auto const corpus = formats::timeline_cases_of(*sources);
+        return corpus ? run(*corpus) : complain(corpus.error());
+    }
+    auto const corpus = formats::decisions_of(*sources);
+    return corpus ? run(*corpus) : complain(corpus.error());
+}
+
+// Options that do not go together.
+std::optional<Error> Conform::contradiction() const {
+    for (auto const* option : command_->parse_order()) {
+        auto const name = option->get_name();
+        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout" && name != "--strict" &&
+            name != "--optional")
+            return Error{
+                name,
+                "cannot be used with --laws, which accepts only --impl, --timeout, --strict and --optional"};
+    }
+    for (auto const* name :
+         {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
+        if (exhaustive_ && command_->count(name) > 0) return Error{name, "cannot be used with --exhaustive"};
+    for (auto const* name : {"--cases", "--timelines", "--errors", "--exhaustive"})
+        if (derived_.value_or(false) && command_->count(name) > 0)
+            return Error{
+                "--derived",
+                fmt::format("cannot be used with {}, because only the built-in decisions have derived cases",
+                            name)};
+    if (timelines_ && errors_) return Error{"--errors", "cannot be used with --timelines"};
+    if (errors_ && !paths_.empty())
+        return Error{"--errors", "cannot be used with --cases, because its cases are built in"};
+    if (errors_ && !profile_.empty()) return Error{"--profile", "cannot be used with --errors"};
+    if (!list_ && implementations_.empty() && results_.empty())
+        return Error{"--impl", "this option is required; give the command that starts your implementation"};
+    if (implementations_.size() < 2) return std::nullopt;
+    if (exhaustive_) return Error{"--exhaustive", "cannot be used with more than one --impl"};
+    if (!known_.empty() || !known_to_update_.empty())
+        return Error{known_.empty() ? "--update-known" : "--known",
+                     "cannot be used with more than one --impl"};
+    return reports_.only_html()
+               ? std::nullopt
+               : std::optional(Error{"--report", "only html reports can compare several implementations"});
+}
+
+Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
+    auto const shard = conformance::shard_from(shard_);
+    if (!shard) return tl::unexpected(Error{"--shard " + shard_, "expected K/N with K from 1 to N"});
+    if (ids.empty())
+        return tl::unexpected(Error{"--cases", timelines_
+                                                   ? "no timelines found; omit --timelines to run decisions"
+                                                   : "no decisions found; add --timelines to run timelines"});
+    auto places = conformance::select(ids, globs_, *shard);
+    if (places.empty())
+        return tl::unexpected(Error{"", "no cases selected; check --cases, --filter and --shard"});
+    // Otherwise a mistyped filter would be hidden by the others.
+    for (auto const& glob : globs_)
+        if (conformance::select(ids, {glob}, {}).empty())
+            complain({"--filter " + glob, "warning: no case matches this filter"});
+    return places;
+}
+
+template <typename Case>
+ExitStatus Conform::run(std::vector<Case> const& corpus) const {
+    auto const ids = ids_of(corpus);
+    auto const selected = select(ids);
+    if (!selected) return complain(selected.error());
+    auto const& places = *selected;
+    if (list_) {
+        Output output;
+        for (auto const place : places) output.line(ids[place]);
+        return output.finish();
+    }
+    auto options = this->options();
+    if (!options) return complain(options.error());
+    // A mistake in the list is reported before the run.
+    auto const known = known_failures();
+    if (!known) return complain(known.error());
+    for (auto const& failure : known->failures) options->known.emplace(failure.cases, failure.verdict);
+
+    std::vector<conformance::SelectedCase> cases;
+    cases.reserve(places.size());
+    for (auto const place : places)
+        cases.push_back({place, corpus[place].id, suite_case(corpus[place], *options, reports_)});
+
+    std::vector<Report> reports;
+    if constexpr (std::is_same_v<Case, GoldenCase>) {
+        if (!results_.empty()) {
+            auto report = conformance::sql_server::judge_results(results_, corpus, cases, *options);
+            if (!report) return complain(report.error());
+            reports.push_back(std::move(*report));
+        }
+    }
+    for (auto const& implementation : implementations_) {
+        options->command = implementation;
+        auto report = conformance::run(cases, *options, stop_on_interrupt(), progress_line());
+        if (!report) return complain_of(implementation, report.error());
+        using conformance::Sampled;
+        if (!known_.empty() || !known_to_update_.empty())
+            sample(*report, cases, known_.empty() ? Sampled::all_cases : Sampled::listed_cases, *options,
+                   stop_on_interrupt(), progress_line("repeating cases"));
+        reports.push_back(std::move(*report));
+    }
+    for (auto& report : reports) {
+        report.shard = *conformance::shard_from(shard_);
+        // Merging shards compares their selections.
+        if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus)};
+        report.is_strict = strict_;
+        report.is_partial = places.size() < corpus.size();
+        report.reproduce = reproduce(report.command);
+    }
+    if (reports.size() > 1) return compare(reports);
+    auto& report = reports.front();
+    if (auto const applied = apply_known(report, {ids.begin(), ids.end()}); !applied)
+        return complain(applied.error());
+    return conclude(report, diagnose(report, *options), reports_);
+}
+
+conformance::Summary Conform::diagnose(Report const& report, conformance::RunOptions const& options) const {
+    auto summary = summarize(report);
+    if (results_.empty()) conformance::investigate(summary, report, options, stop_on_interrupt());
+    if (auto& example = summary.smallest_failure) {
+        auto command = "ssbroute decide --explain --case " + shell_word(example->case_id);
+        for (auto const& path : paths_) command += " " + shell_word(path);
+        example->notes.push_back("To explain the whole case, run: " + command);
+    }
+    return summary;
+}
+
+Expected<conformance::KnownFailures> Conform::known_failures() const {
+    if (!known_.empty()) return conformance::read_known_failures(known_);
+    if (known_to_update_.empty()) return conformance::KnownFailures{};
+    auto const writable = formats::check_output(known_to_update_, formats::Overwrite::allow_input);
+    if (!writable) return tl::unexpected(writable.error());
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(known_to_update_, ignored)) return conformance::KnownFailures{};
+    return conformance::read_known_failures(known_to_update_);
+}
+
+Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existing) const {
+    if (known_.empty() && known_to_update_.empty()) return {};
+    auto known = known_failures();
+    if (!known) return tl::unexpected(known.error());
+    bool const has_derived = std::any_of(existing.begin(), existing.end(), conformance::is_derived);
+    bool const may_list_derived =
+        std::any_of(known->failures.begin(), known->failures.end(),
+                    [](auto const& failure) { return conformance::may_match_derived(failure.cases); });
+    auto const built_in = built_in_ids(may_list_derived && !has_derived);
+    existing.insert(built_in.begin(), built_in.end());
+    auto const edition = [&](std::string const& id) -> std::size_t {
+        return built_in.contains(id) || conformance::is_derived(id) ? conformance::edition_of(id) : 1;
+    };
+    if (!known_to_update_.empty() && stop_on_interrupt().requested()) {
+        // A listed case may not have been repeated often enough to fail.
+        report.notes.push_back(known_to_update_ + " was not updated, because the run was interrupted");
+    } else if (!known_to_update_.empty()) {
+        report.is_strict = true;
+        auto const text = conformance::updated(*known, existing, edition, report);
+        known = formats::write_output(known_to_update_, text, formats::Overwrite::allow_input).and_then([&] {
+            return conformance::parse_known_failures(known_to_update_, text);
+        });
+    }
+    if (!known) return tl::unexpected(known.error());
+    conformance::apply(*known, existing, edition, report);
+    return {};
+}
+
+ExitStatus Conform::compare(std::vector<Report> const& reports) const {
+    if (auto const status = reports_.write_comparison(reports); status != ExitStatus::done) return status;
+    Output output;
+    if (!reports_.use_standard_output()) output.write(conformance::comparison_text(reports));
+    if (auto const status = output.finish(); status != ExitStatus::done) return status;
+    bool const all_pass = std::all_of(reports.begin(), reports.end(),
+                                      [](Report const& report) { return passes(report, summarize(report)); });
+    return all_pass ? ExitStatus::done : ExitStatus::failure;
+}
+
+conformance::Suite Conform::suite() const {
+    if (errors_) return conformance::Suite::errors;
+    return timelines_ ? conformance::Suite::timelines : conformance::Suite::decisions;
+}
+
+Expected<conformance::RunOptions> Conform::options() const {
+    conformance::RunOptions options;
+    options.suite = suite();
+    options.limits.timeout = std::chrono::milliseconds(static_cast<std::int64_t>(timeout_ * 1000));
+    options.jobs = jobs_;
+    options.requires_optional = optional_;
+    options.repeat = repeat_;
+    if (most_failures_ > 0) options.most_failures = most_failures_;
+    if (profile_.empty()) return options;
+    auto const declared = conformance::read_profile_file(profile_);
+    if (!declared) return tl::unexpected(declared.error());
+    options.declared = *declared;
+    return options;
+}
+
+std::string Conform::reproduce(std::string const& implementation) const {
+    auto text = fmt::format(
+        "ssbroute conform{}{} {}", timelines_ ? " --timelines" : "", errors_ ? " --errors" : "",
+        results_.empty() ? "--impl " + shell_word(implementation) : "--results " + shell_word(results_));
+    for (auto const& path : paths_) text += " --cases " + shell_word(path);
+    if (optional_) text += " --optional";
+    if (derived_) text += *derived_ ? " --derived" : " --no-derived";
+    if (!profile_.empty()) text += " --profile " + shell_word(profile_);
+    return text;
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,67 @@
+// ssbroute conform: runs the suite against implementations.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/exit_status.hpp"
+#include "cli/options/report_options.hpp"
+#include "conformance/results/known_failures.hpp"
+#include "conformance/runner/runner.hpp"
+#include "model/error.hpp"
+
+namespace ssbroute::cli {
+
+class Conform {
+public:
+    explicit Conform(CLI::App& program);
+    [[nodiscard]] bool chosen() const { return command_->parsed(); }
+    [[nodiscard]] ExitStatus run() const;
+
+private:
+    [[nodiscard]] std::optional<Error> contradiction() const;
+    /// The positions of the ids that --filter and --shard select.
+    [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
+    [[nodiscard]] ExitStatus run_exhaustive() const;
+    template <typename Case>
+    [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
+    /// The list of --known or --update-known; empty if there is none yet.
+    [[nodiscard]] Expected<conformance::KnownFailures> known_failures() const;
+    /// Updates the list of known failures if requested, and marks its cases in the report.
+    [[nodiscard]] Expected<void> apply_known(conformance::Report& report,
+                                             conformance::CaseIds existing) const;
+    [[nodiscard]] conformance::Summary diagnose(conformance::Report const& report,
+                                                conformance::RunOptions const& options) const;
+    [[nodiscard]] ExitStatus compare(std::vector<conformance::Report> const& reports) const;
+    [[nodiscard]] Expected<conformance::RunOptions> options() const;
+    [[nodiscard]] conformance::Suite suite() const;
+    [[nodiscard]] std::string reproduce(std::string const& implementation) const;
+
+    CLI::App* command_;
+    std::vector<std::string> implementations_;
+    std::vector<std::string> paths_;
+    std::vector<std::string> globs_;
+    bool list_ = false;
+    std::optional<bool> derived_;
+    bool timelines_ = false;
+    bool errors_ = false;
+    bool laws_ = false;
+    bool exhaustive_ = false;
+    std::size_t every_ = 1;
+    std::size_t jobs_ = 1;
+    double timeout_ = 10;
+    std::size_t repeat_ = 1;
+    std::size_t most_failures_ = 0;
+    std::string shard_ = "1/1";
+    std::string known_;
+    std::string known_to_update_;
+    bool strict_ = false;
+    bool optional_ = false;
+    std::string profile_;
+    std::string results_;
+    ReportOptions reports_;
+};
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,72 @@
+// ssbroute conform --exhaustive.
+#include <cstddef>
+#include <fmt/format.h>
+#include <string>
+#include <vector>
+
+#include "cli/commands/conform.hpp"
+#include "cli/interrupts.hpp"
+#include "cli/text/output.hpp"
+#include "cli/text/report_text.hpp"
+#include "conformance/exhaustive/exhaustive_run.hpp"
+#include "formats/json/scenario_json.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+// One bug can fail a large share of the scenarios.
+constexpr std::size_t most_exhaustive_failures = 100;
+
+ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size_t> const& numbers) {
+    Output output;
+    for (auto const number : numbers) {
+        if (!output.works()) break;
+        output.line(formats::to_line(
+            formats::OrderedJson{{"id", scope.id(number)},
+                                 {"scenario", formats::write_scenario(scope.scenario(number).built())}}));
+    }
+    return output.finish();
+}
+
+ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool is_strict) {
+    auto const& progress = result.progress;
+    auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
+    auto const differing = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::differs)];
+    bool const passed = progress.done == progress.all && progress.failures == 0 &&
+                        result.profile.is_consistent() &&
+                        (!is_strict || !result.has_unsupported_required_case);
+    Output output;
+    for (auto const& example : result.examples) {
+        output.line(fmt::format("{}    {}", case_text(example), formats::to_line(example.question)));
+        if (example.verdict == conformance::Verdict::garbage)
+            break;  // further replies would fail the same way
+    }
+    output.write(readings_text(conformance::decision_readings, result.profile));
+    output.write(counts_text(result.implementation, result.by_verdict, progress.all));
+    output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
+    if (auto const status = output.finish(); status != ExitStatus::done) return status;
+    return passed ? ExitStatus::done : ExitStatus::failure;
+}
+
+}  // namespace
+
+ExitStatus Conform::run_exhaustive() const {
+    conformance::Scope const scope;
+    auto const slice = scope.slice(every_);
+    std::vector<std::string> ids;
+    ids.reserve(slice.size());
+    for (auto const number : slice) ids.push_back(scope.id(number));
+    auto numbers = select(ids);
+    if (!numbers) return complain(numbers.error());
+    for (auto& selected : *numbers) selected = slice[selected];
+    if (list_) return list_scenarios(scope, *numbers);
+
+    auto options = this->options();
+    if (!options) return complain(options.error());
+    options->command = implementations_.front();
+    if (!options->most_failures) options->most_failures = most_exhaustive_failures;
+    auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), progress_line());
+    return result ? conclude_exhaustive(*result, strict_) : complain_of(options->command, result.error());
+}
+
+}  // namespace ssbroute::cli

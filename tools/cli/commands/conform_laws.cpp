@@ -1,0 +1,103 @@
+#include "cli/commands/conform_laws.hpp"
+
+#include <fmt/format.h>
+#include <span>
+
+#include "cli/text/output.hpp"
+#include "conformance/derived/request_json.hpp"
+#include "conformance/laws/law_check.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
+#include "text/phrases.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+std::string scenario_line(generation::ScenarioParts const& parts) {
+    return formats::to_line(conformance::request_json(parts));
+}
+
+std::string outcome_list(conformance::Outcomes const& outcomes) {
+    std::vector<Outcome> const list(outcomes.begin(), outcomes.end());
+    return visible(conformance::text(std::span<Outcome const>(list)));
+}
+
+void print_counterexample(conformance::Law const& law, conformance::Counterexample const& example,
+                          Output& output) {
+    constexpr std::size_t most_shown = 3;
+    output.line(
+        fmt::format("{}: {}. Counterexample:\n{}", law.name, law.sentence, scenario_line(example.scenario)));
+    output.line("  answer: " + outcome_list(example.answer));
+    output.line(fmt::format("  predicted from {}: {}", counted(example.related.size(), "related scenario"),
+                            outcome_list(example.predicted)));
+    if (example.related.size() <= most_shown)
+        for (auto const& related : example.related) output.line("  " + scenario_line(related));
+}
+
+// The run fails if no law could be tested.
+Expected<bool> obeys_laws(conformance::AskForReply const& ask, Profile const& profile, bool is_strict,
+                          bool with_optional, Output& output) {
+    std::size_t passed = 0;
+    std::size_t failed = 0;
+    std::size_t held = 0;
+    std::size_t skipped = 0;
+    std::size_t tolerated = 0;
+    for (auto const& law : conformance::laws()) {
+        auto const result = conformance::check_law(law, profile, ask, with_optional);
+        if (!result) return tl::unexpected(result.error());
+        held += result->held;
+        skipped += result->skipped;
+        tolerated += result->tolerated;
+        if (auto const& example = result->counterexample) {
+            ++failed;
+            print_counterexample(law, *example, output);
+        } else if (result->held > 0) {
+            ++passed;
+        } else {
+            output.line(fmt::format("{}: not tested, because every check was skipped", law.name));
+        }
+        output.flush();
+    }
+    output.write(fmt::format("{} laws passed, {} failed", passed, failed));
+    auto const checks = held + skipped + tolerated + failed;
+    if (skipped > 0) output.write(fmt::format("; {} of {} checks skipped as unsupported", skipped, checks));
+    if (tolerated > 0)
+        output.write(fmt::format("; {} of {} checks skipped for a tolerated reply", tolerated, checks));
+    output.write("\n");
+    return failed == 0 && passed > 0 && (!is_strict || skipped == 0);
+}
+
+Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_strict, bool with_optional,
+                           Output& output) {
+    auto const ask = conformance::asking(implementation);
+    auto const failed = conformance::failed_controls(ask);
+    if (!failed) return tl::unexpected(failed.error());
+    if (failed->empty())
+        return conformance::probe_readings(ask, with_optional).and_then([&](Profile const& profile) {
+            return obeys_laws(ask, profile, is_strict, with_optional, output);
+        });
+    for (auto const& control : *failed)
+        output.line(
+            fmt::format("control case: expected {} for\n{}",
+                        conformance::text(conformance::Response(conformance::OneOutcome{control.outcome})),
+                        scenario_line(control.scenario)));
+    output.line(fmt::format("failed {} of the control cases; the laws were not tested", failed->size()));
+    return false;
+}
+
+}  // namespace
+
+ExitStatus check_laws(std::vector<std::string> const& implementations, conformance::RunOptions const& options,
+                      bool is_strict, conformance::Stop const& stop) {
+    auto status = ExitStatus::done;
+    Output output;
+    for (auto const& command : implementations) {
+        conformance::Implementation implementation(command, options.limits, stop);
+        auto const passed = passes_laws(implementation, is_strict, options.requires_optional, output);
+        if (!passed) return complain({command, passed.error().message});
+        if (!*passed) status = ExitStatus::failure;
+    }
+    auto const written = output.finish();
+    return written == ExitStatus::done ? status : written;
+}
+
+}  // namespace ssbroute::cli

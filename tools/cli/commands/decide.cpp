@@ -1,0 +1,275 @@
+#include "cli/commands/decide.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <iterator>
+#include <optional>
+#include <utility>
+
+#include "cli/options/numbers.hpp"
+#include "cli/text/decision_text.hpp"
+#include "cli/text/output.hpp"
+#include "conformance/derived/built_in_cases.hpp"
+#include "formats/json/corpus.hpp"
+#include "formats/json/explanation_json.hpp"
+#include "formats/json/golden_json.hpp"
+#include "formats/json/own_formats.hpp"
+#include "formats/json/scenario_json.hpp"
+#include "formats/picture/decision_picture.hpp"
+#include "formats/picture/format.hpp"
+#include "io/files.hpp"
+#include "io/text_encoding.hpp"
+#include "oracle/answer.hpp"
+#include "oracle/explanation.hpp"
+#include "oracle/follow.hpp"
+#include "oracle/sample.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using formats::Json;
+using formats::OrderedJson;
+using formats::OwnFormat;
+
+// A scenario and where it stands.
+struct Question {
+    std::string file;
+    std::string golden_case;  // empty: the file is a scenario
+    std::string title;
+    Scenario scenario;
+};
+
+Error not_a_scenario(std::string_view found) {
+    return {"", fmt::format("expected a scenario in JSON, with `instance` and `message`, found {}; for T-SQL "
+                            "scripts and exports, use `ssbroute where`",
+                            found)};
+}
+
+// Text that does not begin as JSON is probably meant for another command, so its syntax error would
+// not help.
+std::optional<Error> advice_for_other_text(std::string const& text) {
+    auto const decoded = formats::decode(text);
+    auto const first = decoded ? decoded->text.find_first_not_of(" \t\n") : std::string::npos;
+    if (first == std::string::npos || decoded->text[first] == '{' || decoded->text[first] == '[')
+        return std::nullopt;
+    auto const line = decoded->text.substr(first, decoded->text.find('\n', first) - first);
+    return not_a_scenario(fmt::format("text that begins with '{}'", shortened(line, 60)));
+}
+
+Expected<std::vector<Question>> questions_in_lines(formats::Source const& source) {
+    auto const lines = formats::case_lines(source);
+    if (!lines) return tl::unexpected(lines.error());
+    std::vector<Question> questions;
+    for (auto const& line : *lines) {
+        auto const& value = line.value;
+        auto scenario = formats::read_scenario(value.contains("scenario") ? value.at("scenario") : Json());
+        if (!scenario)
+            return tl::unexpected(in_source(
+                source, {fmt::format("line {}", line.number), formats::place_and_message(scenario.error())}));
+        auto const text_of = [&](char const* member) {
+            auto const found = value.find(member);
+            return found != value.end() && found->is_string() ? found->get<std::string>() : std::string();
+        };
+        questions.push_back({source.name, text_of("id"), text_of("title"), std::move(*scenario)});
+    }
+    return questions;
+}
+
+std::optional<Error> for_another_command(formats::Source const& source) {
+    return formats::other_format(source.text,
+                                 {OwnFormat::scenario, OwnFormat::golden_group, OwnFormat::decision_lines});
+}
+
+Expected<std::vector<Question>> questions_in(formats::Source source) {
+    auto const at_file = [&](Error error) { return formats::in_source(source, std::move(error)); };
+    if (auto other = for_another_command(source)) return tl::unexpected(at_file(std::move(*other)));
+    if (formats::has_case_lines(source)) return questions_in_lines(source);
+    auto document = formats::parse_json(source.text);
+    if (!document)
+        return tl::unexpected(at_file(advice_for_other_text(source.text).value_or(document.error())));
+
+    std::vector<Question> questions;
+    if (!formats::is_golden_group(*document)) {
+        auto scenario = formats::read_scenario(*document);
+        bool const has_rows = document->is_array() && !document->empty();
+        if (!scenario)
+            return tl::unexpected(
+                at_file(has_rows ? not_a_scenario("an array") : std::move(scenario.error())));
+        questions.push_back({source.name, "", "", std::move(*scenario)});
+        return questions;
+    }
+    source.text = {};  // not needed any more, and it may be large
+    auto cases = formats::read_golden_group(*document);
+    if (!cases) return tl::unexpected(at_file(std::move(cases.error())));
+    for (auto& golden : *cases)
+        questions.push_back(
+            {source.name, std::move(golden.id), std::move(golden.title), std::move(golden.scenario)});
+    return questions;
+}
+
+Expected<std::vector<Question>> built_in_question(std::string const& id) {
+    if (id.empty()) return tl::unexpected(Error{"FILE", "no input; give a file or --case ID"});
+    auto found = conformance::built_in_decision(id);
+    if (!found)
+        return tl::unexpected(
+            Error{"--case " + id, "no such built-in case; `ssbroute conform --list` lists them"});
+    return std::vector<Question>{{"", id, std::move(found->title), std::move(found->scenario)}};
+}
+
+Expected<std::vector<Question>> all_questions(std::vector<std::string> const& files) {
+    auto sources = formats::read_sources(files);
+    if (!sources) return tl::unexpected(std::move(sources.error()));
+    // A folder of golden groups can also hold timelines and profiles. They are errors only if nothing else is
+    // there.
+    auto const is_skipped = [&](formats::Source const& source) {
+        return for_another_command(source) &&
+               std::find(files.begin(), files.end(), source.name) == files.end();
+    };
+    if (!std::all_of(sources->begin(), sources->end(), is_skipped)) std::erase_if(*sources, is_skipped);
+    std::vector<Question> questions;
+    for (auto& source : *sources) {
+        auto found = questions_in(std::move(source));
+        if (!found) return tl::unexpected(std::move(found.error()));
+        questions.insert(questions.end(), std::make_move_iterator(found->begin()),
+                         std::make_move_iterator(found->end()));
+    }
+    return questions;
+}
+
+// Leaves only the question with this id; an empty one leaves all.
+Expected<void> keep_case(std::vector<Question>& questions, std::string const& id) {
+    if (id.empty()) return {};
+    std::erase_if(questions, [&](Question const& one) { return one.golden_case != id; });
+    if (questions.empty()) return tl::unexpected(Error{"--case " + id, "no such case in the input files"});
+    return {};
+}
+
+OrderedJson source_of(Question const& question) {
+    OrderedJson source = {{"file", question.file}};
+    if (!question.golden_case.empty()) source["case"] = question.golden_case;
+    return source;
+}
+
+// The whole answer, or the one outcome that a seed draws.
+Expected<std::vector<OutcomeWithWay>> ask(RoutingProcess& process, QuestionOptions const& options,
+                                          Profile const& profile) {
+    if (!options.seed)
+        return answer_with_ways_within(options.limits, process, profile, options.other_readings());
+    return std::vector{OutcomeWithWay{
+        sample(process, *options.seed, profile), {}, sampled_picks(process, *options.seed, profile)}};
+}
+
+// The same as members of a line.
+Expected<OrderedJson> add_answer(OrderedJson line, RoutingProcess& process, QuestionOptions const& options,
+                                 Profile const& profile) {
+    if (options.seed) {
+        line["outcome"] = formats::write_outcome(sample(process, *options.seed, profile));
+        return line;
+    }
+    return answer_within(options.limits, process, profile, options.other_readings())
+        .map([&](Answer const& answer) {
+            line.update(formats::write_answer(answer, profile));
+            return std::move(line);
+        });
+}
+
+Expected<OrderedJson> add_explained_answer(OrderedJson line, RoutingProcess& process,
+                                           QuestionOptions const& options, Profile const& profile) {
+    if (options.seed) {
+        auto const found = ask(process, options, profile)->front();
+        line["outcome"] =
+            formats::write_outcome(explained(process, found, profile, options.other_readings()), profile);
+        return line;
+    }
+    return explained_answer_within(options.limits, process, profile, options.other_readings())
+        .map([&](std::vector<ExplainedOutcome> const& answer) {
+            formats::write_answer(line, answer, profile);
+            return std::move(line);
+        });
+}
+
+}  // namespace
+
+Decide::Decide(CLI::App& program)
+    : command_(
+          program.add_subcommand("decide", "Route the message in a scenario and show the rules applied")) {
+    command_->add_option("FILE", files_,
+                         "Scenarios or golden groups, or a directory of them; - reads standard input");
+    command_->add_flag("--json", json_, "Print one line of JSON for each answer");
+    command_->add_flag("--explain", explain_, "Explain why the other routes are not used");
+    command_
+        ->add_option("--case", case_,
+                     "Decide only this case; without FILE, a built-in golden or derived case")
+        ->type_name("ID");
+    diagram_.add_to(*command_, "the first permitted (or the sampled) outcome", {".svg", ".mmd", ".dot"});
+    options_.add_to(*command_);
+    add_whole_number(
+        *command_, "--explanations",
+        fmt::format("Maximum number of explanations (outcomes times routes) for --explain --json; default {}",
+                    options_.limits.explanations),
+        [this](std::uint64_t number) { options_.limits.explanations = number; });
+}
+
+ExitStatus Decide::run() const {
+    auto const profile = options_.profile();
+    if (!profile) return complain(profile.error());
+    auto questions = files_.empty() ? built_in_question(case_) : all_questions(files_);
+    if (!questions) return complain(questions.error());
+    if (auto const kept = keep_case(*questions, case_); !kept) return complain(kept.error());
+    if (diagram_.wanted() && questions->size() != 1)
+        return complain({"--diagram " + diagram_.name(),
+                         fmt::format("expected one scenario to draw, found {}; select one with --case ID",
+                                     questions->size())});
+    if (diagram_.wanted()) {
+        auto const drawn = draw(questions->front().scenario, *profile);
+        if (drawn != ExitStatus::done || diagram_.name() == "-") return drawn;
+    }
+
+    Output output;
+    auto status = ExitStatus::done;
+    for (auto const& question : *questions) {
+        if (!output.works()) break;
+        RoutingProcess process(question.scenario);
+        auto const& name = question.golden_case.empty() ? question.file : question.golden_case;
+        auto line = OrderedJson::object();
+        if (questions->size() > 1) line["source"] = source_of(question);
+        auto const text = json_ ? answer_line(process, *profile, std::move(line))
+                                : answer_text(process, *profile, name, question.title);
+        if (text)
+            output.write(*text);
+        else
+            status = complain({name, text.error().message});
+    }
+    auto const printed = output.finish();
+    return printed == ExitStatus::done ? status : printed;
+}
+
+Expected<std::string> Decide::answer_line(RoutingProcess& process, Profile const& profile,
+                                          formats::OrderedJson line) const {
+    auto const add = explain_ ? add_explained_answer : add_answer;
+    return add(std::move(line), process, options_, profile).map([](OrderedJson const& answered) {
+        return formats::to_line(answered) + "\n";
+    });
+}
+
+Expected<std::string> Decide::answer_text(RoutingProcess& process, Profile const& profile,
+                                          std::string const& name, std::string const& title) const {
+    auto const detail = explain_ ? Detail::everything : Detail::rules;
+    return ask(process, options_, profile).map([&](std::vector<OutcomeWithWay> const& outcomes) {
+        return decision_text({name, title, process, outcomes, profile, options_.other_readings(), detail});
+    });
+}
+
+ExitStatus Decide::draw(Scenario const& scenario, Profile const& profile) const {
+    RoutingProcess process(scenario);
+    auto const answer = ask(process, options_, profile);
+    if (!answer) return complain(answer.error());
+    auto const picks = picks_of(process, profile, options_.other_readings(), answer->front().way);
+    auto const way = follow(process, picks, profile);
+    if (!way) return complain(way.error());
+    auto const drawing = picture::draw(scenario, *way);
+    return diagram_.write(picture::render(drawing, diagram_.format()));
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,154 @@
+#include "cli/commands/fuzz.hpp"
+
+#include <cstdio>
+#include <filesystem>
+#include <fmt/format.h>
+#include <random>
+#include <system_error>
+#include <utility>
+
+#include "cli/interrupts.hpp"
+#include "cli/options/numbers.hpp"
+#include "cli/options/seconds.hpp"
+#include "cli/text/output.hpp"
+#include "cli/text/report_text.hpp"
+#include "cli/text/shell_word.hpp"
+#include "conformance/fuzz/fuzzer.hpp"
+#include "conformance/reports/printable.hpp"
+#include "io/output/output_file.hpp"
+#include "io/system/system.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using conformance::Disagreement;
+using conformance::printable;
+using formats::OrderedJson;
+
+constexpr double a_year = 365 * a_day;
+
+std::uint64_t random_seed() {
+    std::random_device device;
+    return (std::uint64_t{device()} << 16U) + device();
+}
+
+Expected<std::string> write_group(std::string const& directory, Disagreement const& found) {
+    auto const path = std::filesystem::path(directory) / (found.group["group"].get<std::string>() + ".json");
+    std::error_code fault;
+    std::filesystem::create_directories(path.parent_path(), fault);
+    auto const text = found.group.dump(2, ' ', false, OrderedJson::error_handler_t::replace) + "\n";
+    return formats::write_output(path.string(), text).map([&] { return path.string(); });
+}
+
+std::string found_text(Disagreement const& found, std::string const& path, std::string const& arguments) {
+    auto text = fmt::format("{} {}, {}\n    {}\n", styled(id(found.judgement.verdict), Style::bad), path,
+                            found.size, printable(found.judgement.explanation));
+    if (!found.error_tail.empty())
+        text += fmt::format("    end of standard error: {}\n", printable(found.error_tail));
+    return text +
+           fmt::format("    reproduce with: ssbroute fuzz {} --seed {} --cases 1\n", arguments, found.seed);
+}
+
+std::string totals_text(conformance::FuzzResult const& result, conformance::Subject subject) {
+    auto text = fmt::format("\n{} {}: {} {}s asked, {} answers wrong, {} kinds of disagreement",
+                            printable(result.implementation.name), printable(result.implementation.version),
+                            result.asked, id(subject), result.wrong, result.disagreements.size());
+    if (result.unsupported > 0) text += fmt::format("; {} not answered (unsupported)", result.unsupported);
+    if (result.tolerated > 0) text += fmt::format("; {} tolerated", result.tolerated);
+    if (result.abandoned)
+        text += fmt::format("\nstopped early: the implementation {}", printable(*result.abandoned));
+    if (subject == conformance::Subject::timeline)
+        text += fmt::format("\nlevel: {}", conformance::level_in_words(result.implementation.level));
+    return text;
+}
+
+std::chrono::milliseconds milliseconds(double seconds) {
+    return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000));
+}
+
+}  // namespace
+
+Fuzz::Fuzz(CLI::App& program)
+    : command_(program.add_subcommand("fuzz", "Search for cases that an implementation gets wrong")) {
+    command_->add_option("--impl", implementation_, "Command that starts the implementation")
+        ->type_name("CMD")
+        ->required();
+    command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
+    add_whole_number(*command_, "--cases", "Number of cases (default: 10000, or no limit with --time)",
+                     [this](std::uint64_t number) { cases_ = number; });
+    add_whole_number(*command_, "--seed", "Random seed (default: a new one, which is printed)",
+                     [this](std::uint64_t number) { seed_ = number; })
+        ->type_name("SEED");
+    command_->add_option("--time", time_, "Stop after this many seconds")->check(seconds_up_to(a_year));
+    command_->add_flag("--first", first_, "Stop at the first disagreement");
+    command_->add_flag("--strict", strict_, "Fail if any case is unsupported");
+    command_->add_flag("--optional", optional_, "Also draw optional scenarios, and fail on tolerated replies")
+        ->excludes("--timelines");
+    command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
+        ->check(seconds_up_to(a_day));
+    command_
+        ->add_option("--profile", profile_,
+                     "Require the readings (answers to open questions) in this JSON file")
+        ->type_name("FILE");
+    command_->add_option("--output", directory_, "Save each disagreement in DIRECTORY/found (default: .)")
+        ->type_name("DIRECTORY");
+}
+
+ExitStatus Fuzz::run() const {
+    conformance::FuzzOptions options;
+    options.command = implementation_;
+    if (timelines_) options.subject = conformance::Subject::timeline;
+    options.limits.timeout = milliseconds(timeout_);
+    options.seed = seed_ ? *seed_ : random_seed();
+    options.cases = cases_;
+    options.with_optional = optional_;
+    if (time_) options.time = milliseconds(*time_);
+    if (time_ && command_->count("--cases") == 0) options.cases = SIZE_MAX;
+    if (first_) options.after_disagreement = conformance::FuzzOptions::AfterDisagreement::stop;
+    if (!profile_.empty()) {
+        auto const declared = conformance::read_profile_file(profile_);
+        if (!declared) return complain(declared.error());
+        options.declared = *declared;
+    }
+
+    Output output;
+    output.line(fmt::format("seed {}", options.seed));
+    output.flush();
+    auto const arguments = fmt::format("{}{}--impl {}{}", timelines_ ? "--timelines " : "",
+                                       optional_ ? "--optional " : "", shell_word(implementation_),
+                                       profile_.empty() ? "" : " --profile " + shell_word(profile_));
+    std::optional<Error> fault;
+    bool const is_terminal = system::is_terminal(stderr);
+    auto const show = [&](std::size_t asked, std::size_t wrong) {
+        if (is_terminal) std::fputs(fmt::format("\r{} asked, {} wrong ", asked, wrong).c_str(), stderr);
+    };
+    auto const tell = [&](Disagreement const& found) {
+        auto const path = write_group(directory_, found);
+        if (!path) fault = path.error();
+        if (is_terminal) std::fputs("\r\x1b[K", stderr);
+        output.write(found_text(found, path.value_or("(not written)"), arguments));
+        output.flush();
+    };
+    auto& interrupt = stop_on_interrupt();
+    auto const result = conformance::fuzz(options, interrupt, {show, tell});
+    if (is_terminal) std::fputs("\r\x1b[K", stderr);
+    if (!result) return complain_of(implementation_, result.error());
+
+    output.write(readings_text(timelines_ ? conformance::all_readings : conformance::decision_readings,
+                               result->profile));
+    output.line(totals_text(*result, options.subject));
+    bool const passed =
+        result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
+    bool const is_untested = result->asked > 0 && result->unsupported + result->tolerated == result->asked;
+    if (!passed || is_untested)
+        output.line(
+            result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));
+    if (auto const status = output.finish(); status != ExitStatus::done) return status;
+    if (fault) return complain(*fault);
+    if (result->asked == 0 && interrupt.requested()) return complain({"", "interrupted"});
+    if (result->asked == 0)
+        return complain({"", fmt::format("no {} was run; increase --cases or --time", id(options.subject))});
+    return passed ? ExitStatus::done : ExitStatus::failure;
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,104 @@
+#include "cli/text/output.hpp"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <fmt/format.h>
+
+#include "formats/json/json_text.hpp"
+#include "io/output/output_file.hpp"
+#include "io/system/system.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+bool use_color() {
+    static bool const use = [] {
+        char const* no_color = std::getenv("NO_COLOR");
+        bool const refused = no_color != nullptr && *no_color != '\0';
+        return !refused && system::is_terminal(stdout);
+    }();
+    return use;
+}
+
+std::string_view escape(Style style) {
+    switch (style) {
+        case Style::plain: return "";
+        case Style::bold: return "\x1b[1m";
+        case Style::dim: return "\x1b[2m";
+        case Style::good: return "\x1b[32m";
+        case Style::bad: return "\x1b[31m";
+        case Style::open: return "\x1b[33m";
+    }
+    return "";
+}
+
+void print_diagnostic(std::string_view message) {
+    std::fputs(fmt::format("ssbroute: {}\n", visible(message)).c_str(), stderr);
+}
+
+}  // namespace
+
+void Output::write(std::string_view text) {
+    if (!works_) return;
+    if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size()) fail();
+}
+
+void Output::line(std::string_view text) {
+    write(text);
+    write("\n");
+}
+
+void Output::flush() {
+    if (works_ && std::fflush(stdout) != 0) fail();
+}
+
+void Output::fail() {
+    works_ = false;
+    is_pipe_closed_ = errno == EPIPE;
+}
+
+ExitStatus Output::finish() {
+    flush();
+    if (works_) return ExitStatus::done;
+    if (is_pipe_closed_) return ExitStatus::broken_pipe;
+    return complain({"standard output", "could not be written completely"});
+}
+
+std::string visible(std::string_view text) {
+    std::string result;
+    result.reserve(text.size());
+    for (char const c : text) {
+        auto const byte = static_cast<unsigned char>(c);
+        // In UTF-8, the C1 controls U+0080 to U+009F are C2 80 to C2 9F.
+        bool const ends_c1_control = byte >= 0x80 && byte <= 0x9F && result.ends_with('\xC2');
+        if (ends_c1_control) result.pop_back();
+        if (byte < 0x20 || byte == 0x7F || ends_c1_control)
+            result += fmt::format("\\u{:04x}", byte);
+        else
+            result += c;
+    }
+    return result;
+}
+
+ExitStatus replace_file(std::string const& name, std::string_view text) {
+    if (name == "-") {
+        Output output;
+        output.write(text);
+        return output.finish();
+    }
+    auto const written = formats::write_output(name, text);
+    return written ? ExitStatus::done : complain(written.error());
+}
+
+ExitStatus complain(Error const& error) {
+    print_diagnostic(formats::place_and_message(error));
+    return ExitStatus::unusable;
+}
+
+std::string styled(std::string_view text, Style style) {
+    if (style == Style::plain || !use_color()) return std::string(text);
+    return fmt::format("{}{}\x1b[0m", escape(style), text);
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,326 @@
+#include "cli/text/report_text.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <memory>
+#include <numeric>
+#include <set>
+#include <sstream>
+#include <string_view>
+#include <vector>
+
+#include "cli/text/output.hpp"
+#include "cli/text/progress.hpp"
+#include "conformance/derived/derived_id.hpp"
+#include "conformance/reports/printable.hpp"
+#include "conformance/reports/scenario_text.hpp"
+#include "conformance/results/contested_cases.hpp"
+#include "conformance/results/json_members.hpp"
+#include "conformance/results/likely_cause.hpp"
+#include "conformance/verdicts/expected_steps.hpp"
+#include "text/phrases.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+using conformance::CaseReport;
+using conformance::printable;
+using conformance::Report;
+using conformance::Summary;
+using conformance::Verdict;
+
+Style style_of(Verdict verdict) {
+    if (verdict == Verdict::conforms) return Style::good;
+    return conformance::is_failure(verdict) ? Style::bad : Style::open;
+}
+
+std::string indented(std::string const& text) {
+    std::string result = "      ";
+    for (char const c : printable(text)) result += c == '\n' ? "\n      " : std::string(1, c);
+    return result;
+}
+
+std::string causes_text(Summary const& summary) {
+    if (summary.causes.empty()) return "";
+    std::string text = "Likely cause:\n";
+    for (auto const& cause : summary.causes) {
+        text += fmt::format("{}  {}\n    {}\n", styled(cause.rule, Style::bold), cause.evidence,
+                            summary.rule_text(cause.rule));
+        if (!summary.smallest_failure)
+            text += fmt::format("    Simplest case: {}\n", printable(cause.simplest));
+    }
+    return text + "\n";
+}
+
+std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary const& summary) {
+    if (steps.applied.empty()) return "";
+    auto text = fmt::format("Expected steps to {}:\n", printable(steps.outcome));
+    for (auto const& step : steps.applied)
+        text += fmt::format("    {:<13}{}\n    {:<13}{}\n", step.rule, printable(step.result), "",
+                            styled(summary.rule_text(step.rule), Style::dim));
+    for (auto const& route : steps.not_taken) text += fmt::format("    {}\n", printable(route));
+    return text + "\n";
+}
+
+std::string smallest_failure_text(Report const& report, Summary const& summary) {
+    auto const& example = summary.smallest_failure;
+    if (!example) return "";
+    auto text = fmt::format("Smallest failing scenario, {} {}:\n{}\n    {}\n",
+                            example->is_reduced ? "reduced from" : "from", printable(example->case_id),
+                            indented(conformance::scenario_text(example->scenario)),
+                            styled(printable(example->explanation), Style::bold));
+    for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));
+    return text + "\n" + expected_steps_text(expected_steps(example->scenario, report.declared), summary);
+}
+
+std::string examples_text(Report const& report) {
+    std::size_t examples = 0;
+    std::size_t failing = 0;
+    for (auto const& one : report.cases) {
+        if (!is_example(one)) continue;
+        ++examples;
+        if (fails(report, one)) ++failing;
+    }
+    if (failing == 0) return "";
+    return fmt::format(
+        "{} of the {} cases transcribed from Microsoft's examples fail. Start with --filter 'examples/*'.\n",
+        failing, examples);
+}
+
+std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
+    std::span const reasons = summary.unsupported;
+    std::string text;
+    for (auto const& reason : reasons.first(std::min(reasons.size(), most_shown)))
+        text += fmt::format("{} {} cases: {}\n    {}{}\n", styled("unsupported", Style::open),
+                            reason.cases.size(), printable(shortened(reason.why)),
+                            printable(reason.cases.front()), reason.cases.size() > 1 ? " ..." : "");
+    if (reasons.size() > most_shown)
+        text += fmt::format(
+            "{} more reasons for unsupported cases; `--report html=report.html` has the details\n",
+            reasons.size() - most_shown);
+    return text;
+}
+
+// Lists the failing cases, starting with those that fail the run. Each failing verdict gets a case,
+// even beyond `most_shown`. Crashes, timeouts, protocol mistakes and transformations get only one, because
+// they repeat.
+std::string cases_text(Report const& report, std::size_t most_shown) {
+    auto const is_listed = [](CaseReport const& one) {
+        return conformance::is_failure(one.verdict) && one.was_asked;
+    };
+    auto cases = informative_cases(report);
+    std::erase_if(cases, [&](CaseReport const* one) { return !is_listed(*one); });
+    std::stable_partition(cases.begin(), cases.end(), [](CaseReport const* one) { return is_example(*one); });
+    std::stable_partition(cases.begin(), cases.end(),
+                          [&](CaseReport const* one) { return fails(report, *one); });
+    std::string text;
+    std::size_t shown = 0;
+    std::set<Verdict> verdicts;
+    std::set<std::string_view> transformations;
+    for (auto const* one : cases) {
+        bool const is_new_verdict = fails(report, *one) && verdicts.insert(one->verdict).second;
+        bool const is_new_topic = !conformance::is_derived(one->id) ||
+                                  transformations.insert(conformance::topic_of(one->id)).second;
+        if (!is_new_verdict && (shown >= most_shown || one->verdict >= Verdict::crash || !is_new_topic))
+            continue;
+        text += case_text(*one);
+        ++shown;
+    }
+    auto const all =
+        static_cast<std::size_t>(std::count_if(report.cases.begin(), report.cases.end(), is_listed));
+    if (all > shown)
+        text += fmt::format("{} more cases do not conform; `--report html=report.html` has the details\n",
+                            all - shown);
+    return text;
+}
+
+// Each case of a recording is a finding about SQL Server, so all of them are listed.
+std::string contested_text(Report const& report, Summary const& summary) {
+    std::string text;
+    for (auto const& [answers, cases] : contested_by_readings(report, summary.profile)) {
+        bool const is_abridged = cases.size() > 1 && !report.command.empty();
+        text +=
+            fmt::format("{} {}{}:\n", counted(cases.size(), "contested case needs", "contested cases need"),
+                        answers == 0 ? "other readings"
+                                     : conformance::text(conformance::PartialProfile{answers, answers}),
+                        is_abridged ? ", such as" : "");
+        for (auto const* one : std::span(cases).first(is_abridged ? 1 : cases.size()))
+            text += case_text(*one);
+    }
+    return text;
+}
+
+// Reports the cases that were skipped after the runner abandoned the implementation.
+std::string not_asked_text(Report const& report) {
+    auto const was_not_asked = [](CaseReport const& one) { return !one.was_asked; };
+    auto const first = std::find_if(report.cases.begin(), report.cases.end(), was_not_asked);
+    if (first == report.cases.end()) return "";
+    std::string const verdict(id(first->verdict));
+    std::string why = "was abandoned";
+    for (auto const& seen : first->seen)
+        if (seen.response.contains(verdict) && seen.response[verdict].is_string())
+            why = seen.response[verdict].get<std::string>();
+    return fmt::format("{} {} cases: the implementation {}\n", styled(verdict, style_of(first->verdict)),
+                       std::count_if(first, report.cases.end(), was_not_asked), printable(why));
+}
+
+std::string frequencies_text(Report const& report) {
+    if (report.repeat == 1) return "";
+    std::string text = fmt::format("\nEach case was asked {} times:\n", report.repeat);
+    // Derived cases come last, and are listed only if they were selected without any golden case.
+    bool const has_golden = !report.cases.empty() && !conformance::is_derived(report.cases.front().id);
+    for (auto const& one : report.cases) {
+        if (one.permitted.size() < 2 || (has_golden && conformance::is_derived(one.id))) continue;
+        text += fmt::format("  {}\n", printable(one.id));
+        for (auto const& seen : frequencies(one))
+            text += fmt::format("    {:<10} {:>{}} of {}  {}\n", id(seen.frequency), seen.times,
+                                std::to_string(report.repeat).size(), times_asked(one),
+                                printable(conformance::outcome_text(seen.outcome)));
+    }
+    for (auto const& warning : report.warnings)
+        text += fmt::format("{}: {}\n", styled("warning", Style::open), printable(warning));
+    if (!report.warnings.empty())
+        text += "The documentation promises no distribution, so warnings do not fail the run.\n";
+    return text;
+}
+
+std::size_t count_known_failures(Report const& report) {
+    return static_cast<std::size_t>(
+        std::count_if(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
+            return one.known == conformance::Known::yes && conformance::is_failure(one.verdict);
+        }));
+}
+
+// A recording of SQL Server has no command. Its readings and failures are findings, so they are not abridged.
+bool is_unfinished_router(Report const& report, Summary const& summary) {
+    return report.suite == conformance::Suite::decisions && !report.command.empty() &&
+           summary.new_failures + count_known_failures(report) > 0;
+}
+
+std::string other_answers_text(conformance::ReadingProfile const& profile) {
+    auto const answers = profile.followed({}).answers;
+    if (answers == 0) return "";
+    return fmt::format("Inferred readings that are not preferred: {}\n",
+                       text(conformance::PartialProfile{answers, answers}));
+}
+
+std::string known_failures_text(Report const& report) {
+    constexpr std::size_t most_shown = 20;
+    auto const& lines = report.ratchet;
+    std::string text;
+    if (!lines.empty())
+        text += "\nLines to change in the list of known failures (--update-known FILE applies them):\n";
+    for (std::size_t i = 0; i < std::min(lines.size(), most_shown); ++i)
+        text += "  " + printable(lines[i]) + "\n";
+    if (lines.size() > most_shown) text += fmt::format("  and {} more\n", lines.size() - most_shown);
+    if (report.newer_than_known > 0)
+        text += fmt::format(
+            "\n{} unsupported cases are newer than the list of known failures; --update-known FILE adds "
+            "them\n",
+            report.newer_than_known);
+    for (auto const& note : report.notes) text += fmt::format("\nnote: {}\n", printable(note));
+    return text;
+}
+
+}  // namespace
+
+std::string case_text(CaseReport const& one) {
+    auto const known = one.known == conformance::Known::yes ? " (known)" : "";
+    auto const passage = is_example(one) ? fmt::format(" (Microsoft's {})", printable(one.transcribes)) : "";
+    auto text = fmt::format("{}{} {}{}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
+                            styled(printable(one.id), Style::bold), passage, printable(one.explanation));
+    if (!one.error_tail.empty())
+        text += fmt::format("    end of standard error:\n{}\n", indented(one.error_tail));
+    return text;
+}
+
+std::string readings_text(std::span<conformance::AnyReading const> listed,
+                          conformance::ReadingProfile const& profile) {
+    std::string text;
+    std::vector<std::string_view> not_seen;
+    for (auto const& reading : listed) {
+        auto const& finding = profile.of(reading);
+        bool const is_inconsistent = std::holds_alternative<conformance::Inconsistent>(finding);
+        if (std::holds_alternative<conformance::NotSeen>(finding))
+            not_seen.push_back(reading.id);
+        else
+            text += "  " +
+                    styled(printable(conformance::text(reading, finding)),
+                           is_inconsistent ? Style::bad : Style::plain) +
+                    "\n";
+    }
+    if (text.empty()) return "";
+    if (!not_seen.empty()) text += fmt::format("  not seen: {}\n", fmt::join(not_seen, ", "));
+    return "\nInferred readings:\n" + text;
+}
+
+std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
+                        std::size_t selected) {
+    auto const cases = std::accumulate(counts.begin(), counts.end(), std::size_t{0});
+    auto text = fmt::format("\n{} {}: {} cases", printable(implementation.name),
+                            printable(implementation.version), cases);
+    for (std::size_t i = 0; i < counts.size(); ++i)
+        if (counts[i] > 0) text += fmt::format(", {} {}", counts[i], conformance::verdicts[i]);
+    if (auto const differing = counts[static_cast<std::size_t>(Verdict::differs)]; differing > 0)
+        text += fmt::format(
+            "\noptional cases that differ and tolerated replies: {} (--optional makes them failures)",
+            differing);
+    if (cases < selected) text += fmt::format("\nended after {} of {} cases", cases, selected);
+    return text + "\n";
+}
+
+std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
+                        std::size_t cases, std::size_t differing) {
+    auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
+    if (passed && unsupported + differing == cases) text = styled("nothing tested", Style::open);
+    std::vector<std::string_view> inconsistent;
+    for (auto const& reading : conformance::all_readings)
+        if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading)))
+            inconsistent.push_back(reading.id);
+    if (!inconsistent.empty())
+        text += fmt::format("; inconsistent readings: {}", fmt::join(inconsistent, ", "));
+    if (unsupported > 0) text += fmt::format("; {} of {} cases were not answered", unsupported, cases);
+    return text;
+}
+
+std::string report_text(Report const& report, Summary const& summary) {
+    bool const is_brief = is_unfinished_router(report, summary);
+    std::size_t const most_shown = is_brief ? 3 : 20;
+    auto text = smallest_failure_text(report, summary) + causes_text(summary);
+    for (auto const& check : report.checks)
+        if (check.held == conformance::Held::no)
+            text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
+                                printable(check.text));
+    text += examples_text(report) + cases_text(report, most_shown) + not_asked_text(report) +
+            (is_brief && !passes(report, summary) ? "" : contested_text(report, summary)) +
+            unsupported_text(summary, most_shown) + frequencies_text(report);
+    text +=
+        is_brief ? other_answers_text(summary.profile) : readings_text(readings_of(report), summary.profile);
+    text += known_failures_text(report);
+    text += counts_text(report.implementation, summary.by_verdict, report.selected);
+    if (report.suite == conformance::Suite::timelines)
+        text += fmt::format("level: {}\n", conformance::level_in_words(report.implementation.level));
+    text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
+                        report.cases.size(), summary.count(Verdict::differs));
+    if (auto const known = count_known_failures(report); known > 0)
+        text += fmt::format("; {} of {} cases are known failures", known, report.cases.size());
+    return text + "\n";
+}
+
+std::function<void(conformance::Progress const&)> progress_line(std::string const& activity) {
+    return [line = std::make_shared<Progress>(activity)](conformance::Progress const& progress) {
+        line->update(progress.done, progress.all);
+    };
+}
+
+ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault) {
+    complain({"--impl " + implementation, "the implementation " + fault.why});
+    std::istringstream tail(printable(fault.error_tail));
+    for (std::string line; std::getline(tail, line);) std::fputs(("    " + line + "\n").c_str(), stderr);
+    return ExitStatus::unusable;
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,39 @@
+// Conformance results as text.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <span>
+#include <string>
+
+#include "cli/exit_status.hpp"
+#include "conformance/protocol/implementation.hpp"
+#include "conformance/results/report.hpp"
+#include "conformance/runner/runner.hpp"
+
+namespace ssbroute::cli {
+
+/// The smallest failing scenario, its likely cause, the nonconforming cases and the overall result.
+std::string report_text(conformance::Report const& report, conformance::Summary const& summary);
+
+// Sections of `report_text`, for runs that do not produce a Report.
+
+std::string case_text(conformance::CaseReport const& one);
+/// Empty if no reading could be inferred.
+std::string readings_text(std::span<conformance::AnyReading const> listed,
+                          conformance::ReadingProfile const& profile);
+std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
+                        std::size_t selected);
+/// `passed` or `failed`, followed by inconsistent readings and the number of unsupported cases. If every case
+/// was unsupported, `nothing tested` replaces `passed`.
+std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
+                        std::size_t cases, std::size_t differing = 0);
+
+/// Shows the progress of a run on a terminal. The line is erased when the function is destroyed.
+std::function<void(conformance::Progress const&)> progress_line(
+    std::string const& activity = "running cases");
+
+/// Reports that an implementation failed to start, with the tail of its standard error.
+ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault);
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,24 @@
+// Findings as JSON (spec/schema/findings.schema.json) and as SARIF 2.1.0.
+#pragma once
+
+#include <vector>
+
+#include "diagnosis/checks/lint.hpp"
+#include "diagnosis/import/catalog/reported.hpp"
+#include "formats/json/json_text.hpp"
+
+namespace ssbroute::api {
+
+/// `findings`, the remarks on the input in `reported`, and what could not be checked in `assumptions`.
+formats::OrderedJson write_findings(diagnosis::LintReport const& report,
+                                    std::vector<formats::Reported> const& reported, UtcTime now);
+
+/// A finding without a location is placed in `default_file`, because code scanning services require a file.
+formats::OrderedJson write_sarif(diagnosis::LintReport const& report,
+                                 std::vector<formats::Reported> const& reported,
+                                 std::string const& default_file);
+
+/// The catalog of diagnostics: `id`, `severity`, `meaning`, `fix` and `rules` of each.
+formats::OrderedJson write_kinds();
+
+}  // namespace ssbroute::api

@@ -1,0 +1,83 @@
+#include "diagnosis/api/imported_estate.hpp"
+
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::api {
+namespace {
+
+bool is_reported_name(diagnosis::Server const& server, std::string_view name) {
+    return server.name == formats::local_server && !name.empty() &&
+           ascii::equal_without_case(server.connection_name(), name);
+}
+
+}  // namespace
+
+std::string imported_origin(diagnosis::Estate const& estate, std::string const& origin) {
+    auto const slash = origin.find('/');
+    for (diagnosis::ServerId id = 0; id < estate.size() && slash != std::string::npos; ++id)
+        if (is_reported_name(estate.server(id), origin.substr(0, slash)))
+            return estate.server(id).name + origin.substr(slash);
+    return origin;
+}
+
+Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
+                                      UtcTime now, std::set<std::string> const& live_servers) {
+    std::vector<diagnosis::Server> servers;
+    std::unordered_map<std::string, diagnosis::ServerId> ids;
+    for (auto& one : import.instances) {
+        ids.emplace(ascii::lower(one.name), servers.size());
+        bool const is_live = live_servers.contains(one.name);
+        servers.push_back({std::move(one.name), std::move(one.instance), std::move(one.background), is_live});
+        servers.back().has_only_scripts = true;
+    }
+    for (auto const& source : import.sources)
+        for (auto const& server : source.servers) {
+            auto const id = ids.find(ascii::lower(server));
+            if (id == ids.end()) continue;
+            if (source.is_fix_script) servers[id->second].fix_scripts.insert(source.file);
+            if (source.is_dispensable && import.sources.size() > 1)
+                servers[id->second].dispensable_scripts.insert(source.file);
+            if (!source.is_script) servers[id->second].has_only_scripts = false;
+        }
+    std::vector<diagnosis::Conversation> conversations;
+    conversations.reserve(import.messages.size());
+    for (auto& one : import.messages)
+        conversations.push_back({ids.at(ascii::lower(one.instance)), std::move(one.message),
+                                 std::move(one.from_service_name), std::move(one.dialog),
+                                 std::move(one.transmission_status), std::move(one.place)});
+    auto resolved = aliases;
+    if (auto const local = ids.find(std::string(formats::local_server)); local != ids.end())
+        for (auto& alias : resolved)
+            if (is_reported_name(servers[local->second], alias.server)) alias.server = formats::local_server;
+    return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved, now);
+}
+
+std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,
+                                                 std::vector<formats::Reported> reported) {
+    std::vector<Place> rows;
+    for (diagnosis::ServerId id = 0; id < estate.size(); ++id) {
+        auto const& server = estate.server(id);
+        if (server.standby_copies.empty()) continue;
+        for (auto const& name : server.standby_copies)
+            if (server.facts(name).is_restoring) rows.push_back(server.facts(name).place);
+        bool const needs_endpoint = diagnosis::any_of(server.instance.databases(), [&](Database const& one) {
+            return !server.standby_copies.contains(one.name) &&
+                   diagnosis::any_of(one.routes.as_given(),
+                                     [](Route const* route) { return !route->address.is_local(); });
+        });
+        if (!needs_endpoint && server.endpoint().state) rows.push_back(server.endpoint().state->place);
+    }
+    for (auto& one : reported)
+        if (one.severity == Severity::warning && diagnosis::is_one_of(one.place, rows))
+            one.severity = Severity::note;
+    return reported;
+}
+
+}  // namespace ssbroute::api

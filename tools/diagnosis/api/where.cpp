@@ -1,0 +1,182 @@
+#include "diagnosis/api/where.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <numeric>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "api/options.hpp"
+#include "diagnosis/api/diagnosis_json.hpp"
+#include "diagnosis/api/hop_decision.hpp"
+#include "diagnosis/api/imported_estate.hpp"
+#include "diagnosis/diagnose.hpp"
+#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/map/map_formats.hpp"
+#include "diagnosis/model/built_in_services.hpp"
+#include "formats/json/scenario_json.hpp"
+#include "formats/picture/format.hpp"
+
+namespace ssbroute::api {
+namespace {
+
+using formats::Json;
+using formats::ObjectReader;
+using formats::OrderedJson;
+
+// --- options ---
+
+struct HopIndex {
+    std::uint32_t answer = 0;
+    std::uint32_t hop = 0;
+};
+
+struct WhereOptions {
+    formats::ImportOptions import;
+    std::vector<diagnosis::Alias> aliases;
+    diagnosis::Question question;
+    bool is_distinct = false;
+    std::optional<picture::Format> map;
+    std::optional<std::size_t> map_group;
+    std::optional<HopIndex> decision;
+};
+
+Expected<HopIndex> read_hop_index(Json const& value) {
+    ObjectReader reader(value, {"answer", "hop"});
+    HopIndex const index{reader.made("answer", reader.require("answer"), read_index).value_or(0),
+                         reader.made("hop", reader.require("hop"), read_index).value_or(0)};
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return index;
+}
+
+Expected<SentBy> read_sender(Json const& value) {
+    if (value == "initiator") return SentBy::initiator;
+    if (value == "target") return SentBy::target;
+    return tl::unexpected(Error{"", formats::expected_but_found("initiator or target", value)});
+}
+
+diagnosis::Question read_question(ObjectReader& reader) {
+    diagnosis::Question question{.after_fixes = reader.flag("after_fixes", false)};
+    auto const to = reader.text("to");
+    Message message{.origin_database = reader.text("from"), .to_service_name = ServiceName(to.value_or(""))};
+    if (auto const identifier = reader.text("identifier"))
+        message.to_broker_instance = BrokerIdentifier(*identifier);
+    message.sent_by = reader.made("sent_by", reader.find("sent_by"), read_sender).value_or(SentBy::initiator);
+    if (auto const service = reader.text("from_service")) question.from_service = ServiceName(*service);
+    if (to) question.message = std::move(message);
+    return question;
+}
+
+Expected<WhereOptions> read_where_options(std::string_view text) {
+    auto const value = parse_options(text);
+    if (!value) return tl::unexpected(value.error());
+    ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "aliases", "to",
+                                 "from", "from_service", "identifier", "sent_by", "after_fixes", "distinct",
+                                 "map", "map_group", "decision"});
+    WhereOptions options{read_import_options(reader),
+                         read_aliases(reader),
+                         read_question(reader),
+                         reader.flag("distinct", false),
+                         reader.made("map", reader.find("map"), read_picture_format),
+                         reader.made("map_group", reader.find("map_group"), read_index),
+                         reader.made("decision", reader.find("decision"), read_hop_index)};
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return options;
+}
+
+// --- the result ---
+
+// Lists the known services, each with a default sender: a database that has a route to the service, or else
+// the database that hosts it.
+OrderedJson write_services(formats::Import const& import) {
+    std::map<std::string, std::string> senders;
+    for (auto const& server : import.instances)
+        for (auto const& database : server.instance.databases()) {
+            for (auto const& service : database.services)
+                if (!is_built_in(service)) senders.try_emplace(service.text(), database.name);
+            for (auto const* route : database.routes.as_given())
+                if (route->remote_service_name && database.name != "msdb")
+                    senders[route->remote_service_name->text()] = database.name;
+        }
+    auto services = OrderedJson::array();
+    for (auto const& [service, database] : senders)
+        services.push_back({{"name", service}, {"database", database}});
+    return services;
+}
+
+OrderedJson write_inventory(formats::Import const& import) {
+    OrderedJson value = {{"files", write_files(import)},
+                         {"reported", OrderedJson::array()},
+                         {"servers", OrderedJson::array()},
+                         {"services", write_services(import)}};
+    for (auto const& one : import.reported) value["reported"].push_back(formats::write_reported(one));
+    for (auto const& one : import.instances) value["servers"].push_back({{"name", one.name}});
+    return value;
+}
+
+OrderedJson write_unknown_hosts(diagnosis::Diagnosis const& found) {
+    std::map<std::string, std::string> hosts;
+    for (auto const& answer : found.answers)
+        for (auto const& one : answer.diagnostics)
+            if (!one.unknown_address.empty())
+                hosts[one.unknown_address] = diagnosis::host_and_port(one.unknown_address).host;
+    return hosts;
+}
+
+Expected<OrderedJson> write_decision(diagnosis::Diagnosis const& found, HopIndex index) {
+    if (index.answer >= found.answers.size() || index.hop >= found.answers[index.answer].path.size())
+        return tl::unexpected(Error{"/decision", "there is no such hop"});
+    auto const& hop = found.answers[index.answer].path[index.hop];
+    return decision_at(found.estate, hop).map([&](HopDecision const& decision) {
+        return OrderedJson{{"server", hop.server},
+                           {"scenario", formats::write_scenario(decision.scenario)},
+                           {"picks", decision.picks}};
+    });
+}
+
+Expected<OrderedJson> write_where(diagnosis::Diagnosis found, WhereOptions const& options) {
+    for (auto const& answer : found.answers)
+        if (answer.error) return tl::unexpected(*answer.error);
+    if (options.map_group && *options.map_group >= found.groups.size())
+        return tl::unexpected(Error{"/map_group", "there is no such group"});
+    if (options.is_distinct) {
+        found.order.resize(found.answers.size());
+        std::iota(found.order.begin(), found.order.end(), std::size_t{0});
+    }
+    auto value = write_diagnosis(found);
+    value["unknown_hosts"] = write_unknown_hosts(found);
+    if (options.map) value["map"] = picture::render(picture::map_of(found, options.map_group), *options.map);
+    if (options.decision) {
+        auto decision = write_decision(found, *options.decision);
+        if (!decision) return decision;
+        value["decision"] = std::move(*decision);
+    }
+    return value;
+}
+
+}  // namespace
+
+Expected<std::string> where(Input const& input, std::string_view options) {
+    auto const read = read_where_options(options);
+    if (!read) return tl::unexpected(read.error());
+    auto import = import_input(input, read->import);
+    if (!import) return tl::unexpected(std::move(import.error()));
+    auto const inventory = write_inventory(*import);
+    return estate_of(std::move(*import), read->aliases, read->import.now)
+        .and_then([&](diagnosis::Estate const& estate) {
+            auto question = read->question;
+            if (question.message && question.message->origin_database)
+                question.message->origin_database =
+                    imported_origin(estate, *question.message->origin_database);
+            return diagnosis::diagnose(estate, question);
+        })
+        .and_then([&](diagnosis::Diagnosis found) { return write_where(std::move(found), *read); })
+        .map([&](OrderedJson value) {
+            value.update(inventory);
+            return formats::to_line(value);
+        });
+}
+
+}  // namespace ssbroute::api

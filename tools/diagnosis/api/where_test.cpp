@@ -1,0 +1,142 @@
+#include "diagnosis/api/where.hpp"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <list>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "api/oracle.hpp"
+
+namespace ssbroute::api {
+namespace {
+
+using formats::Json;
+using testing::HasSubstr;
+using testing::Not;
+
+class WhereInFiles : public testing::Test {
+protected:
+    void add_file(std::string name, std::string server, std::string text) {
+        input_.push_back({texts_.emplace_back(std::move(text)), std::move(name), std::move(server)});
+    }
+
+    void add_server(std::string const& name, std::string_view service, std::string_view more = "") {
+        add_file(name + ".sql", name,
+                 fmt::format(
+                     "CREATE ENDPOINT E STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;\n"
+                     "CREATE DATABASE App;\nGO\nUSE App; CREATE QUEUE Q;\n"
+                     "CREATE SERVICE [{}] ON QUEUE Q ([DEFAULT]); DECLARE @h uniqueidentifier;\n{}",
+                     service, more));
+    }
+
+    static std::string route_sql(std::string_view service, std::string_view host) {
+        return fmt::format("CREATE ROUTE [to {1}] WITH SERVICE_NAME = '{0}', ADDRESS = 'TCP://{1}:4022';\n",
+                           service, host);
+    }
+
+    static std::string dialog_sql(std::string_view from, std::string_view to) {
+        return fmt::format("BEGIN DIALOG @h FROM SERVICE [{}] TO SERVICE '{}' WITH ENCRYPTION = OFF;\n", from,
+                           to);
+    }
+
+    void add_sender() {
+        add_server("hub", "Orders", route_sql("Stock", "depot") + dialog_sql("Orders", "Stock"));
+    }
+
+    // 30 spokes, of which 10 have no return route.
+    void add_star(bool has_one_service) {
+        std::string hub;
+        for (int i = 0; i < 30; ++i) {
+            auto const spoke = fmt::format("spoke{}", i);
+            auto const service = has_one_service ? "Stock" : "Stock at " + spoke;
+            add_server(spoke, service, i < 10 ? "" : route_sql("Orders", "hub"));
+            hub += route_sql(service, spoke) + dialog_sql("Orders", service);
+        }
+        add_server("hub", "Orders", hub);
+    }
+
+    [[nodiscard]] Json result(std::string_view options = "") const {
+        return Json::parse(where(input_, options).value());
+    }
+    [[nodiscard]] std::string map(std::string_view options = R"({"map": "svg"})") const {
+        return result(options).at("map");
+    }
+    [[nodiscard]] std::string error_location(std::string_view options) const {
+        auto const answer = where(input_, options);
+        return answer ? "no error" : answer.error().where;
+    }
+
+private:
+    std::list<std::string> texts_;
+    Input input_;
+};
+
+TEST_F(WhereInFiles, MapIsGreenOnlyOnceTheRoundTripWorks) {
+    add_sender();
+    add_server("depot", "Stock");
+    EXPECT_THAT(map(), HasSubstr("acknowledgement at depot: Blocked [1]"));
+    EXPECT_THAT(map(), Not(HasSubstr(" arrives\"")));
+    auto const fixed = map(R"({"map": "svg", "after_fixes": true})");
+    EXPECT_THAT(fixed, HasSubstr("hop arrives\""));
+    EXPECT_THAT(fixed, Not(HasSubstr("Blocked")));
+}
+
+TEST_F(WhereInFiles, AnAliasResolvesAServerThatWasNotGiven) {
+    add_sender();
+    add_server("sql02", "Stock", route_sql("Orders", "hub"));
+    EXPECT_EQ(result()["unknown_hosts"]["TCP://depot:4022"], "depot");
+    EXPECT_THAT(map(), HasSubstr(">not given<"));
+    EXPECT_EQ(result(R"({"aliases": [{"host": "depot", "server": "sql02"}]})")["answers"][0]["verdict"],
+              "arrives");
+}
+
+TEST_F(WhereInFiles, MapGroupsTripsByResultWithBlockedOnesFirst) {
+    add_star(false);
+    EXPECT_THAT(map(), testing::ContainsRegex(">Blocked: .*>10 servers<.*>Arrives: .*>20 servers<"));
+}
+
+TEST_F(WhereInFiles, MapGroupsLoadBalancedServersByResult) {
+    add_star(true);
+    EXPECT_THAT(map(), testing::AllOf(HasSubstr("at 10 servers: Blocked"), HasSubstr("at 20 servers: Sent")));
+}
+
+TEST_F(WhereInFiles, MarkupInNamesStaysText) {
+    add_server("hub", "Orders", dialog_sql("Orders", R"(<b>"&\N)"));
+    EXPECT_THAT(map(), testing::AllOf(HasSubstr(R"(&lt;b&gt;&quot;&amp;\N)"), Not(HasSubstr("<b>"))));
+    EXPECT_THAT(map(R"({"map": "mmd"})"),
+                testing::AllOf(HasSubstr("#60;b#62;#34;#38;"), Not(HasSubstr("<b>"))));
+    EXPECT_THAT(map(R"({"map": "dot"})"),
+                testing::AllOf(HasSubstr(R"(<b>\"&amp;\\N)"), Not(HasSubstr("<b>\""))));
+}
+
+TEST_F(WhereInFiles, HopDecisionFollowsTheHopsRouteAndOmitsStandIns) {
+    add_server("hub", "Orders",
+               route_sql("Stock", "a") + route_sql("Stock", "b") + dialog_sql("Orders", "Stock"));
+    for (auto const& [hop, address] : {std::pair(0, "TCP://a:4022"), std::pair(1, "TCP://b:4022")}) {
+        Json const decision = result(Json{{"decision", {{"answer", 0}, {"hop", hop}}}}.dump()).at("decision");
+        auto const way = follow({}, decision["scenario"].dump(), Json{{"picks", decision["picks"]}}.dump());
+        EXPECT_EQ(Json::parse(way.value())["outcome"]["address"], address);
+        EXPECT_THAT(decision.dump(), Not(HasSubstr("00000000-")));
+    }
+}
+
+TEST_F(WhereInFiles, ReportsThatUnnamedScriptsWereMerged) {
+    add_file("a.sql", "", "USE A; CREATE SERVICE Orders ON QUEUE Q;");
+    EXPECT_EQ(result()["files"][0]["is_server_assumed"], false);
+    add_file("b.sql", "", "USE B; CREATE SERVICE Stock ON QUEUE Q;");
+    EXPECT_EQ(result()["files"][0]["is_server_assumed"], true);
+}
+
+TEST_F(WhereInFiles, RejectsInvalidOptions) {
+    add_sender();
+    EXPECT_EQ(error_location(R"({"map": "png"})"), "/map");
+    EXPECT_EQ(error_location(R"({"map": "svg", "map_group": 1})"), "/map_group");
+    EXPECT_EQ(error_location(R"({"decision": {"answer": 0, "hop": 1}})"), "/decision");
+    EXPECT_EQ(error_location(R"({"aliases": [{"host": "a"}]})"), "/aliases/0");
+}
+
+}  // namespace
+}  // namespace ssbroute::api

@@ -1,0 +1,24 @@
+// Backlogs: messages that have waited for a day or more.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+
+#include "diagnosis/planner/planner.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// When the oldest message of the conversation was sent. Empty unless it is a backlog.
+std::optional<UtcTime> backlog_since(Estate const& estate, Conversation const& conversation);
+
+/// A warning with the count and age of the conversation's backlog, if it has one.
+std::optional<Diagnostic> backlog_warning(Estate const& estate, Conversation const& conversation);
+
+/// A note for a fix that releases a backlog. Empty if there is none.
+std::string backlog_note(std::optional<UtcTime> const& oldest);
+
+/// Adds that note to each fix of the plan, for the oldest of the conversations that need it.
+void note_backlogs(Plan& plan, std::span<Conversation const> conversations);
+
+}  // namespace ssbroute::diagnosis

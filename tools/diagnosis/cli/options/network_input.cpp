@@ -1,0 +1,96 @@
+#include "diagnosis/cli/options/network_input.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+#include "cli/text/output.hpp"
+#include "diagnosis/api/imported_estate.hpp"
+#include "diagnosis/estate/simulated_network.hpp"
+#include "diagnosis/import/recognizer.hpp"
+#include "formats/json/own_formats.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+bool starts_with_json_object(std::string const& text) {
+    auto const first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+    return first != std::string::npos && text[first] == '{';
+}
+
+bool is_export(formats::Source const& source) {
+    auto const recognized = formats::recognize(source);
+    return recognized && std::holds_alternative<formats::Tables>(recognized->content);
+}
+
+// Unrecognized JSON counts as a timeline, whose reader then reports the mistake in it.
+bool is_timeline(formats::Source const& source) {
+    using formats::OwnFormat;
+    auto const format = formats::own_format(source.text);
+    if (!format) return starts_with_json_object(source.text) && !is_export(source);
+    return format != OwnFormat::scenario && format != OwnFormat::instance && format != OwnFormat::import &&
+           format != OwnFormat::server_export;
+}
+
+// These options have no effect on a timeline. A pipeline may pass them with every input, so they are not
+// errors.
+void report_unused_options(EstateOptions const& estate) {
+    auto const& options = estate.import;
+    for (auto const& [name, is_given] :
+         {std::pair("-v", !options.variables.empty()), std::pair("--database", options.database.has_value()),
+          std::pair("--database-for", !options.scoped_databases.empty()),
+          std::pair("--now", options.now.has_value()), std::pair("--lenient", options.lenient),
+          std::pair("--alias", !estate.aliases.empty())})
+        if (is_given) complain({name, "ignored: this option applies only to scripts and exports"});
+}
+
+}  // namespace
+
+void NetworkInput::add_to(CLI::App& command, std::string const& what) {
+    command.add_option("TIMELINE", estate_.import.files,
+                       what + ", or scripts, exports, database projects and folders; - is standard input");
+    estate_.import.add_assignments_to(command);
+    estate_.add_aliases_to(command);
+    estate_.import.add_reading_to(command);
+}
+
+Expected<std::vector<NamedTimeline>> NetworkInput::timelines() const {
+    std::string no_origin;
+    return read(GroupPart::cases, no_origin);
+}
+
+Expected<delivery::Timeline> NetworkInput::timeline(std::string& origin) const {
+    return read(GroupPart::base, origin).map([](std::vector<NamedTimeline> one) {
+        return std::move(one.front().timeline);
+    });
+}
+
+Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::string& origin) const {
+    auto const& import = estate_.import;
+    if (import.files.empty() && import.files_of_instances.empty())
+        return tl::unexpected(Error{"TIMELINE", "no input; give a file or --instance NAME=FILE"});
+    auto const all = import.sources();
+    if (!all) return tl::unexpected(all.error());
+    auto const& sources = all->front().sources;
+    if (sources.size() == 1 && import.files_of_instances.empty() && is_timeline(sources.front())) {
+        report_unused_options(estate_);
+        return timelines_in(sources.front(), part);
+    }
+    return network(*all, origin).map([](delivery::Timeline timeline) {
+        return std::vector{NamedTimeline{"", "", std::move(timeline)}};
+    });
+}
+
+Expected<delivery::Timeline> NetworkInput::network(std::vector<formats::InstanceSources> const& sources,
+                                                   std::string& origin) const {
+    auto const input = estate_.read(sources);
+    if (!input) return tl::unexpected(input.error());
+    origin = api::imported_origin(input->estate, origin);
+    auto network = diagnosis::simulated_network(input->estate);
+    tell(input->reported, Severity::warning);
+    for (auto const& remark : network.remarks) complain({"", remark});
+    return delivery::Timeline::create(std::move(network.parts));
+}
+
+}  // namespace ssbroute::cli

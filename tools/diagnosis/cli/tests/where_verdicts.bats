@@ -1,0 +1,201 @@
+#!/usr/bin/env bats
+# Two servers whose routes are correct, and statements that must still prevent an all-clear or an executable fix.
+
+load ../../../cli/tests/commands
+
+# server DATABASE SERVICE PEER_SERVICE PEER_HOST
+server() {
+    cat <<SQL
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;
+${database_statement:-CREATE DATABASE} $1;
+GO
+USE $1;
+CREATE QUEUE Inbox;
+CREATE SERVICE $2 ON QUEUE Inbox ([DEFAULT]);
+CREATE ROUTE Peer WITH SERVICE_NAME = '$3', ADDRESS = 'TCP://$4:4022';
+GO
+SQL
+}
+
+# answers "VERDICT ID..." ON_TARGET [ON_SENDER [ENCRYPTION [OPTION...]]]
+# The sender's script creates the service $created, by default the one that begins the dialog.
+answers() {
+    printf '%s\n' "$(server Parts Stock Orders shop)" "$2" >depot.sql
+    printf '%s\n' "$(server Sales "${created:-Orders}" Stock depot)" \
+        "BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = ${4:-OFF};" "${3:-}" >shop.sql
+    run --separate-stderr ssbroute where --json --instance shop=shop.sql --instance depot=depot.sql "${@:5}"
+    local found
+    found=$(python3 -c 'import json, sys; a = json.load(sys.stdin); print(a["verdict"], *sorted({d["id"] for d in a["diagnostics"]}))' <<<"$output")
+    echo "$2 ${3:-}: $found"
+    [ "$found" = "$1" ]
+}
+
+@test "harmless statements keep the verdict 'arrives'" {
+    answers arrives ''
+    answers arrives 'ALTER DATABASE Parts SET SINGLE_USER WITH ROLLBACK IMMEDIATE; ALTER DATABASE Parts SET MULTI_USER;'
+    answers arrives 'ALTER DATABASE Parts SET QUERY_STORE (OPERATION_MODE = READ_ONLY);'
+    answers arrives "RESTORE DATABASE Archive FROM DISK = 'archive.bak'; ALTER DATABASE Archive SET READ_ONLY;"
+    answers arrives $'CREATE PROCEDURE Cleanup AS DROP ROUTE Peer;\nGO\nEXEC Report;'
+    answers arrives "CREATE LOGIN broker WITH PASSWORD = '\$(Password)';"
+    answers arrives '' "USE master; ALTER DATABASE Sales SET SINGLE_USER; EXEC sp_who; DROP DATABASE Sales;"
+}
+
+@test "an unavailable database blocks the message" {
+    for mode in OFFLINE EMERGENCY read_only 'ENABLE_BROKER, SINGLE_USER WITH ROLLBACK IMMEDIATE'; do
+        answers 'blocked database-unavailable' "ALTER DATABASE Parts SET $mode;"
+    done
+    answers 'blocked database-unavailable' 'ALTER DATABASE msdb SET SINGLE_USER;'
+    answers 'blocked database-unavailable' '' 'ALTER DATABASE CURRENT SET SINGLE_USER;'
+}
+
+@test "an export shows whether a database is available" {
+    exported() {
+        printf '%s\n' name,is_broker_enabled,state_desc,is_read_only,user_access_desc msdb,1,ONLINE,0,MULTI_USER "Parts,1,$2" >databases.csv
+        answers "$1" '' '' OFF --instance depot=databases.csv
+    }
+    exported arrives ONLINE,0,RESTRICTED_USER
+    for row in SUSPECT,0,MULTI_USER ONLINE,1,MULTI_USER ONLINE,0,SINGLE_USER; do
+        exported 'blocked database-unavailable' "$row"
+    done
+}
+
+@test "a restored, renamed or detached database has an unknown state" {
+    for statement in "RESTORE DATABASE Parts FROM DISK = 'parts.bak' WITH REPLACE" "RESTORE DATABASE @name FROM DISK = @file" \
+        "EXEC sp_detach_db 'Parts'" "EXEC sys.sp_renamedb 'Parts', 'Old'" \
+        'ALTER DATABASE Parts SET SINGLE_USER; ALTER DATABASE Parts MODIFY NAME = Old; ALTER DATABASE Old SET MULTI_USER'; do
+        answers 'cannot-tell not-given' "USE master; $statement;"
+    done
+}
+
+@test "a failover or a tail-log backup has an unknown effect" {
+    answers arrives "BACKUP LOG Parts TO DISK = 'norecovery.trn' WITH INIT; ALTER AVAILABILITY GROUP Failover ADD DATABASE Parts;"
+    answers arrives "BACKUP LOG Archive TO DISK = 'tail.trn' WITH NORECOVERY;"
+    for statement in 'ALTER DATABASE Parts SET PARTNER FAILOVER' 'ALTER AVAILABILITY GROUP [Stock AG] FORCE_FAILOVER_ALLOW_DATA_LOSS' \
+        "BACKUP LOG Parts TO DISK = 'tail.trn' WITH INIT, NORECOVERY" "BACKUP LOG @name TO DISK = @file WITH STANDBY = 'undo'"; do
+        answers 'cannot-tell not-given' "USE master; $statement;"
+    done
+}
+
+@test "a failover that runs on the new primary also affects the old one" {
+    echo 'ALTER DATABASE Parts SET PARTNER FAILOVER;' >replica.sql
+    answers 'cannot-tell not-given' '' '' OFF --instance replica=replica.sql
+}
+
+@test "a sending service that no file creates is assumed only if the database already exists" {
+    answers arrives ''
+    [[ $output != *'sending service'* ]]
+    created=Unrelated answers 'blocked sending-service-missing' ''
+    created=Unrelated database_statement=USE answers arrives ''
+    [[ $output == *"'Sales' has the sending service 'Orders'"* ]]
+    answers 'blocked sending-service-missing' '' 'DROP SERVICE Orders;'
+}
+
+@test "a misspelled sending service gets a warning, and no executable return route" {
+    local database_statement=USE
+    for name in Ordrs orders; do
+        created=$name answers 'cannot-tell sending-service-misspelled' ''
+        created=$name answers 'blocked route-missing sending-service-misspelled' 'DROP ROUTE Peer;' '' OFF --fix "$name.fix.sql"
+        grep '^-- *CREATE ROUTE' "$name.fix.sql"
+    done
+    answers arrives '' 'CREATE SERVICE Ordrs ON QUEUE Inbox;'
+}
+
+@test "calling a procedure that changes routes has an unknown effect" {
+    answers 'cannot-tell not-given' $'CREATE PROCEDURE dbo.Cleanup AS DROP ROUTE Peer;\nGO\nEXEC cleanup;'
+    answers 'cannot-tell not-given' $'CREATE PROC Cleanup @r sysname AS EXEC (\'DROP  ROUTE \' + @r);\nGO\nIF RAND() > 0.5 EXEC Cleanup Peer;'
+}
+
+@test "text that cannot be read has an unknown effect" {
+    answers 'cannot-tell not-given' ':r missing.sql'
+    answers 'cannot-tell not-given' "ALTER ROUTE Peer WITH ADDRESS = '\$(Address)';"
+    answers 'cannot-tell not-given' "ALTER ENDPOINT Broker AS TCP (LISTENER_PORT = \$(Port));"
+    answers 'cannot-tell not-given' 'DROP ROUTE Peer, Other;'
+}
+
+@test "an encrypted dialog needs a binding, and a binding needs master keys" {
+    key="CREATE MASTER KEY ENCRYPTION BY PASSWORD = 'x';"
+    binding="CREATE REMOTE SERVICE BINDING ToStock TO SERVICE 'Stock' WITH USER = depot;"
+    answers arrives "$key" "$key $binding" ON
+    answers 'cannot-tell remote-service-binding-missing' "$key" "$key" ON
+    answers 'blocked master-key-missing' '' "$key $binding" OFF
+}
+
+@test "an export shows a master key that the server cannot open" {
+    key="CREATE MASTER KEY ENCRYPTION BY PASSWORD = 'x';"
+    binding="CREATE REMOTE SERVICE BINDING ToStock TO SERVICE 'Stock' WITH USER = depot;"
+    printf '%s\n' name,is_broker_enabled,has_master_key,is_master_key_encrypted_by_server msdb,1,0,0 Parts,1,1,0 >databases.csv
+    answers 'blocked master-key-not-openable' '' "$key $binding" ON --instance depot=databases.csv
+}
+
+@test "the sender's disabled queue is a warning" {
+    answers 'cannot-tell queue-disabled' '' 'ALTER QUEUE Inbox WITH STATUS = OFF;'
+}
+
+@test "a fix in an unavailable database is not executed" {
+    answers 'blocked route-missing' 'DROP ROUTE Peer;' '' OFF --fix fix.sql
+    grep '^ *CREATE ROUTE' fix.sql
+    answers 'blocked database-unavailable route-missing' 'DROP ROUTE Peer; ALTER DATABASE Parts SET READ_ONLY;' '' OFF --fix fix.sql
+    grep '^-- *CREATE ROUTE' fix.sql
+}
+
+@test "a broker is not enabled, wherever its identifier is routed" {
+    guid=11D8F523-9013-5224-8C87-20090D97734A
+    printf '%s\n' name,is_broker_enabled,service_broker_guid msdb,1,NULL "Sales,0,$guid" >databases.csv
+    for host in shop production; do
+        answers 'blocked broker-disabled' "ALTER ROUTE Peer WITH BROKER_INSTANCE = '$guid', ADDRESS = 'TCP://$host:4022';" '' OFF \
+            --instance shop=databases.csv --fix "$host.fix.sql"
+    done
+    grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' shop.fix.sql
+    grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' production.fix.sql
+}
+
+# local_dialog STATEMENTS: a dialog that is delivered within one database, and more statements.
+local_dialog() {
+    printf '%s\n' "CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE Till ON QUEUE Q CREATE SERVICE Stock ON QUEUE Q ([DEFAULT])" \
+        "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock' WITH ENCRYPTION = OFF" GO "$@" >shop.sql
+}
+
+@test "the headline agrees with the verdict, and precedes the remarks on the input" {
+    local_dialog "CREATE ROUTE R WITH ADDRESS = 'nonsense'"
+    run -0 ssbroute where shop.sql
+    [[ ${lines[0]} == "Stock from Shop: deliver"* && ${lines[-1]} == *"error:"* ]]
+    run -1 ssbroute lint shop.sql
+    [[ ${lines[0]} == "1 error"* ]]
+    local_dialog "DROP SERVICE Till"
+    run -0 ssbroute where shop.sql
+    [ "${lines[0]}" = "Stock from Shop: blocked" ]
+    local_dialog "IF RAND() > 0.5 DROP SERVICE Stock"
+    run -0 ssbroute where shop.sql
+    [ "${lines[0]}" = "Stock from Shop: cannot tell" ]
+    [ "$(grep -c 'RAND()' <<<"$output")" -eq 1 ]
+    [[ $output != *"Add an export"* ]]
+    answers 'blocked route-missing' 'DROP ROUTE Peer;'
+    run -0 ssbroute where --instance shop=shop.sql --instance depot=depot.sql
+    [ "${lines[0]}" = "shop: Stock from Sales: send to TCP://depot:4022, by route Peer, then blocked" ]
+}
+
+@test "identical answers are merged, and similar ones name their source" {
+    local_dialog "BEGIN DIALOG @h FROM SERVICE Stock TO SERVICE 'Stock' WITH ENCRYPTION = OFF"
+    echo "USE Shop BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock' WITH ENCRYPTION = OFF" >again.sql
+    run -0 ssbroute where shop.sql again.sql
+    [ "$(grep -c '^Stock from Shop' <<<"$output")" -eq 2 ]
+    contains "shop.sql:2 and 1 more, from service 'Till'" "shop.sql:4, from service 'Stock'"
+    run -0 ssbroute where --json shop.sql again.sql
+    [ "${#lines[@]}" -eq 3 ]
+}
+
+@test "assumptions that the answer does not depend on are listed only with --assumptions" {
+    local_dialog "CREATE DATABASE Lab IF RAND() > 0.5 DROP DATABASE Lab"
+    for command in where lint; do
+        run -0 ssbroute "$command" shop.sql
+        [[ $output == *--assumptions* && $output != *RAND* ]]
+        run -0 ssbroute "$command" --assumptions shop.sql
+        [[ $output != *--assumptions* && $output == *"shop.sql:4"*RAND* ]]
+    done
+}
+
+@test "a dialog in the dynamic SQL of a procedure is named as not evaluated" {
+    local_dialog "CREATE PROC p AS" "EXEC ('BEGIN DIALOG @h FROM SERVICE Till TO SERVICE ''Other''')"
+    run -0 ssbroute where shop.sql
+    contains "Stock from Shop: deliver" "The dialog at shop.sql:5 was not evaluated"
+}

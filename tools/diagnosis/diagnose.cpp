@@ -1,0 +1,199 @@
+#include "diagnosis/diagnose.hpp"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <utility>
+
+#include "diagnosis/backlog.hpp"
+#include "diagnosis/causes/cause.hpp"
+#include "diagnosis/checks/dialog_checks.hpp"
+#include "diagnosis/checks/failover_checks.hpp"
+#include "diagnosis/estate/sending_service.hpp"
+#include "diagnosis/fixes/change_check.hpp"
+#include "diagnosis/fixes/preview.hpp"
+#include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/groups.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/planner/planner.hpp"
+#include "diagnosis/question.hpp"
+#include "diagnosis/status/queue_evidence.hpp"
+#include "diagnosis/status/status_check.hpp"
+#include "diagnosis/walk/gaps.hpp"
+#include "diagnosis/walk/open_questions.hpp"
+#include "diagnosis/walk/unseen.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+// Builds the answer for one conversation.
+class AnswerBuilder {
+public:
+    AnswerBuilder(Estate const& estate, Conversation const& conversation, Question const& question,
+                  MessageAnswer& answer)
+        : estate_(estate),
+          conversation_(conversation),
+          question_(question),
+          answer_(answer),
+          trip_(round_trip(estate, conversation, question.limits)) {}
+
+    // `given` is the estate before the fixes, which differs from the builder's own in a preview.
+    void build(std::vector<Diagnostic> causes, Estate const& given, Estate const& fixed,
+               QueueEvidence& evidence) {
+        for (auto& cause : causes) report(std::move(cause));
+        // Problems outside routing are checked on the path that the message takes after the fixes.
+        auto const& later = trip_.is_blocked() ? fixed : estate_;
+        auto const later_trip =
+            trip_.is_blocked() ? round_trip(fixed, conversation_, question_.limits) : trip_;
+        auto others = check_dialog(later, conversation_, later_trip);
+        for (auto const& one : others)
+            if (one.severity == Severity::error) report(one);
+        if (conversation_.transmission_status) {
+            auto status =
+                check_status({estate_, conversation_, trip_, answer_.outcomes, others, is_fixed(given)});
+            answer_.status = std::move(status.comparison);
+            if (status.diagnostic) report(std::move(*status.diagnostic));
+        }
+        for (auto& one : open_questions(estate_, conversation_, trip_)) report(std::move(one));
+        for (auto& one : others) report(std::move(one));
+        for (auto const& walk : trip_.walks)
+            for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
+        report_backlog(given);
+        answer_.verdict = verdict();
+        if (auto const* failure = answer_.verdict == Verdict::arrives ||
+                                          (answer_.verdict == Verdict::cannot_tell && question_.message)
+                                      ? evidence.against(conversation_)
+                                      : nullptr) {
+            report(failure->warning);
+            if (!failure->is_explained) answer_.verdict = Verdict::cannot_tell;
+        }
+        for (auto& one : failover_risks(later, later_trip)) report(std::move(one));
+        if (auto sender = sender_assumption(estate_, conversation_);
+            sender && answer_.verdict != Verdict::blocked)
+            add_once(answer_.assumptions, std::move(*sender));
+    }
+
+private:
+    std::size_t report(Diagnostic diagnostic) {
+        auto const [position, is_new] = positions_.try_emplace(problem_key(diagnostic), positions_.size());
+        if (!is_new) return position->second;
+        for (auto const& one : diagnostic.assumptions) add_once(answer_.assumptions, one);
+        answer_.diagnostics.push_back(std::move(diagnostic));
+        return position->second;
+    }
+
+    // A backlog is a note on its cause, or else a warning of its own.
+    void report_backlog(Estate const& given) {
+        auto backlog = backlog_warning(estate_, conversation_);
+        if (!backlog || is_fixed(given)) return;
+        answer_.backlog_since = conversation_.dialog.enqueue_time;
+        auto& all = answer_.diagnostics;
+        auto const cause = std::find_if(
+            all.begin(), all.end(), [](Diagnostic const& one) { return one.severity == Severity::error; });
+        if (cause != all.end())
+            cause->notes.push_back(std::move(backlog->message));
+        else
+            report(std::move(*backlog));
+    }
+
+    // Whether a fix has changed this trip since SQL Server wrote the message's status.
+    [[nodiscard]] bool is_fixed(Estate const& given) const {
+        return uses_previewed_fix(estate_, trip_) ||
+               (question_.after_fixes && !trip_.is_blocked() &&
+                round_trip(given, conversation_, question_.limits).is_blocked());
+    }
+
+    void add_hop(TripHop const& at) {
+        auto const& hop = at.hop;
+        auto message = at.walk.message;
+        if (hop.previous) {
+            message.origin_database.reset();
+            message.to_broker_instance = at.identifier();
+        }
+        PathHop shown{at.walk.leg, at.server().name, estate_.identifiers().as_given(std::move(message)),
+                      at.lookup.table};
+        if (at.lookup.route) shown.route = at.lookup.route->name;
+        if (hop.link) shown.address = hop.link->address.text();
+        if (hop.link && hop.link->to) shown.next_server = estate_.server(hop.link->to->server).name;
+        shown.database = hop.database;
+        shown.result = hop.ending == Ending::delivered ? HopResult::delivered : HopResult::passed_on;
+        if (auto why = hop.is_blocked() ? cause_of(at) : open_question(at)) {
+            shown.result = hop.is_blocked() ? HopResult::blocked : HopResult::unknown;
+            shown.diagnostic = report(std::move(*why));
+        }
+        if (auto fix = hop.ending == Ending::leaves && shown.diagnostic ? follow_move(at) : std::nullopt)
+            offer(estate_, answer_.diagnostics[*shown.diagnostic], std::move(*fix));
+        for (auto& one : assumptions_about_unseen(estate_, at.walk, hop))
+            add_once(answer_.assumptions, std::move(one));
+        for (auto& one : assumptions_of(estate_, hop)) add_once(answer_.assumptions, std::move(one));
+        answer_.path.push_back(std::move(shown));
+    }
+
+    [[nodiscard]] Verdict verdict() const {
+        auto const& all = answer_.diagnostics;
+        if (any_of(all, [](Diagnostic const& one) { return one.severity == Severity::error; }))
+            return Verdict::blocked;
+        // Even a blank status is a doubt: the message is waiting, and nothing that was given explains why.
+        return all.empty() ? Verdict::arrives : Verdict::cannot_tell;
+    }
+
+    Estate const& estate_;
+    Conversation const& conversation_;
+    Question const& question_;
+    MessageAnswer& answer_;
+    RoundTrip trip_;
+    std::map<std::string, std::size_t> positions_;
+};
+
+bool is_waiting(Conversation const& one) { return one.dialog.source == MessageSource::transmission_queue; }
+
+Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& conversations,
+                       Question const& question) {
+    PlanOptions const options{question.limits, question.progress};
+    Diagnosis found{question.after_fixes ? plan_fixes(estate, conversations, options).fixed : estate};
+    auto plan = plan_fixes(found.estate, conversations, options);
+    note_backlogs(plan, conversations);
+    QueueEvidence evidence(estate, found.estate);
+    bool const has_waiting = any_of(conversations, is_waiting);
+    found.answers.reserve(conversations.size());
+    for (auto const& one : conversations) {
+        auto const index = found.answers.size();
+        if (question.progress) question.progress(index, conversations.size());
+        MessageAnswer answer{estate.server(one.server).name,
+                             *Scenario::create(found.estate.targets(one.server), one.message, estate.now()),
+                             one.from_service, is_waiting(one) || !has_waiting ? one.dialog.count : 0};
+        if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
+            answer.outcomes = std::move(*outcomes);
+            AnswerBuilder(found.estate, one, question, answer)
+                .build(std::move(plan.causes[index]), estate, plan.fixed, evidence);
+        } else {
+            answer.error = outcomes.error();
+        }
+        found.answers.push_back(std::move(answer));
+    }
+    std::vector<Diagnostic const*> reported;
+    for (auto const& answer : found.answers)
+        for (auto const& one : answer.diagnostics) reported.push_back(&one);
+    found.plan = script_plan(plan, reported);
+    found.plan.checks = server_checks(estate);
+    found.groups = groups_of(found.answers);
+    return found;
+}
+
+}  // namespace
+
+Expected<Diagnosis> diagnose(Estate const& estate, Question const& question) {
+    if (!question.message) {
+        auto found = diagnose_all(estate, estate.index().conversations, question);
+        found.order = estate.index().order;
+        return found;
+    }
+    auto const asked = conversations_asked(estate, question);
+    if (!asked) return tl::unexpected(asked.error());
+    auto found = diagnose_all(estate, *asked, question);
+    found.order.resize(asked->size());
+    std::iota(found.order.begin(), found.order.end(), std::size_t{0});
+    return found;
+}
+
+}  // namespace ssbroute::diagnosis

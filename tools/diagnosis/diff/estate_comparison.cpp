@@ -1,0 +1,91 @@
+#include "diagnosis/diff/estate_comparison.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <utility>
+
+#include "diagnosis/diff/stand_ins.hpp"
+#include "diagnosis/model/built_in_services.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+std::vector<ServerPair> paired_by_name(std::vector<Server>& first, std::vector<Server>& second) {
+    std::vector<ServerPair> pairs;
+    std::map<std::string, std::size_t> positions;
+    auto const pair_of = [&](Server const& server) -> ServerPair& {
+        auto const [position, is_new] = positions.emplace(ascii::lower(server.name), pairs.size());
+        return is_new ? pairs.emplace_back() : pairs[position->second];
+    };
+    for (auto& server : first) pair_of(server).first = &server;
+    for (auto& server : second) pair_of(server).second = &server;
+    return pairs;
+}
+
+// An assumption made for both sides cancels out. A statement that was not evaluated never does.
+void add_caveats(ComparedSide side, Server const& server, Server const& other, EstateComparison& result) {
+    std::set<std::pair<Unknown, std::string>> shared;
+    for (auto const& one : other.background.assumptions)
+        shared.emplace(one.unknown, ascii::lower(one.database));
+    for (auto const& one : server.background.assumptions)
+        if (one.unknown == Unknown::statement || !shared.contains({one.unknown, ascii::lower(one.database)}))
+            result.assumptions.push_back({side, server.name, one});
+}
+
+// Every server's msdb has its own identifier, and the services that ship with it only talk to each other.
+void omit_msdb_identity(Instance const& first, Instance const& second, Comparison& comparison) {
+    auto const& before = first.msdb().service_broker_guid;
+    auto const& after = second.msdb().service_broker_guid;
+    if (before == after) return;
+    std::erase_if(comparison.differences, [&](Difference const& one) {
+        auto const& identifier = one.witness.to_broker_instance;
+        return ships_with_msdb(one.witness.to_service_name) && identifier &&
+               (identifier == before || identifier == after);
+    });
+}
+
+EstateComparison::OfServer compare_servers(Server& first, Server& second, UtcTime now,
+                                           ComparisonOptions const& options) {
+    EstateComparison::OfServer result{first.name, {}};
+    fill_unreadable_databases(first, second, result.not_compared);
+    result.comparison = compare(first.active_instance(), second.active_instance(), now, options);
+    omit_msdb_identity(first.instance, second.instance, result.comparison);
+    result.endpoint_changes = compare_endpoints(first, second, result.not_compared);
+    result.has_endpoint =
+        is_known_to_be(first.endpoint().exists, true) && is_known_to_be(second.endpoint().exists, true);
+    return result;
+}
+
+}  // namespace
+
+bool EstateComparison::is_same() const {
+    return servers_only_in_first.empty() && servers_only_in_second.empty() &&
+           std::all_of(servers.begin(), servers.end(), [](OfServer const& one) { return one.is_same(); });
+}
+
+EstateComparison compare_estates(std::vector<Server> first, std::vector<Server> second, UtcTime now,
+                                 ComparisonOptions const& options) {
+    if (first.size() == 1 && second.size() == 1) {
+        first.front().name.clear();
+        second.front().name.clear();
+    }
+    auto const pairs = paired_by_name(first, second);
+    EstateComparison result;
+    result.stand_ins = align_stand_ins(pairs);
+    for (auto const& [before, after] : pairs) {
+        if (before != nullptr && after != nullptr) {
+            add_caveats(ComparedSide::first, *before, *after, result);
+            add_caveats(ComparedSide::second, *after, *before, result);
+            result.servers.push_back(compare_servers(*before, *after, now, options));
+        } else if (before != nullptr) {
+            result.servers_only_in_first.push_back(before->name);
+        } else if (after != nullptr) {
+            result.servers_only_in_second.push_back(after->name);
+        }
+    }
+    return result;
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,132 @@
+// An estate: all the servers in the input, and the conversations between them.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/estate/host_names.hpp"
+#include "diagnosis/estate/identifiers.hpp"
+#include "diagnosis/estate/server.hpp"
+#include "diagnosis/estate/similar_names.hpp"
+#include "diagnosis/model/fix_script.hpp"
+#include "model/error.hpp"
+#include "model/message.hpp"
+#include "model/utc_time.hpp"
+
+namespace ssbroute::diagnosis {
+
+struct Conversation {
+    ServerId server = 0;
+    Message message;
+    std::optional<ServiceName> from_service = {};
+    DialogFacts dialog = {};
+    std::optional<std::string> transmission_status = {};
+    Place place = {};
+    /// No such message is known; only a route suggests that one may be sent.
+    bool is_implied = false;
+};
+
+/// Conversations with the same key get the same answer.
+std::string conversation_key(Conversation const& one);
+
+/// Lookups over an estate as it was given. Fixes do not change them.
+struct EstateIndex {
+    /// Distinct conversations, and the index of each message of the input among them.
+    std::vector<Conversation> conversations = {};
+    std::vector<std::size_t> order = {};
+    /// Indexes of the conversations with each target service.
+    std::unordered_map<std::string, std::vector<std::size_t>> conversations_to = {};
+    /// The broker identifiers that the dialogs of a database name, by target service.
+    std::map<std::pair<Site, ServiceName>, std::set<BrokerIdentifier>> addressed = {};
+    /// The same for its replies, which only echo the identifier of the initiator.
+    std::map<std::pair<Site, ServiceName>, std::set<BrokerIdentifier>> echoed = {};
+    std::unordered_map<std::string, ServerId> servers = {};
+    /// Databases by their services, whether or not they are enabled. Assumed services are left out.
+    std::unordered_map<std::string, std::vector<Site>> services = {};
+    Identifiers identifiers = {};
+    /// The services that appear only in the FROM SERVICE clause of a script.
+    std::set<std::pair<Site, ServiceName>> assumed_services = {};
+    /// The databases that have a route for each service.
+    std::unordered_map<std::string, std::vector<Site>> tables = {};
+    /// For each server, the servers that it has a route to or that have a route to it.
+    std::vector<std::set<ServerId>> neighbors = {};
+    /// The address by which existing routes reach a server.
+    std::map<ServerId, Address> addresses = {};
+    /// The port by which existing routes reach a server, under any of its names.
+    std::map<ServerId, int> routed_ports = {};
+    /// The ports of all routes.
+    std::set<int> ports = {};
+    /// For each server, the databases whose services or broker state a script leaves in doubt.
+    std::map<ServerId, std::vector<std::string>> doubted_databases = {};
+    /// For each server, the databases that may have services that the input does not list.
+    std::map<ServerId, std::vector<Site>> unlisted_databases = {};
+    /// Servers that have forwarding enabled, or a network route in msdb.
+    std::vector<ServerId> forwarders = {};
+    HostNames hosts = {};
+    /// For each service, the first doubt about the broker identifier of a database that has it.
+    std::map<ServiceName, Doubt> doubted_identifiers = {};
+    /// The databases that have a route with a broker identifier that no given database has.
+    std::set<Site> tables_with_unclaimed_identifiers = {};
+};
+
+/// Immutable. Copies share their data and a cache, so use them from one thread.
+class Estate {
+public:
+    /// The origin of each conversation must be a database of its server. Fails on a bad alias.
+    static Expected<Estate> create(std::vector<Server> servers, std::vector<Conversation> conversations,
+                                   std::vector<Alias> const& aliases, UtcTime now);
+
+    /// A copy in which some servers have other routes or settings.
+    [[nodiscard]] Estate with(std::map<ServerId, Server> changed) const;
+
+    [[nodiscard]] std::size_t size() const { return nodes_.size(); }
+    [[nodiscard]] UtcTime now() const { return now_; }
+    [[nodiscard]] EstateIndex const& index() const { return *index_; }
+    [[nodiscard]] Identifiers const& identifiers() const { return index_->identifiers; }
+    /// The names of all services, and those that routes mention.
+    [[nodiscard]] NameIndex const& service_names() const { return *service_names_; }
+
+    /// The service names within a typo or two of this one. The search is slow, so its results are cached.
+    [[nodiscard]] std::vector<std::string_view> const& misspellings(ServiceName const& service) const;
+
+    [[nodiscard]] Server const& server(ServerId id) const;
+    /// The instance that the oracle is asked about. Standby databases are disabled in it, and databases whose
+    /// identifier is unknown have a stand-in.
+    [[nodiscard]] Instance const& routing(ServerId id) const;
+    /// The same without assumed sending services, which receive only acknowledgements and replies.
+    [[nodiscard]] Instance const& targets(ServerId id) const;
+    /// A database of the instance that `routing` returns.
+    [[nodiscard]] Database const& database(Site const& site) const;
+
+    [[nodiscard]] std::vector<Site> const& sites_with(ServiceName const& service) const;
+    [[nodiscard]] std::vector<Site> const& sites_with(BrokerIdentifier const& identifier) const;
+    [[nodiscard]] bool has_route_named(Site const& table, std::string_view name) const;
+    [[nodiscard]] bool is_live(Route const& route) const;
+
+private:
+    struct Node;
+    explicit Estate(UtcTime now) : now_(now) {}
+
+    UtcTime now_;
+    std::vector<std::shared_ptr<Node const>> nodes_;
+    std::shared_ptr<EstateIndex const> index_;
+    std::shared_ptr<NameIndex const> service_names_;
+    using Misspellings = std::unordered_map<std::string, std::vector<std::string_view>>;
+    std::shared_ptr<Misspellings> misspellings_ = std::make_shared<Misspellings>();
+};
+
+/// How a fix script recognizes each server, by connection name.
+std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const& estate);
+
+/// The network addresses of a route: none, one, or two with a mirror.
+std::vector<Address> network_addresses_of(Route const& route);
+
+}  // namespace ssbroute::diagnosis

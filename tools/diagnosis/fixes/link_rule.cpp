@@ -1,0 +1,230 @@
+#include "diagnosis/fixes/link_rule.hpp"
+
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/estate/copies.hpp"
+#include "diagnosis/fixes/harm.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/walk/unseen.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+using MaybeObjection = std::optional<Objection>;
+
+// The acknowledgement or reply from each database that the trip reaches; nullptr where it has none.
+std::map<Site, Walk const*> return_walks(RoundTrip const& trip) {
+    std::map<Site, Walk const*> walks;
+    for (auto const& site : Arrivals(trip.outward()).sites) walks[site] = nullptr;
+    for (auto const& walk : trip.walks)
+        if (walk.answers) walks[{walk.hops.front().server, *walk.message.origin_database}] = &walk;
+    return walks;
+}
+
+class LinkRule {
+public:
+    LinkRule(Estate const& given, Conversation const& conversation, RoundTrip const& trip)
+        : given_(given), conversation_(conversation), trip_(trip), returns_(return_walks(trip)) {}
+
+    [[nodiscard]] MaybeObjection check(Hop const& delivery, Proof proof) const {
+        Pairing const link(given_, conversation_, origin_of(conversation_),
+                           {delivery.server, delivery.database});
+        if (auto found = leads_elsewhere(link.back, link.target, link.sender)) return found;
+        if (auto found = leads_elsewhere(link.out, link.sender, link.target)) return found;
+        for (auto const& end : {link.target, link.sender})
+            if (auto const* twin = twin_of(given_, end)) return two_qualify(end, *twin);
+        if (auto found = is_cut_off(link)) return found;
+        if (proof == Proof::uncontradicted) return std::nullopt;
+        if (auto found = has_no_route(link, delivery)) return found;
+        if (auto found = lacks_several_routes(link, delivery)) return found;
+        if (auto found = another_target_qualifies(link)) return found;
+        return another_sender_qualifies(link);
+    }
+
+private:
+    [[nodiscard]] std::string name(Site const& site) const { return site_name(given_, site); }
+
+    // One end's route establishes a link. Databases on one server need none.
+    [[nodiscard]] MaybeObjection has_no_route(Pairing const& link, Hop const& delivery) const {
+        if (delivery.gap && link.out.leads < Leads::there)
+            return Objection{Condition::known, delivery.gap->sentence};
+        if (link.support() > 0) return std::nullopt;
+        return Objection{Condition::established,
+                         fmt::format("No route connects {} with {}.", name(link.sender), name(link.target))};
+    }
+
+    // It does not if the other end's route for that service leads elsewhere.
+    [[nodiscard]] MaybeObjection leads_elsewhere(Lead const& lead, Site const& from, Site const& to) const {
+        if (lead.leads != Leads::elsewhere && lead.leads != Leads::nearly) return std::nullopt;
+        return Objection{
+            Condition::established,
+            lead.route
+                ? fmt::format("Route {} in {} does not lead to {}.", lead.route->name, name(from), name(to))
+                : fmt::format(
+                      "Other messages of {} for this service name a broker identifier that {} does not have.",
+                      name(from), name(to))};
+    }
+
+    // Nor does the route of a sender whose endpoint is off: a restored copy has the routes of its original.
+    [[nodiscard]] MaybeObjection is_cut_off(Pairing const& link) const {
+        if (link.sender.server == link.target.server || link.back.leads >= Leads::there ||
+            !given_.server(link.sender.server).is_endpoint_down())
+            return std::nullopt;
+        return Objection{
+            Condition::established,
+            fmt::format("No route in {} leads back to {}, which may be a copy that was cut off on purpose.",
+                        name(link.target), name(link.sender))};
+    }
+
+    // A fix adds the one missing route.
+    [[nodiscard]] MaybeObjection lacks_several_routes(Pairing const& link, Hop const& delivery) const {
+        std::set<std::pair<Site, std::string>> missing;
+        auto const count = [&](Hop const& hop) {
+            for (auto const& lookup : {hop.decision.lookup, hop.decision.looped.value_or(TableLookup())})
+                if (Site const table{hop.server, lookup.table};
+                    lookup.route && was_missing(table, *lookup.route))
+                    missing.emplace(table, lookup.route->name);
+        };
+        for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop)) count(*hop);
+        if (auto const* back = returns_.at(link.target); back != nullptr && link.target != link.sender)
+            for (auto const& hop : back->hops) count(hop);
+        if (missing.size() <= 1) return std::nullopt;
+        return Objection{
+            Condition::established,
+            fmt::format("The link between {} and {} lacks {} routes, so it may never have been set up.",
+                        name(link.sender), name(link.target), missing.size())};
+    }
+
+    // Whether the route is new, and replaces no expired or misspelled one.
+    [[nodiscard]] bool was_missing(Site const& table, Route const& route) const {
+        auto const& routes = given_.database(table).routes;
+        return !given_.has_route_named(table, route.name) &&
+               !any_of(routes.unnamed().all(), [&](Route const& one) { return !given_.is_live(one); }) &&
+               !any_of(spellings_of(given_, *route.remote_service_name), [&](ServiceName const& spelling) {
+                   auto const named = routes.named(spelling.text());
+                   return !named.without_identifier().empty() ||
+                          (route.broker_instance && !named.with_identifier(*route.broker_instance).empty());
+               });
+    }
+
+    // A fix for which two databases qualify is the DBA's decision. A named database is a link of its own.
+    [[nodiscard]] MaybeObjection another_target_qualifies(Pairing const& link) const {
+        if (link.is_target_named) return std::nullopt;
+        for (auto const& other : namesakes(link.target, conversation_.message.to_service_name))
+            if (Pairing(given_, conversation_, link.sender, other).support() > 0)
+                return two_qualify(link.target, other);
+        return std::nullopt;
+    }
+
+    // Sharing a server with an end of the link is not enough to compete with a sender that has a route.
+    [[nodiscard]] MaybeObjection another_sender_qualifies(Pairing const& link) const {
+        auto const* back = returns_.at(link.target);
+        if (link.is_sender_named || back == nullptr || link.target == link.sender ||
+            is_built_in(back->message.to_service_name))
+            return std::nullopt;
+        for (auto const& site : namesakes(link.sender, back->message.to_service_name))
+            if (Pairing const other(given_, conversation_, site, link.target);
+                other.support() > 0 &&
+                (other.out.leads >= Leads::nearly || other.support() >= link.support()))
+                return two_qualify(link.sender, site);
+        return std::nullopt;
+    }
+
+    [[nodiscard]] Objection two_qualify(Site const& end, Site const& other) const {
+        return {Condition::unambiguous,
+                fmt::format("The input does not show whether {} or {} is meant.", name(end), name(other))};
+    }
+
+    // The other databases that have the service, or that a script may give it to.
+    [[nodiscard]] std::vector<Site> namesakes(Site const& end, ServiceName const& service) const {
+        auto sites = given_.sites_with(service);
+        for (auto const& [server, databases] : given_.index().doubted_databases)
+            for (auto const& database : databases)
+                if (auto const& doubted = given_.server(server).facts(database).doubted_services;
+                    doubted.contains(service.text()) || doubted.contains(std::string(any_name)))
+                    sites.push_back({server, database});
+        std::erase_if(sites, [&](Site const& site) {
+            return is_same_database(given_, end, site) || is_dormant_copy(given_, site);
+        });
+        return sites;
+    }
+
+    Estate const& given_;
+    Conversation const& conversation_;
+    RoundTrip const& trip_;
+    std::map<Site, Walk const*> returns_;
+};
+
+}  // namespace
+
+Pairing::Pairing(Estate const& estate, Conversation const& conversation, Site const& from, Site const& to)
+    : sender(from), target(to) {
+    auto const& message = conversation.message;
+    auto const& addressed = estate.index().addressed;
+    auto const& identifier = *estate.database(to).service_broker_guid;
+    auto const& others = values_of(addressed, {from, message.to_service_name});
+    // A reply only echoes the identifier of the database that it answers, so it establishes nothing.
+    auto const& echoed = values_of(estate.index().echoed, {from, message.to_service_name});
+    bool const has_identifier = from == origin_of(conversation) && message.to_broker_instance == identifier;
+    bool const is_pinned = has_identifier && message.sent_by == SentBy::initiator;
+    bool const is_addressed = is_pinned || others.contains(identifier);
+    out = lead_of(estate, {from, to, message.to_service_name, is_addressed});
+    // Without a route, the sender's messages still show where it led.
+    if (out.leads == Leads::nowhere && !is_addressed && !has_identifier && !echoed.contains(identifier) &&
+        !(others.empty() && echoed.empty()) && estate.server(to.server).knows_identifier(to.database))
+        out = {Leads::elsewhere};
+    is_target_named = is_pinned || out.leads == Leads::by_name;
+
+    if (from == to || !message.origin_database) return;
+    auto const& database = estate.database(from);
+    for (auto const* service :
+         conversation.from_service ? std::vector{&*conversation.from_service} : user_services(database)) {
+        bool const is_named = values_of(addressed, {to, *service}).contains(*database.service_broker_guid);
+        auto lead = lead_of(estate, {to, from, *service, is_named});
+        is_sender_named |= is_named || lead.leads == Leads::by_name;
+        if (!back.route || (lead.route && lead.leads > back.leads)) back = std::move(lead);
+        if (back.leads >= Leads::there) break;
+    }
+}
+
+int Pairing::support() const {
+    if (out.leads == Leads::elsewhere || back.leads == Leads::elsewhere) return 0;
+    return (out.leads >= Leads::nearly ? 2 : 0) + (back.leads >= Leads::nearly ? 2 : 0) +
+           (sender.server == target.server ? 1 : 0);
+}
+
+Site origin_of(Conversation const& conversation) {
+    return {conversation.server, conversation.message.origin_database.value_or("msdb")};
+}
+
+std::optional<Objection> check_links(Estate const& given, Conversation const& conversation,
+                                     RoundTrip const& trip, Proof proof) {
+    // A link is between two given databases.
+    if (proof == Proof::established && !conversation.message.origin_database)
+        return Objection{Condition::established, "The database that sends these messages was not given."};
+    auto const before = round_trip(given, conversation);
+    auto const exits = Arrivals(before.outward()).exits;
+    auto const reached = return_walks(before);
+    LinkRule const rule(given, conversation, trip);
+    for (auto const& hop : trip.outward().hops) {
+        if ((hop.ending == Ending::leaves || may_reach_other_instance(hop)) &&
+            !exits.contains(hop.link->address))
+            return Objection{
+                Condition::established,
+                fmt::format("The server at {} was not given.", hop.link->address.text()),
+                fmt::format("Does the server at {} expect these messages?", hop.link->address.text())};
+        auto const old = reached.find({hop.server, hop.database});
+        bool const works = old != reached.end() && (old->second == nullptr || !old->second->is_blocked());
+        if (hop.ending != Ending::delivered || works) continue;
+        if (auto found = rule.check(hop, proof)) return found;
+    }
+    return std::nullopt;
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,34 @@
+// Candidate fixes. The planner grades them.
+#pragma once
+
+#include <optional>
+
+#include "diagnosis/model/fix_script.hpp"
+#include "diagnosis/walk/trip_hop.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// A new route for the message in the hop's table. It takes the addresses of `model`, unless the input shows
+/// them to be wrong.
+sql::Fix add_route(TripHop const& at, Route const* model = nullptr);
+
+/// Sends the message toward its destination instead of where the hop's route leads.
+sql::Fix redirect(TripHop const& at);
+
+/// For a waiting message whose route names a host that was not given: the route to the given database that
+/// seems to have moved from there. Empty if the input suggests no such move.
+std::optional<sql::Fix> follow_move(TripHop const& at);
+
+/// Corrects the form or the port of the address that the hop uses.
+sql::Fix correct_address(TripHop const& at);
+
+sql::Fix enable_broker(Estate const& estate, Site const& site);
+
+/// Of the databases that the message can be for, the one that a new route should lead to: a local one, or
+/// else the one with the strongest link to the sender. Empty if no given database has the service.
+std::optional<Site> likely_destination(TripHop const& at, Destinations const& destinations);
+
+/// The conversation's target on this path: the database that replies, or else the likely destination.
+std::optional<Site> likely_target(TripHop const& at);
+
+}  // namespace ssbroute::diagnosis

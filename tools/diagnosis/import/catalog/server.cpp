@@ -1,0 +1,636 @@
+#include "diagnosis/import/catalog/server.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <utility>
+
+#include "diagnosis/import/catalog/lifetime.hpp"
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/model/built_in_services.hpp"
+#include "formats/json/json_text.hpp"
+#include "model/ascii.hpp"
+#include "text/phrases.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+constexpr auto msdb = "msdb";
+constexpr auto master = "master";
+
+bool is(std::string_view database, std::string_view name) {
+    return ascii::equal_without_case(database, name);
+}
+
+// AutoCreatedLocal, which every database has from its start, master aside.
+Route auto_created_local() {
+    return {"AutoCreatedLocal", std::nullopt, std::nullopt, std::nullopt, Address("LOCAL"), std::nullopt};
+}
+
+// A name as a message quotes it.
+// A server as a sentence about it calls it.
+std::string called(std::string_view server) {
+    return server.empty() || is_this_computer(server) ? "this server" : in_quotes(server);
+}
+
+std::string numbered(int message_number, std::string_view message) {
+    return fmt::format("message {}: {}", message_number, message);
+}
+
+Complaints without_effect(std::string message) { return {{Severity::error, std::move(message)}}; }
+
+// What the server would only say if there is nothing that was not given.
+Complaints without_effect_unless(bool is_unknown, std::string message) {
+    if (!is_unknown) return without_effect(std::move(message));
+    return {{Severity::error, std::move(message) + ", according to the given files", Certainty::assumed}};
+}
+
+Complaints no_database(std::string_view database) {
+    return without_effect(numbered(911, fmt::format("database {} does not exist", in_quotes(database))));
+}
+
+std::string as_message(Refusal const& refusal) {
+    auto const text = fmt::format("{}: {}", id(refusal.rule), refusal.message);
+    return refusal.message_number ? numbered(*refusal.message_number, text) : text;
+}
+
+std::vector<std::string> definition_errors(std::vector<Refusal> const& refused,
+                                           RouteDefinition const& definition, UtcTime now) {
+    std::vector<std::string> messages;
+    for (auto const& refusal : refused) messages.push_back(as_message(refusal));
+    // The definition alone cannot tell: it depends on the clock.
+    if (definition.lifetime && !later(now, *definition.lifetime))
+        messages.push_back(
+            fmt::format("LIFETIME {} gives an expiration date that is out of range", *definition.lifetime));
+    return messages;
+}
+
+// DEFINE-3 and DEFINE-4 require options that the existing route may already have.
+std::vector<Refusal> refusals_for_any_route(RouteDefinition const& change) {
+    auto refused = refusals(change);
+    std::erase_if(refused, [](Refusal const& one) {
+        return one.rule == DefinitionRule::define_3 || one.rule == DefinitionRule::define_4;
+    });
+    return refused;
+}
+
+std::string second_route(std::string_view route, std::string_view database) {
+    return fmt::format("message 2714: {}: route {} already exists in database {}",
+                       id(DefinitionRule::define_11), in_quotes(route), in_quotes(database));
+}
+
+std::string no_route(std::string_view route, std::string_view database) {
+    return numbered(
+        15151, fmt::format("route {} does not exist in database {}", in_quotes(route), in_quotes(database)));
+}
+
+// A definition over another, as ALTER ROUTE puts it: what is not given stays.
+RouteDefinition merged(RouteDefinition below, RouteDefinition const& above) {
+    if (above.service_name) below.service_name = above.service_name;
+    if (above.broker_instance) below.broker_instance = above.broker_instance;
+    if (above.lifetime) below.lifetime = above.lifetime;
+    if (above.address) below.address = above.address;
+    if (above.mirror_address) below.mirror_address = above.mirror_address;
+    return below;
+}
+
+template <typename Value>
+std::optional<Value> optional_of(std::optional<std::string> const& text) {
+    return text ? std::optional(Value(*text)) : std::nullopt;
+}
+
+// A definition that gives an address.
+Route made(std::string_view name, RouteDefinition const& definition, std::optional<UtcTime> lifetime) {
+    return {std::string(name),
+            optional_of<ServiceName>(definition.service_name),
+            optional_of<BrokerIdentifier>(definition.broker_instance),
+            lifetime,
+            Address(*definition.address),
+            optional_of<Address>(definition.mirror_address)};
+}
+
+// The host of a well-formed network address.
+std::string host_of(Address const& address) {
+    auto const text = address.canonical();
+    auto const begin = text.find("//") + 2;
+    return text.substr(begin, text.rfind(':') - begin);
+}
+
+// When a route whose lifetime counts from `now` expires; of what no time can hold, the nearest that one can.
+std::optional<UtcTime> expiry(std::optional<std::int64_t> lifetime, UtcTime now) {
+    if (!lifetime) return std::nullopt;
+    if (auto const time = later(now, *lifetime)) return time;
+    return *lifetime > 0 ? last_time() : now;
+}
+
+}  // namespace
+
+Server::Server(std::string name, Strictness strictness) : name_(std::move(name)), strictness_(strictness) {
+    add_database(master).is_known = true;
+    add_database(msdb).is_known = true;
+}
+
+bool Server::has_database(std::string_view database) const { return databases_.find(database) != nullptr; }
+
+bool Server::is_dropped(std::string_view database) const { return databases_.was_removed(database); }
+
+DroppedDatabase const* Server::dropped_database(std::string_view database) const {
+    auto const found = dropped_databases_.find(ascii::lower(database));
+    return found == dropped_databases_.end() || !is_dropped(database) ? nullptr : &found->second;
+}
+
+DroppedDatabase const* Server::dropped_with(ServiceName const& service) const {
+    auto const found = dropped_with_.find(service.text());
+    return found == dropped_with_.end() ? nullptr : &found->second;
+}
+
+bool Server::has_route(std::string_view database, std::string_view route) const {
+    return this->route(database, route) != nullptr;
+}
+
+bool Server::is_route_dropped(std::string_view database, std::string_view route) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->routes.was_removed(route);
+}
+
+bool Server::has_service(std::string_view database, std::string_view service) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->services.find(service) != nullptr;
+}
+
+std::vector<std::string> Server::databases() const {
+    std::vector<std::string> names;
+    databases_.for_each([&](DatabaseEntry const& entry) { names.push_back(entry.name); });
+    return names;
+}
+
+std::string Server::spelled(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry == nullptr ? std::string(database) : entry->name;
+}
+
+std::optional<BrokerIdentifier> Server::identifier(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry == nullptr ? std::nullopt : entry->service_broker_guid;
+}
+
+std::optional<Broker> Server::broker(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry == nullptr ? std::nullopt : std::optional(entry->broker);
+}
+
+bool Server::knows_routes(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->knows_routes;
+}
+
+bool Server::knows_services(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->facts.has_service_list;
+}
+
+Route const* Server::route(std::string_view database, std::string_view route) const {
+    auto const* entry = databases_.find(database);
+    return entry == nullptr ? nullptr : entry->routes.find(route);
+}
+
+bool Server::any_route(std::string_view database, std::function<bool(Route const&)> const& test) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->routes.any(test);
+}
+
+bool Server::any_service(std::string_view database,
+                         std::function<bool(ServiceName const&)> const& test) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->services.any(test);
+}
+
+// Databases.
+
+Server::DatabaseEntry& Server::add_database(std::string_view database) {
+    auto& entry = *databases_.add(database, DatabaseEntry{std::string(database)});
+    if (!is(database, master)) entry.routes.add(auto_created_local().name, auto_created_local());
+    add_built_in_services(entry);
+    return entry;
+}
+
+void Server::add_built_in_services(DatabaseEntry& entry) {
+    for (auto const name : built_in_services) entry.services.add(name, ServiceName(std::string(name)));
+}
+
+Server::DatabaseEntry& Server::database_or_new(std::string_view database) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return add_database(database);
+    return *entry;
+}
+
+void Server::set_state(DatabaseEntry& entry, std::optional<BrokerIdentifier> service_broker_guid,
+                       Broker broker) {
+    bool const counted_before = entry.service_broker_guid && entry.broker == Broker::enabled;
+    if (counted_before) {
+        auto const found = enabled_identifiers_.find(entry.service_broker_guid->canonical());
+        if (--found->second == 0) enabled_identifiers_.erase(found);
+    }
+    entry.service_broker_guid = std::move(service_broker_guid);
+    entry.broker = broker;
+    bool const counted_now = entry.service_broker_guid && entry.broker == Broker::enabled;
+    if (counted_now) ++enabled_identifiers_[entry.service_broker_guid->canonical()];
+}
+
+bool Server::assume_database(std::string_view database) {
+    if (has_database(database)) return false;
+    apply_deferred(add_database(database));
+    return true;
+}
+
+Complaints Server::create_database(std::string_view database) {
+    if (auto* existing = databases_.find(database)) {
+        existing->doubted_existence.reset();
+        return without_effect_unless(
+            !existing->is_known,
+            numbered(1801, fmt::format("database {} already exists", in_quotes(database))));
+    }
+    auto& entry = add_database(database);
+    entry.is_known = entry.knows_routes = entry.facts.has_service_list = true;
+    return {};
+}
+
+Complaints Server::drop_database(std::string_view database, Place const& place) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr)
+        return without_effect_unless(
+            !knows_databases_ && !is_dropped(database),
+            numbered(3701,
+                     fmt::format("cannot drop database {} because it does not exist", in_quotes(database))));
+    if (is(database, msdb) || is(database, master))
+        return without_effect(
+            numbered(3708, fmt::format("the system database {} cannot be dropped", in_quotes(database))));
+    set_state(*entry, std::nullopt, Broker::disabled);
+    auto const& dropped = dropped_databases_[ascii::lower(database)] = {entry->name, place};
+    entry->services.for_each([&](ServiceName const& service) {
+        if (!is_built_in(service)) dropped_with_[service.text()] = dropped;
+    });
+    databases_.remove(database);
+    return {};
+}
+
+Complaints Server::change_broker(std::string_view database, BrokerChange change) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return no_database(database);
+    if (change != BrokerChange::disable && entry->is_replicated.value_or(entry->facts.role.has_value()))
+        return without_effect(numbered(
+            1468, fmt::format("cannot enable the broker of {} while it is in an availability group or a "
+                              "mirroring session; remove it, enable the broker, and add it again",
+                              in_quotes(entry->name))));
+    switch (change) {
+        case BrokerChange::disable:
+            set_state(*entry, entry->service_broker_guid, Broker::disabled);
+            return {};
+        case BrokerChange::renew:
+            set_state(*entry, std::nullopt, Broker::enabled);
+            entry->facts.doubted_identifier.reset();
+            return {};
+        case BrokerChange::enable: break;
+    }
+    bool const is_taken = entry->broker == Broker::disabled && entry->service_broker_guid &&
+                          enabled_identifiers_.contains(entry->service_broker_guid->canonical());
+    if (is_taken)
+        return without_effect(numbered(
+            9772,
+            fmt::format("cannot enable the broker of {}: another enabled database has the same broker GUID",
+                        in_quotes(database))));
+    set_state(*entry, entry->service_broker_guid, Broker::enabled);
+    return {};
+}
+
+// Services.
+
+Complaints Server::create_service(std::string_view database, std::string_view service, Contracts contracts) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return no_database(database);
+    if (entry->services.add(service, ServiceName(std::string(service))) == nullptr)
+        return without_effect(fmt::format("message 2714: service {} already exists in database {}",
+                                          in_quotes(service), in_quotes(entry->name)));
+    entry->facts.dropped_services.erase(std::string(service));
+    dropped_with_.erase(std::string(service));
+    if (contracts == Contracts::none) entry->without_contract.emplace(service);
+    return {};
+}
+
+void Server::add_contract(std::string_view database, std::string_view service) {
+    if (auto* entry = databases_.find(database)) entry->without_contract.erase(std::string(service));
+}
+
+Complaints Server::drop_service(std::string_view database, std::string_view service) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return no_database(database);
+    entry->without_contract.erase(std::string(service));
+    entry->facts.services.erase(std::string(service));
+    entry->facts.doubted_services.erase(std::string(service));
+    if (entry->services.remove(service)) return {};
+    return without_effect_unless(!entry->facts.has_service_list && !entry->services.was_removed(service),
+                                 numbered(15151, fmt::format("service {} does not exist in database {}",
+                                                             in_quotes(service), in_quotes(entry->name))));
+}
+
+// Routes.
+
+Server::Judgment Server::judge(std::string_view route, RouteDefinition const& definition, UtcTime now) const {
+    Judgment judgment;
+    judgment.messages = definition_errors(refusals(definition), definition, now);
+    judgment.has_effect = judgment.messages.empty() || strictness_ == Strictness::lenient;
+    // There is nothing that could be taken.
+    if (!definition.address) judgment.forbid(fmt::format("route {} has no ADDRESS", in_quotes(route)));
+    return judgment;
+}
+
+void Server::Judgment::forbid(std::string message) {
+    messages.push_back(std::move(message));
+    has_effect = false;
+}
+
+Complaints Server::Judgment::complaints() const {
+    Complaints result;
+    for (auto const& message : messages)
+        result.push_back({has_effect ? Severity::warning : Severity::error, message});
+    return result;
+}
+
+Complaints Server::create_route(std::string_view database, std::string_view route,
+                                RouteDefinition const& definition, UtcTime now) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return no_database(database);
+    auto judgment = judge(route, definition, now);
+    // DEFINE-11. Route names must be unique within a database.
+    if (entry->routes.find(route) != nullptr) judgment.forbid(second_route(route, entry->name));
+    if (judgment.has_effect)
+        entry->routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    return judgment.complaints();
+}
+
+Complaints Server::alter_route(std::string_view database, std::string_view route,
+                               RouteDefinition const& definition, UtcTime now) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return no_database(database);
+    auto* existing = entry->routes.find(route);
+    if (existing == nullptr) return alter_unknown_route(*entry, route, definition, now);
+    auto const whole = merged(definition_of(*existing), definition);
+    auto const judgment = judge(route, whole, now);
+    if (judgment.has_effect)
+        *existing = made(existing->name, whole,
+                         definition.lifetime ? expiry(definition.lifetime, now) : existing->lifetime);
+    return judgment.complaints();
+}
+
+// A statement that says what a route is for and where it leads says enough of one that was not given.
+Complaints Server::alter_unknown_route(DatabaseEntry& entry, std::string_view route,
+                                       RouteDefinition const& definition, UtcTime now) {
+    bool const may_be_there = !entry.knows_routes && !entry.routes.was_removed(route);
+    auto complaints = without_effect_unless(may_be_there, no_route(route, entry.name));
+    if (!may_be_there) return complaints;
+    Judgment own;
+    own.messages = definition_errors(refusals_for_any_route(definition), definition, now);
+    own.has_effect = own.messages.empty() || strictness_ == Strictness::lenient;
+    if (!own.has_effect) return own.complaints();
+    bool const says_enough = definition.service_name && judge(route, definition, now).has_effect;
+    if (says_enough) entry.routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    complaints.front()
+        .message.append(alter_not_applied)
+        .append(says_enough ? "; assuming a route with only these options"
+                            : "; list an export or the script that creates the route first");
+    for (auto& one : own.complaints()) complaints.push_back(std::move(one));
+    return complaints;
+}
+
+Complaints Server::drop_route(std::string_view database, std::string_view route) {
+    auto* entry = databases_.find(database);
+    if (entry == nullptr) return no_database(database);
+    if (auto const* existing = entry->routes.find(route)) entry->facts.routes.erase(existing->name);
+    entry->facts.doubted_routes.erase(ascii::lower(route));
+    entry->doubted_services_of.erase(ascii::lower(route));
+    if (entry->routes.remove(route)) return {};
+    return without_effect_unless(!entry->knows_routes && !entry->routes.was_removed(route),
+                                 no_route(route, entry->name));
+}
+
+// Endpoint and hosts.
+
+void Server::set_endpoint(std::optional<int> port, std::optional<MessageForwarding> forwarding) {
+    if (port) port_ = port;
+    if (!is_known_to_be(facts_.endpoint.exists, true)) facts_.endpoint.exists = Known<bool>{true};
+    if (forwarding) forwarding_ = *forwarding;
+}
+
+void Server::drop_endpoint(Place const& place) {
+    port_.reset();
+    assumed_port_.reset();
+    loaded_addresses_.clear();
+    facts_.endpoint = {.exists = Known<bool>{false, place}};
+    forwarding_ = MessageForwarding::disabled;
+}
+
+void Server::assume_port(int port) {
+    bool const is_needed = !port_ && !is_known_to_be(facts_.endpoint.exists, false) &&
+                           loaded_addresses_.empty() && !facts_.hosts.empty();
+    if (is_needed) assumed_port_ = port;
+}
+
+void Server::add_host(std::string_view host) {
+    if (!Address(fmt::format("TCP://{}:1", host)).is_well_formed()) return;
+    bool const is_known =
+        std::any_of(facts_.hosts.begin(), facts_.hosts.end(), [&](auto const& one) { return is(one, host); });
+    if (!is_known) facts_.hosts.emplace_back(host);
+}
+
+// Exports.
+
+void Server::set_database(std::string_view database, std::optional<BrokerIdentifier> service_broker_guid,
+                          Broker broker) {
+    auto& entry = database_or_new(database);
+    entry.is_known = true;
+    knows_databases_ = true;
+    entry.doubted_existence.reset();
+    entry.is_replicated.reset();
+    if (service_broker_guid) entry.facts.doubted_identifier.reset();
+    set_state(entry, std::move(service_broker_guid), broker);
+}
+
+void Server::mark_incomplete(std::string_view database) {
+    auto& entry = database_or_new(database);
+    entry.knows_routes = entry.facts.has_service_list = knows_databases_ = false;
+}
+
+void Server::set_identifier(std::string_view database, BrokerIdentifier identifier) {
+    auto& entry = database_or_new(database);
+    set_state(entry, std::move(identifier), entry.broker);
+}
+
+Complaints Server::set_routes(std::string_view database, std::vector<Route> routes) {
+    auto& entry = database_or_new(database);
+    entry.routes = {};
+    entry.facts.routes.clear();
+    entry.is_known = entry.knows_routes = true;
+    entry.facts.doubted_routes.clear();
+    entry.facts.doubted_routing.clear();
+    entry.facts.dropped_routing.clear();
+    entry.doubted_services_of.clear();
+    Complaints complaints;
+    for (auto& route : routes) {
+        auto const name = route.name;
+        if (entry.routes.add(name, std::move(route)) == nullptr)
+            complaints.push_back({Severity::error, second_route(name, entry.name)});
+    }
+    return complaints;
+}
+
+void Server::set_services(std::string_view database, std::vector<ServiceName> services,
+                          std::vector<ServiceName> const& without_contract) {
+    auto& entry = database_or_new(database);
+    entry.services = {};
+    entry.facts.services.clear();
+    entry.facts.doubted_services.clear();
+    entry.facts.dropped_services.clear();
+    entry.queue_statuses.clear();
+    entry.is_known = entry.facts.has_service_list = entry.has_exported_services = true;
+    for (auto& service : services) {
+        auto const name = service.text();
+        entry.services.add(name, std::move(service));
+    }
+    add_built_in_services(entry);
+    entry.without_contract.clear();
+    for (auto const& service : without_contract)
+        if (!is_built_in(service)) entry.without_contract.insert(service.text());
+}
+
+Complaints Server::load(Instance const& instance, Background const& background) {
+    Complaints complaints;
+    forwarding_ = instance.message_forwarding();
+    loaded_addresses_.assign(instance.addresses().begin(), instance.addresses().end());
+    pending_route_requests_.assign(instance.pending_route_requests().begin(),
+                                   instance.pending_route_requests().end());
+    std::unordered_set<std::string> loaded;
+    for (auto const& database : instance.databases()) {
+        if (!loaded.insert(WithoutCase::key(database.name)).second) {
+            complaints.push_back(
+                {Severity::error,
+                 fmt::format("database {} is skipped because its name differs from another only in case",
+                             in_quotes(database.name))});
+            continue;
+        }
+        if (is(database.name, master)) show_master();
+        set_database(database.name, database.service_broker_guid, database.broker);
+        auto& entry = *databases_.find(database.name);
+        entry.has_exported_services = true;
+        entry.services = {};
+        for (auto const& service : database.services) entry.services.add(service.text(), service);
+        std::vector<Route> routes;
+        for (auto const* route : database.routes.as_given()) routes.push_back(*route);
+        // cppcheck-suppress accessMoved ; the routes are new in each pass
+        for (auto& complaint : set_routes(database.name, std::move(routes)))
+            complaints.push_back(std::move(complaint));
+    }
+    restore(background);
+    return complaints;
+}
+
+// What is not known.
+
+void Server::restore(Background const& background) {
+    restore_facts(background.facts);
+    bool const lists_all = std::none_of(background.assumptions.begin(), background.assumptions.end(),
+                                        [](auto const& one) { return one.unknown == Unknown::services; });
+    for (auto const& name : databases())
+        if (auto& entry = *databases_.find(name); entry.has_exported_services)
+            entry.facts.has_service_list |= lists_all;
+    for (auto const& [database, service] : background.services_without_contract)
+        if (auto* entry = databases_.find(database)) entry->without_contract.insert(service);
+    for (auto const& one : background.assumptions) {
+        auto* entry = databases_.find(one.database);
+        switch (one.unknown) {
+            case Unknown::routes:
+                if (entry != nullptr) entry->knows_routes = false;
+                break;
+            case Unknown::services: knows_databases_ = false; break;
+            case Unknown::port:
+                for (auto const& address : loaded_addresses_)
+                    if (address.is_network() && address.is_well_formed() &&
+                        !is_this_computer(host_of(address)))
+                        add_host(host_of(address));
+                loaded_addresses_.clear();
+                break;
+            case Unknown::statement: break;  // the facts have the doubts
+        }
+    }
+}
+
+Background Server::background() const {
+    Background result{.facts = facts_};
+    bool knows_services = true;
+    databases_.for_each([&](DatabaseEntry const& entry) {
+        if (!is_shown(entry)) return;
+        result.facts.databases[entry.name] = facts_of(entry);
+        knows_services = knows_services && entry.facts.has_service_list;
+        entry.services.for_each([&](ServiceName const& service) {
+            if (has_no_contract(entry, service))
+                result.services_without_contract.push_back({entry.name, service.text()});
+        });
+        if (entry.knows_routes) return;
+        auto const* route = entry.routes.find(auto_created_local().name);
+        bool const is_untouched = entry.routes.size() == 1 && route != nullptr;
+        result.assumptions.push_back(
+            {Unknown::routes, entry.name,
+             fmt::format("{} {} only the default route, AutoCreatedLocal (its routes were not given)",
+                         in_quotes(entry.name), is_untouched ? "has" : "started with")});
+    });
+    if (!knows_services)
+        result.assumptions.push_back(
+            {Unknown::services, "",
+             fmt::format("{} has no other services (a full list was not given)", called(name_))});
+    if (assumed_port_ && !port_)
+        result.assumptions.push_back(
+            {Unknown::port, "",
+             fmt::format("the Service Broker endpoint of {} listens on port {} (its port was not given)",
+                         called(name_), *assumed_port_)});
+    for (auto& one : assumptions_about_doubts(result.facts)) result.assumptions.push_back(std::move(one));
+    return result;
+}
+
+// The whole.
+
+bool Server::is_shown(DatabaseEntry const& entry) const {
+    return shows_master_ || !is(entry.name, master) || !entry.routes.empty() ||
+           entry.services.size() > built_in_services.size();
+}
+
+Expected<Instance> Server::instance() const {
+    InstanceParts parts;
+    parts.message_forwarding = forwarding_;
+    parts.pending_route_requests = pending_route_requests_;
+    parts.addresses = loaded_addresses_;
+    auto const is_there = [&](Address const& address) {
+        return std::find(parts.addresses.begin(), parts.addresses.end(), address) != parts.addresses.end();
+    };
+    if (auto const port = port_ ? port_ : assumed_port_) {
+        std::vector<std::string> hosts = {"localhost", "127.0.0.1", "[::1]"};
+        hosts.insert(hosts.end(), facts_.hosts.begin(), facts_.hosts.end());
+        for (auto const& host : hosts) {
+            Address address(fmt::format("TCP://{}:{}", host, *port));
+            if (!is_there(address)) parts.addresses.push_back(std::move(address));
+        }
+    }
+    databases_.for_each([&](DatabaseEntry const& entry) {
+        if (!is_shown(entry)) return;
+        Database database{entry.name, entry.service_broker_guid, entry.broker};
+        database.services.reserve(entry.services.size());
+        entry.services.for_each([&](ServiceName const& service) { database.services.push_back(service); });
+        std::vector<Route> routes;
+        routes.reserve(entry.routes.size());
+        entry.routes.for_each([&](Route const& route) { routes.push_back(route); });
+        // Their names differ even without regard to case.
+        database.routes = RoutingTable(std::move(routes));
+        parts.databases.push_back(std::move(database));
+    });
+    return Instance::create(std::move(parts));
+}
+
+}  // namespace ssbroute::formats

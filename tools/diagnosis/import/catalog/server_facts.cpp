@@ -1,0 +1,150 @@
+// The part of Server that maintains its facts.
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+#include "diagnosis/import/catalog/server.hpp"
+#include "diagnosis/model/built_in_services.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+
+std::pair<std::string, std::string> Server::queue_key(std::string_view schema, std::string_view queue) {
+    return {schema.empty() ? "dbo" : ascii::lower(schema), ascii::lower(queue)};
+}
+
+void Server::set_queue_existence(DatabaseEntry& entry, std::string_view schema, std::string_view queue,
+                                 std::optional<bool> exists) {
+    auto const key = queue_key(schema, queue);
+    entry.queues[{key.second, key.first}] = exists;
+}
+
+std::optional<bool> Server::has_queue(std::string_view database, std::string_view schema,
+                                      std::string_view queue) const {
+    auto const* entry = databases_.find(database);
+    if (entry == nullptr) return std::nullopt;
+    auto const& queues = entry->queues;
+    // An entry without a name records a statement whose queue is only known at run time.
+    if ((!queues.empty() && queues.begin()->first.first.empty()) ||
+        entry->facts.doubted_services.contains(any_name))
+        return std::nullopt;
+    auto const name = ascii::lower(queue);
+    auto result = entry->has_exported_services ? std::nullopt : std::optional(false);
+    for (auto one = queues.lower_bound({name, ""}); one != queues.end() && one->first.first == name; ++one) {
+        if (!schema.empty() && !ascii::equal_without_case(one->first.second, schema)) continue;
+        result = one->second;
+        if (result != false) break;
+    }
+    return result;
+}
+
+bool Server::has_any_queue(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && !entry->queue_statuses.empty();
+}
+
+bool Server::knows_queues_and_contracts(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->started_empty && !entry->has_exported_services &&
+           !entry->facts.doubted_services.contains(any_name);
+}
+
+void Server::create_contract(std::string_view database, std::string_view contract) {
+    contracts_.emplace(database == unnamed_database ? "" : ascii::lower(database), contract);
+}
+
+bool Server::may_have_contract(std::string_view database, std::string const& contract) const {
+    for (auto const& where : {ascii::lower(database), std::string()})
+        if (contracts_.contains({where, contract}) || contracts_.contains({where, ""})) return true;
+    return contract == "DEFAULT" || contract.starts_with("http://schemas.microsoft.com/SQL/");
+}
+
+std::shared_ptr<Sender>& Server::sender(std::string_view database, std::string_view schema,
+                                        std::string_view name) {
+    return senders_[ascii::lower(fmt::format("{}]{}]{}", database, schema, name))];
+}
+
+void Server::create_queue(std::string_view database, std::string_view schema, std::string_view queue,
+                          Known<bool> is_enabled) {
+    add_queue(database, schema, queue);
+    auto& status = database_or_new(database).queue_statuses[queue_key(schema, queue)];
+    if (status == Fact<bool>()) status = std::move(is_enabled);
+}
+
+void Server::drop_queue(std::string_view database, std::string_view schema, std::string_view queue) {
+    auto& entry = database_or_new(database);
+    set_queue_existence(entry, schema, queue, false);
+    auto const status = entry.queue_statuses.find(queue_key(schema, queue));
+    if (status == entry.queue_statuses.end()) return;
+    auto const uses_it = [&](auto const& named) {
+        auto const& service = named.second;
+        return service.queue && queue_key(service.queue_schema, service.queue->value) == status->first;
+    };
+    // A queue in use cannot be dropped. That matters only if it may be disabled, so skip the search
+    // otherwise.
+    auto const& services = entry.facts.services;
+    if (is_known_to_be(status->second, true) || std::none_of(services.begin(), services.end(), uses_it))
+        status->second.reset();
+}
+
+void Server::set_replicated(std::string_view database, bool is_replicated) {
+    database_or_new(database).is_replicated = is_replicated;
+}
+
+void Server::set_queue_status(std::string_view database, std::string_view schema, std::string_view queue,
+                              Fact<bool> is_enabled) {
+    database_or_new(database).queue_statuses[queue_key(schema, queue)] = std::move(is_enabled);
+}
+
+void Server::create_binding(std::string_view database, std::string_view binding, Known<std::string> service) {
+    auto& entry = database_or_new(database);
+    bool const is_new = entry.bindings.emplace(ascii::lower(binding), service.value).second;
+    auto& bound = entry.facts.bound_services;
+    if (!is_new || !bound) return;
+    bound->value.push_back(std::move(service.value));
+    bound->place = std::move(service.place);
+}
+
+void Server::drop_binding(std::string_view database, std::string_view binding, Place const& place) {
+    auto& entry = database_or_new(database);
+    auto const dropped = entry.bindings.extract(ascii::lower(binding));
+    auto& bound = entry.facts.bound_services;
+    if (!bound || bound->value.empty()) return;
+    // An export lists the bound services without the names of their bindings.
+    if (dropped.empty()) return bound.reset();
+    std::erase(bound->value, dropped.mapped());
+    bound->place = place;
+}
+
+DatabaseFacts Server::facts_of(DatabaseEntry const& entry) {
+    auto result = entry.facts;
+    for (auto& named : result.services) {
+        auto& service = named.second;
+        if (!service.queue) continue;
+        auto const status = entry.queue_statuses.find(queue_key(service.queue_schema, service.queue->value));
+        if (status != entry.queue_statuses.end()) service.is_queue_enabled = status->second;
+    }
+    for (auto const& [route, services] : entry.doubted_services_of)
+        for (auto const& service : services)
+            result.doubted_routing.emplace(service, result.doubted_routes.at(route));
+    return result;
+}
+
+// Some exports only count the contracts of a service.
+bool Server::has_no_contract(DatabaseEntry const& entry, ServiceName const& service) {
+    auto const found = entry.facts.services.find(service.text());
+    if (found == entry.facts.services.end() || !found->second.contracts)
+        return entry.without_contract.contains(service.text());
+    return found->second.contracts->value.empty() && !is_built_in(service);
+}
+
+void Server::restore_facts(ServerFacts const& saved) {
+    auto own_hosts = std::move(facts_.hosts);
+    facts_ = saved;
+    facts_.hosts = std::move(own_hosts);
+    for (auto const& host : saved.hosts) add_host(host);
+    for (auto& [database, known] : std::exchange(facts_.databases, {}))
+        if (auto* entry = databases_.find(database)) entry->facts = std::move(known);
+}
+
+}  // namespace ssbroute::formats

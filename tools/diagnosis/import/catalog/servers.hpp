@@ -1,0 +1,83 @@
+// The instances that scripts and exports are read into.
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/import/catalog/server.hpp"
+#include "model/broker_identifier.hpp"
+
+namespace ssbroute::formats {
+
+/// The instance that a script is of, and that it connects to, where nothing says which.
+inline constexpr std::string_view local_server = "(local)";
+
+/// Whether a host means the computer that one is on: `.`, `(local)`, `localhost`, `127.0.0.1`, `::1`,
+/// `[::1]`.
+bool is_this_computer(std::string_view host);
+
+/// A stored procedure that a script defines.
+struct Procedure {
+    std::string database = {};
+    std::string schema = {};
+    std::string name = {};
+    /// The definition after the name: parameters, options and body.
+    std::string text = {};
+    Place place = {};
+};
+
+/// Instances by their names, which are compared without regard to case (ASCII), in the order in which they
+/// were met. The name is taken for that of its computer, perhaps with `\` and the instance's own, and `,` and
+/// a port, as sqlcmd's `-S` has it.
+class Servers {
+public:
+    explicit Servers(Strictness strictness = Strictness::as_the_server) : strictness_(strictness) {}
+
+    /// The server of this name, made where it is met for the first time. It stays where it is.
+    Server& named(std::string_view name);
+    [[nodiscard]] Strictness strictness() const { return strictness_; }
+    [[nodiscard]] bool has(std::string_view name) const;
+    [[nodiscard]] std::deque<Server> const& all() const { return servers_; }
+    /// Endpoints whose port nothing says are taken to have the conventional one, but where several servers
+    /// are on one computer.
+    void assume_ports();
+    /// Server::doubt for every server that was read so far.
+    std::size_t doubt_all(Change const& change, Doubt const& cause);
+    /// The definitions with this name on a server. Does not add the server.
+    std::vector<std::shared_ptr<Procedure const>>& procedures(std::string_view server,
+                                                              std::string_view procedure);
+    /// The files read so far that mention Service Broker. Procedures carry their dynamic SQL into other
+    /// scripts.
+    std::set<std::string>& broker_files() { return broker_files_; }
+
+    /// From now on `named(alias)` is `named(name)`.
+    void add_alias(std::string_view alias, std::string_view name);
+    /// The servers that `named` has returned since the last call.
+    std::vector<std::string> take_used();
+
+    /// An identifier for a database whose own is not known, where a message has to carry it. No two are the
+    /// same: 00000000-0000-0000-0000-000000000001 and so on.
+    BrokerIdentifier stand_in();
+
+private:
+    [[nodiscard]] std::string_view without_alias(std::string_view name) const;
+
+    Strictness strictness_;
+    std::deque<Server> servers_;
+    std::unordered_map<std::string, std::size_t> places_;  // into servers_, by names in lower case
+    std::unordered_map<std::string, std::string> aliases_;
+    std::map<std::pair<std::string, std::string>, std::vector<std::shared_ptr<Procedure const>>> procedures_;
+    std::set<std::string> broker_files_;
+    std::set<std::size_t> used_;
+    unsigned stand_ins_ = 0;
+};
+
+}  // namespace ssbroute::formats

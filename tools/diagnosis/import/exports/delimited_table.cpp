@@ -1,0 +1,202 @@
+#include "diagnosis/import/exports/delimited_table.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+#include "diagnosis/import/exports/surroundings.hpp"
+
+// Debian's CSV libraries (libcsv, fast-cpp-csv-parser) do not report the line and column of a value, and the
+// second needs the columns at compile time.
+namespace ssbroute::formats {
+namespace {
+
+struct Value {
+    std::string text;
+    Quoted quoted = Quoted::no;
+    Position position;
+};
+
+struct Record {
+    std::vector<Value> values;
+    std::optional<Fault> fault;
+};
+
+// Reads the record that starts on the current line. A quoted value can span lines.
+class RecordReader {
+public:
+    RecordReader(TextLines const& lines, char separator)
+        : text_(lines.text()),
+          separator_(separator),
+          at_(lines.here().offset),
+          here_(lines.here().position()) {}
+
+    Record read() {
+        do record_.values.push_back(value());
+        while (record_.values.size() <= most_columns && take_if(separator_));
+        if (record_.values.size() > most_columns) record_.fault = {here_, too_many_columns};
+        if (!at_end_of_line() && !record_.fault)
+            record_.fault = {here_, "expected a separator or the end of the line after the closing quote"};
+        while (!at_end_of_line()) take();
+        return std::move(record_);
+    }
+
+    // The line after the record.
+    [[nodiscard]] TextLines::Start next_line() const {
+        return {here_.line + 1, std::min(at_ + 1, text_.size()), 0};
+    }
+
+private:
+    [[nodiscard]] bool at_end() const { return at_ >= text_.size(); }
+    [[nodiscard]] bool at_end_of_line() const { return at_end() || text_[at_] == '\n'; }
+
+    char take() {
+        auto const byte = text_[at_++];
+        here_.column += width_of(byte);
+        if (byte == '\n') here_ = {here_.line + 1, 1};
+        return byte;
+    }
+
+    bool take_if(char byte) {
+        if (at_end() || text_[at_] != byte) return false;
+        take();
+        return true;
+    }
+
+    void skip_spaces() {
+        while (!at_end() && text_[at_] != separator_ &&
+               (text_[at_] == ' ' || text_[at_] == '\r' || text_[at_] == '\t'))
+            take();
+    }
+
+    Value value() {
+        skip_spaces();
+        Value value{{}, Quoted::no, here_};
+        if (take_if('"')) {
+            value.quoted = Quoted::yes;
+            quoted_into(value);
+            skip_spaces();
+            return value;
+        }
+        while (!at_end_of_line() && text_[at_] != separator_) value.text += take();
+        value.text = std::string(trimmed(value.text));
+        return value;
+    }
+
+    void quoted_into(Value& value) {
+        while (!at_end()) {
+            auto const byte = take();
+            if (byte != '"')
+                value.text += byte;
+            else if (take_if('"'))
+                value.text += '"';
+            else
+                return;
+        }
+        record_.fault = {value.position, "this quoted value has no closing quote"};
+    }
+
+    std::string_view text_;
+    char separator_;
+    std::size_t at_;
+    Position here_;
+    Record record_;
+};
+
+bool is_empty(Record const& record) {
+    return std::all_of(record.values.begin(), record.values.end(),
+                       [](Value const& value) { return value.text.empty() && value.quoted == Quoted::no; });
+}
+
+// Ignores empty values after the last column.
+std::size_t length_of(Record const& record, std::size_t columns) {
+    auto length = record.values.size();
+    while (length > columns && record.values[length - 1].text.empty()) --length;
+    return length;
+}
+
+Row row_of(Record record, Position position) {
+    Row row{position, {}, record.values.size()};
+    for (std::size_t i = 0; i < record.values.size(); ++i) {
+        auto& value = record.values[i];
+        if (!value.text.empty() || value.quoted == Quoted::yes)
+            row.cells.push_back({i, std::move(value.text), value.quoted, value.position});
+    }
+    return row;
+}
+
+std::vector<std::string> names_in(Record const& record) {
+    std::vector<std::string> names;
+    names.reserve(record.values.size());
+    for (auto const& value : record.values) names.emplace_back(trimmed(value.text));
+    return names;
+}
+
+}  // namespace
+
+std::vector<std::string> values_in(std::string_view line, char separator) {
+    return names_in(RecordReader(TextLines(line), separator).read());
+}
+
+std::vector<std::string> raw_values_in(std::string_view line, char separator) {
+    auto record = RecordReader(TextLines(line), separator).read();
+    std::vector<std::string> values;
+    values.reserve(record.values.size());
+    for (auto& value : record.values) values.push_back(std::move(value.text));
+    return values;
+}
+
+Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::vector<Fault>& faults) {
+    Table table{lines.here().position(), values_in(lines.here().text, separator)};
+    auto const columns = table.columns.size();
+    bool after_gap = false;
+    for (lines.advance(); !lines.at_end();) {
+        auto const line = lines.here();
+        if (is_server_error(line.text)) break;
+        if (is_blank(line.text) || is_remark(line.text)) {
+            after_gap = true;
+            lines.advance();
+            continue;
+        }
+        if (table.rows.size() + faults.size() >= most_rows) {
+            faults.push_back({line.position(), too_many_rows});
+            lines.go_to({line.number, lines.text().size()});
+            break;
+        }
+        RecordReader reader(lines, separator);
+        auto record = reader.read();
+        auto const length = length_of(record, columns);
+        // After a blank line, a record with far fewer values is prose.
+        if (after_gap && !record.fault && length < std::max<std::size_t>(2, columns / 2 + 1)) break;
+        if (is_header(line.text, separator)) break;
+        lines.go_to(reader.next_line());
+        if (!record.fault && is_empty(record)) continue;
+        bool const may_end_early = length > 1 || columns == 1;
+        if (!record.fault && columns > 1 && length_of(record, 1) == 1 &&
+            reads_like_footer(record.values.front().text))
+            after_gap = true;
+        else if (record.fault)
+            faults.push_back(std::move(*record.fault));
+        else if (length > columns || !may_end_early)
+            faults.push_back({line.position(), fmt::format("expected {} values, as the header has, found {}",
+                                                           columns, length)});
+        else {
+            record.values.resize(std::min(length, record.values.size()));
+            table.rows.push_back(row_of(std::move(record), line.position()));
+        }
+    }
+    return table;
+}
+
+std::string read_quoted(TextLines& lines) {
+    std::string text;
+    while (!lines.at_end() && trimmed(lines.here().text).substr(0, 1) == "\"") {
+        RecordReader reader(lines, ',');
+        auto const record = reader.read();
+        text += record.values.front().text;
+        lines.go_to(reader.next_line());
+    }
+    return text;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,411 @@
+#include "diagnosis/import/exports/exports.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <iterator>
+#include <span>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+#include "diagnosis/import/exports/text_lines.hpp"
+#include "diagnosis/import/exports/view_rows.hpp"
+#include "model/ascii.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// Without these, no row of the view can be read rightly.
+std::vector<Column> required_columns(CatalogueView view, Nulls nulls) {
+    switch (view) {
+        case CatalogueView::databases:
+        case CatalogueView::service_contract_usages:
+        case CatalogueView::remote_service_bindings:
+        case CatalogueView::availability_group_listeners:
+        case CatalogueView::server_properties: return {};
+        case CatalogueView::routes:
+            if (nulls == Nulls::left_out) return {Column::name, Column::address};
+            return {Column::name, Column::address, Column::remote_service_name, Column::broker_instance};
+        case CatalogueView::services: return {Column::name};
+        case CatalogueView::service_broker_endpoints: return {Column::is_message_forwarding_enabled};
+        case CatalogueView::transmission_queue: return {Column::to_service_name};
+    }
+    return {};
+}
+
+std::string_view why_required(Column column) {
+    if (column == Column::remote_service_name) return ", without which each route would match any service";
+    if (column == Column::broker_instance)
+        return ", the identifier, without which each route would match any database";
+    return "";
+}
+
+// `HOST` or `HOST\INSTANCE`; nothing if the row names no more than a machine.
+std::optional<std::string> server_name_in(RowValues const& row) {
+    if (auto server = row.text(Column::server_name)) return server;
+    auto instance = row.text(Column::instance_name);
+    auto machine = row.text(Column::machine_name);
+    if (!instance || !machine || instance->find('\\') != std::string::npos) return instance;
+    if (ascii::equal_without_case(*instance, "MSSQLSERVER")) return machine;
+    return *machine + "\\" + *instance;
+}
+
+using TableSpan = std::span<Table const>;
+
+bool has_several_servers(TableSpan tables) {
+    std::unordered_set<std::string> servers;
+    std::unordered_set<std::string> machines;
+    for (auto const& table : tables) {
+        KnownColumns const columns(table.columns);
+        if (!columns.has_any({Column::server_name, Column::machine_name, Column::instance_name})) continue;
+        for (auto const& row : table.rows) {
+            RowValues const values(CatalogueView::server_properties, row, columns);
+            if (auto const server = server_name_in(values)) servers.insert(ascii::lower(*server));
+            if (auto const machine = values.text(Column::machine_name))
+                machines.insert(ascii::lower(*machine));
+        }
+    }
+    return servers.size() > 1 || machines.size() > 1;
+}
+
+// Every release of the collection query writes these members.
+bool is_collection_result(TableSpan tables) {
+    auto const has = [&](CatalogueView view) {
+        return std::any_of(tables.begin(), tables.end(),
+                           [&](Table const& table) { return table.name == name(view); });
+    };
+    return has(CatalogueView::databases) && has(CatalogueView::routes) && has(CatalogueView::services);
+}
+
+// Each whole result of the collection query describes a server, even if several were saved in one file.
+std::vector<TableSpan> split_into_results(TableSpan tables) {
+    std::vector<TableSpan> parts;
+    for (std::size_t begin = 0, end = 0; begin < tables.size(); begin = end) {
+        while (end < tables.size() && tables[end].result == tables[begin].result) ++end;
+        parts.push_back(tables.subspan(begin, end - begin));
+    }
+    if (std::count_if(parts.begin(), parts.end(), is_collection_result) < 2) return {tables};
+    return parts;
+}
+
+// `SourceDb`, `Datenbank`, or the header that clients give to a bare DB_NAME().
+bool may_name_database(std::string_view header) {
+    constexpr std::array parts = {"db", "base", "datenbank", "catalog", "parent", "column", "("};
+    auto const lower = ascii::lower(header);
+    return lower.empty() || std::any_of(parts.begin(), parts.end(), [&](char const* part) {
+               return lower.find(part) != std::string::npos;
+           });
+}
+
+class ExportReader {
+public:
+    ExportReader(std::string const& file, std::optional<std::string> const& database,
+                 OptionNames const& option_names)
+        : file_(file), database_(database), option_names_(option_names) {}
+
+    Export read(Tables const& tables) {
+        if (tables.server_error)
+            report(tables.server_error->position, Severity::warning,
+                   "rows may be missing after " + tables.server_error->message);
+        for (auto const& fault : tables.faults) report(fault);
+        if (tables.warning) report(tables.warning->position, Severity::warning, tables.warning->message);
+        for (auto const& table : tables.others) report_other(table);
+        auto const parts = split_into_results(tables.of_views);
+        for (auto const part : parts) read_part(part, parts.size() > 1);
+        if (result_.servers.empty()) result_.servers.emplace_back();
+        std::stable_sort(result_.reported.begin(), result_.reported.end(), [](auto const& a, auto const& b) {
+            return std::pair(a.place.line, a.place.column) < std::pair(b.place.line, b.place.column);
+        });
+        return std::move(result_);
+    }
+
+private:
+    void read_part(TableSpan tables, bool needs_name) {
+        has_several_servers_ = has_several_servers(tables);
+        servers_ = std::vector<ServerRows>(has_several_servers_ ? 0 : 1);
+        indexes_.clear();
+        has_tables_per_database_ = std::count_if(tables.begin(), tables.end(), [](Table const& table) {
+                                       return view_of(KnownColumns(table.columns)) == CatalogueView::routes;
+                                   }) > 1;
+        for (auto const& table : tables) read(table);
+        if (servers_.empty()) servers_.emplace_back();
+        auto& first = servers_.front();
+        if (!has_several_servers_ && is_collection_result(tables)) {
+            first.is_whole = true;
+            // FOR JSON omits the member of a view without rows.
+            read_no_endpoint(tables.front());
+        }
+        if (first.name().empty() && !tables.empty() && !tables.front().server_label.empty())
+            first.server_name = {tables.front().server_label, place_in_file(tables.front().position)};
+        if (needs_name && first.name().empty())
+            return report(tables.front().position, Severity::error,
+                          "the file has results from several servers, and this one does not name its server; "
+                          "save one file per server");
+        std::move(servers_.begin(), servers_.end(), std::back_inserter(result_.servers));
+    }
+
+    [[nodiscard]] Place place_in_file(Position position) const {
+        return {file_, position.line, position.column};
+    }
+
+    void report(Position position, Severity severity, std::string message) {
+        result_.reported.push_back({place_in_file(position), severity, std::move(message)});
+    }
+    void report(Fault const& fault) { report(fault.position, Severity::error, fault.message); }
+
+    void report_other(Table const& table) {
+        auto const missing = missing_column(table.columns);
+        report(table.position, missing ? Severity::warning : Severity::note,
+               fmt::format("skipped a table with the columns {}{}",
+                           shortened(fmt::format("{}", fmt::join(table.columns, ", "))),
+                           missing ? "; " + *missing : ""));
+    }
+
+    void read(Table const& table) {
+        KnownColumns const columns(table.columns);
+        auto view = view_named(table.name);
+        if (!view && !columns.has(Column::view_name)) view = view_of(columns);
+        if (view && !has_required(table, *view, columns)) return;
+        report_repeated(table, columns);
+        reported_in_table_.clear();
+        if (table.rows.empty() && view) return read_empty(table, *view, columns);
+        if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints)
+            report_other_databases(table, columns);
+        for (auto const& row : table.rows)
+            if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view)
+                read(*of_row, RowValues(*of_row, row, columns));
+    }
+
+    bool has_required(Table const& table, CatalogueView view, KnownColumns const& columns) {
+        bool const says_only_databases =
+            columns.has(Column::database_name) && columns.count() == 1 && !table.rows.empty();
+        if (says_only_databases || (table.columns.empty() && table.rows.empty())) return true;
+        auto const required = required_columns(view, table.nulls);
+        auto const missing = std::find_if(required.begin(), required.end(),
+                                          [&](Column column) { return !columns.has(column); });
+        if (missing == required.end()) return true;
+        report(table.position, Severity::error,
+               fmt::format("{}: missing column {}{}{}", name(view), name(*missing), why_required(*missing),
+                           table.is_ruled ? console_advice : ""));
+        return false;
+    }
+
+    void report_repeated(Table const& table, KnownColumns const& columns) {
+        for (std::size_t i = 0; i < column_count; ++i)
+            if (auto const column = static_cast<Column>(i); columns.is_repeated(column))
+                report(table.position, Severity::warning,
+                       fmt::format("column {} is repeated; the first is read", name(column)));
+    }
+
+    // Rows are about to go to the default database, although an unknown column seems to name another one.
+    void report_other_databases(Table const& table, KnownColumns const& columns) {
+        if (!database_ || columns.has(Column::database_name)) return;
+        std::vector<bool> is_suspect(columns.size());
+        for (std::size_t i = 0; i < columns.size(); ++i)
+            is_suspect[i] = !columns.at(i) && may_name_database(table.columns[i]);
+        for (auto const& row : table.rows)
+            for (auto const& cell : row.cells) {
+                if (!is_suspect[cell.column] || cell.text.empty() || is_digit(cell.text.front())) continue;
+                if (ascii::equal_without_case(cell.text, *database_) || cell.text == "[" + *database_ + "]")
+                    continue;
+                return report(
+                    cell.position, Severity::warning,
+                    fmt::format("all rows are read into '{}', but column '{}' has '{}'; if that is a "
+                                "database, rename the column to database_name",
+                                *database_, shortened(table.columns[cell.column]), shortened(cell.text)));
+            }
+    }
+
+    // A header without rows: the database, or the server, has none.
+    void read_empty(Table const& table, CatalogueView view, KnownColumns const& columns) {
+        met(view);
+        if (has_several_servers_) return;
+        if (view == CatalogueView::service_broker_endpoints) return read_no_endpoint(table);
+        if (columns.has(Column::database_name) || !database_) return;
+        if (view == CatalogueView::routes) rows_in(*database_, servers_.front().routes, table.position);
+        if (view == CatalogueView::services) rows_in(*database_, servers_.front().services, table.position);
+    }
+
+    void read_no_endpoint(Table const& table) {
+        auto& exists = servers_.front().endpoint.exists;
+        if (!exists) exists = {false, place_in_file(table.position)};
+    }
+
+    std::optional<CatalogueView> view_of_row(Row const& row, KnownColumns const& columns) {
+        auto const cell = std::find_if(row.cells.begin(), row.cells.end(), [&](Cell const& one) {
+            return columns.at(one.column) == Column::view_name;
+        });
+        auto const written = cell == row.cells.end() ? "" : cell->text;
+        if (auto const view = view_named(written)) return view;
+        report(cell == row.cells.end() ? row.position : cell->position, Severity::error,
+               fmt::format("expected the name of a catalog view like sys.routes, found '{}'",
+                           shortened(written)));
+        return std::nullopt;
+    }
+
+    [[nodiscard]] bool has_met(CatalogueView view) const {
+        return std::find(result_.views.begin(), result_.views.end(), view) != result_.views.end();
+    }
+
+    void met(CatalogueView view) {
+        if (!has_met(view)) result_.views.push_back(view);
+    }
+
+    void read(CatalogueView view, RowValues const& row) {
+        met(view);
+        if (auto const fault = row.fault_of_row()) return report(*fault);
+        auto* server = server_of(row);
+        if (server == nullptr) return;
+        switch (view) {
+            case CatalogueView::databases: return read_database(row, *server);
+            case CatalogueView::service_broker_endpoints: return read_endpoint(row, *server);
+            case CatalogueView::routes: return read_element(row, server->routes, route_row);
+            case CatalogueView::services: return read_element(row, server->services, service_row);
+            case CatalogueView::transmission_queue: return read_message(row, *server);
+            case CatalogueView::service_contract_usages:
+                return read_element(row, server->contracts, contract_row);
+            case CatalogueView::remote_service_bindings:
+                return read_element(row, server->bindings, binding_row);
+            case CatalogueView::availability_group_listeners: return read_listener(row, *server);
+            case CatalogueView::server_properties:
+                if (auto properties = parsed(row, properties_row))
+                    server->properties = std::move(*properties);
+        }
+    }
+
+    template <typename Value>
+    using RowParser = Read<Value> (*)(RowValues const&, Place const&);
+
+    template <typename Value>
+    std::optional<Value> parsed(RowValues const& row, RowParser<Value> parse) {
+        auto value = parse(row, place_in_file(row.position()));
+        if (value) return std::move(*value);
+        report(value.error());
+        return std::nullopt;
+    }
+
+    void report_once(RowValues const& row, Severity severity, std::string const& message) {
+        if (reported_in_table_.insert(message).second) report(row.position(), severity, message);
+    }
+
+    ServerRows* server_of(RowValues const& row) {
+        auto const server_name = server_name_in(row);
+        auto const machine_name = row.text(Column::machine_name);
+        std::size_t index = 0;
+        if (has_several_servers_) {
+            if (!server_name && !machine_name) {
+                report_once(row, Severity::error,
+                            "the file has rows from several servers, and this row names none; add a "
+                            "server_name column, or save one file per server");
+                return nullptr;
+            }
+            index =
+                indexes_.emplace(ascii::lower(server_name ? *server_name : *machine_name), indexes_.size())
+                    .first->second;
+            servers_.resize(indexes_.size());
+        }
+        auto& server = servers_[index];
+        if (server_name && !server.server_name)
+            server.server_name = {*server_name, place_in_file(row.position())};
+        if (machine_name) server.machine_name = machine_name;
+        return &server;
+    }
+
+    std::optional<std::string> database_of(RowValues const& row) {
+        if (auto named = row.text(Column::database_name)) return named;
+        if (!database_)
+            report_once(
+                row, Severity::error,
+                has_tables_per_database_
+                    ? "missing column database_name in a file with one table per database; add it, or "
+                      "export the server with the collection query (ssbroute import --queries)"
+                    : "missing column database_name; add it, or name the database with " +
+                          option_names_.database);
+        return database_;
+    }
+
+    void read_database(RowValues const& row, ServerRows& server) {
+        // A snapshot has the identifier of its source, and no broker that runs.
+        if (row.text(Column::source_database_id)) return;
+        if (auto database = parsed(row, database_row)) server.databases.push_back(std::move(*database));
+    }
+
+    void read_endpoint(RowValues const& row, ServerRows& server) {
+        auto const state = row.text(Column::state_desc);
+        if (state && !ascii::equal_without_case(*state, "STARTED"))
+            report(
+                row.position(), Severity::warning,
+                fmt::format(
+                    "the Service Broker endpoint is {}, so this server cannot exchange messages with others",
+                    shortened(*state)));
+        if (auto endpoint = parsed(row, endpoint_row)) server.endpoint = std::move(*endpoint);
+    }
+
+    static void read_listener(RowValues const& row, ServerRows& server) {
+        for (auto const column : {Column::dns_name, Column::ip_address})
+            if (auto host = row.text(column))
+                server.listeners.push_back(
+                    {std::move(*host), ascii::lower(row.text(Column::group_id).value_or(""))});
+    }
+
+    template <typename Element>
+    std::vector<Element>& rows_in(std::string const& database, ByDatabase<Element>& all, Position position) {
+        auto* rows = all.find(database);
+        if (rows == nullptr) rows = all.add(database, {database, place_in_file(position)});
+        return rows->elements;
+    }
+
+    template <typename Element>
+    void read_element(RowValues const& row, ByDatabase<Element>& all, RowParser<Element> parse) {
+        auto const database = database_of(row);
+        if (!database) return;
+        auto& elements = rows_in(*database, all, row.position());
+        if (row.has_only_its_database()) return;
+        if (auto element = parsed(row, parse)) elements.push_back(std::move(*element));
+    }
+
+    void read_message(RowValues const& row, ServerRows& server) {
+        auto database = database_of(row);
+        if (!database) return;
+        if (!row.text(Column::to_service_name))
+            return report_once(
+                row, Severity::warning,
+                "sys.transmission_queue: messages without to_service_name cannot be routed and are skipped");
+        auto waiting = parsed(row, message_row);
+        if (!waiting) return;
+        waiting->message.origin_database = std::move(database);
+        server.messages.push_back(std::move(*waiting));
+    }
+
+    std::string const& file_;
+    std::optional<std::string> const& database_;
+    OptionNames const& option_names_;
+    Export result_;
+    // The rest describes the part that is being read.
+    std::vector<ServerRows> servers_;
+    bool has_several_servers_ = false;
+    bool has_tables_per_database_ = false;
+    std::unordered_map<std::string, std::size_t> indexes_;  // of servers, by lower-case name
+    std::unordered_set<std::string> reported_in_table_;
+};
+
+}  // namespace
+
+Export read_export(std::string const& file, Tables const& tables, std::optional<std::string> const& database,
+                   OptionNames const& option_names) {
+    return ExportReader(file, database, option_names).read(tables);
+}
+
+std::optional<Error> unreadable_row(std::vector<Reported> const& reported, Strictness strictness,
+                                    OptionNames const& option_names) {
+    auto const error = std::find_if(reported.begin(), reported.end(),
+                                    [](Reported const& one) { return one.severity == Severity::error; });
+    if (error == reported.end() || strictness == Strictness::lenient) return std::nullopt;
+    return Error{"", fmt::format("line {}, column {}: {} ({} skips such rows)", error->place.line,
+                                 error->place.column, error->message, option_names.lenient)};
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,170 @@
+#include "diagnosis/import/exports/values.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <utility>
+
+#include "diagnosis/import/exports/text_lines.hpp"
+#include "diagnosis/import/exports/times.hpp"
+#include "formats/json/json_text.hpp"
+#include "model/ascii.hpp"
+#include "text/phrases.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+bool can_be_null(Column column) {
+    constexpr std::array never_null = {Column::view_name,         Column::server_name,
+                                       Column::database_name,     Column::name,
+                                       Column::is_broker_enabled, Column::address,
+                                       Column::contracts,         Column::is_message_forwarding_enabled,
+                                       Column::state_desc,        Column::route_id,
+                                       Column::service_id,        Column::service_queue_id};
+    return std::find(never_null.begin(), never_null.end(), column) == never_null.end();
+}
+
+// `NULL`, `(null)`, `<null>`, `[NULL]`, `\N`.
+bool means_null(std::string_view text) {
+    if (text == "\\N") return true;
+    constexpr std::string_view opening = "(<[{";
+    constexpr std::string_view closing = ")>]}";
+    auto const bracket = text.empty() ? std::string_view::npos : opening.find(text.front());
+    if (bracket != std::string_view::npos && text.back() == closing[bracket])
+        text = text.substr(1, text.size() - 2);
+    return ascii::equal_without_case(text, "null");
+}
+
+// An empty text is NULL, except in transmission_status, where it means that no error has occurred.
+bool is_null(Cell const& cell, Column column) {
+    if (cell.text.empty()) return column != Column::transmission_status || cell.quoted == Quoted::no;
+    return means_null(cell.text) && (cell.quoted == Quoted::no || can_be_null(column));
+}
+
+bool ends_with(std::string_view text, std::string_view end) {
+    return text.size() > end.size() && text.substr(text.size() - end.size()) == end;
+}
+
+// Spreadsheets write 30000 as `30,000`, `30 000` or `30000.0`.
+std::string without_number_format(std::string_view number) {
+    constexpr std::u32string_view group_separators = U",. '\u00A0\u202F";
+    if (number.ends_with(".0")) number.remove_suffix(2);
+    auto const letters = letters_of(number);
+    std::string digits;
+    for (std::size_t i = 0; i < letters.size(); ++i)
+        if ((letters.size() - i) % 4 != 0 || group_separators.find(letters[i]) == std::u32string_view::npos)
+            append(digits, letters[i]);
+    return digits;
+}
+
+}  // namespace
+
+RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns)
+    : view_(view), row_(row) {
+    for (auto const& cell : row.cells) {
+        auto const column = columns.at(cell.column);
+        if (column && !is_null(cell, *column)) cells_[place(*column)] = &cell;
+    }
+    for (std::size_t i = row.length; i < columns.size() && !missing_; ++i)
+        if (auto const column = columns.at(i); column && !can_be_null(*column)) missing_ = column;
+}
+
+Position RowValues::position(Column column) const {
+    auto const* cell = cells_[place(column)];
+    return cell == nullptr ? row_.position : cell->position;
+}
+
+std::optional<std::string> RowValues::text(Column column) const {
+    auto const* cell = cells_[place(column)];
+    return cell == nullptr ? std::nullopt : std::optional(cell->text);
+}
+
+Read<std::string> RowValues::required(Column column) const {
+    if (auto value = text(column)) return std::move(*value);
+    return tl::unexpected(fault(column, "expected a value, found none"));
+}
+
+template <typename Value, typename Parse>
+Read<std::optional<Value>> RowValues::parsed(Column column, std::string_view expected,
+                                             Parse const& parse) const {
+    auto const written = text(column);
+    if (!written) return std::nullopt;
+    auto const word = trimmed(*written);
+    if (std::optional<Value> value = parse(word)) return value;
+    return tl::unexpected(fault(column, fmt::format("expected {}, found {}", expected, in_quotes(word))));
+}
+
+Read<std::optional<bool>> RowValues::bit(Column column) const {
+    return parsed<bool>(column, "0 or 1", [](std::string_view word) -> std::optional<bool> {
+        if (word == "1" || ascii::equal_without_case(word, "true")) return true;
+        if (word == "0" || ascii::equal_without_case(word, "false")) return false;
+        return std::nullopt;
+    });
+}
+
+Read<std::optional<std::uint32_t>> RowValues::count(Column column) const {
+    return parsed<std::uint32_t>(
+        column, "a whole number", [](std::string_view word) -> std::optional<std::uint32_t> {
+            auto const digits = without_number_format(word);
+            std::uint32_t number = 0;
+            auto const* const end = digits.data() + digits.size();
+            auto const result = std::from_chars(digits.data(), end, number);
+            return result.ec == std::errc() && result.ptr == end ? std::optional(number) : std::nullopt;
+        });
+}
+
+Read<std::optional<int>> RowValues::port(Column column) const {
+    return parsed<int>(column, "a port from 1 to 65535", [](std::string_view word) -> std::optional<int> {
+        constexpr int highest = 65535;
+        int port = 0;
+        auto const end = word.data() + word.size();
+        auto const parsed = std::from_chars(word.data(), end, port);
+        bool const is_port = parsed.ec == std::errc() && parsed.ptr == end && port >= 1 && port <= highest;
+        return is_port ? std::optional(port) : std::nullopt;
+    });
+}
+
+Read<std::optional<BrokerIdentifier>> RowValues::guid(Column column) const {
+    return parsed<BrokerIdentifier>(
+        column, "a GUID like 0f0e0d0c-0b0a-0908-0706-050403020100",
+        [](std::string_view word) { return BrokerIdentifier::from_guid(std::string(word)); });
+}
+
+Read<std::optional<UtcTime>> RowValues::time(Column column) const {
+    auto const written = text(column);
+    if (!written) return std::nullopt;
+    auto const time = read_time(trimmed(*written));
+    if (!time) return tl::unexpected(fault(column, fmt::format("{} {}", in_quotes(*written), time.error())));
+    constexpr std::string_view year_2 = "0002";
+    return time->text() < year_2 ? std::nullopt : std::optional(*time);
+}
+
+bool RowValues::has_only_its_database() const {
+    return std::all_of(cells_.begin() + place(Column::name), cells_.end(),
+                       [](Cell const* cell) { return cell == nullptr; });
+}
+
+std::optional<Fault> RowValues::fault_of_row() const {
+    if (missing_) return fault(*missing_, "the row ends before this column");
+    for (auto const column :
+         {Column::server_name, Column::from_service_name, Column::service_broker_guid, Column::database_name,
+          Column::name, Column::remote_service_name, Column::broker_instance, Column::address,
+          Column::mirror_address, Column::to_service_name, Column::to_broker_instance}) {
+        auto const* cell = cells_[place(column)];
+        if (cell != nullptr && cell->quoted == Quoted::no &&
+            (ends_with(cell->text, "...") || ends_with(cell->text, "\u2026")))
+            return fault(
+                column,
+                fmt::format(
+                    "'{}' is cut off by the console; in PowerShell, use Export-Csv instead of Format-Table",
+                    shortened(cell->text)));
+    }
+    return std::nullopt;
+}
+
+Fault RowValues::fault(Column column, std::string_view message) const {
+    return {position(column), fmt::format("{}, {}: {}", name(view_), name(column), message)};
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,95 @@
+#include "diagnosis/import/files/file_set.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "diagnosis/import/files/folders.hpp"
+#include "diagnosis/import/files/paths.hpp"
+#include "io/text_encoding.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+
+FileSet::FileSet(std::vector<InstanceSources> const& sources, ImportOptions const& options)
+    : options_(options) {
+    for (auto const& instance : sources)
+        for (auto const& source : instance.sources) {
+            bool const is_unread =
+                source.unread_bytes > 0 || !source.read_error.empty() ||
+                (!source.folder.empty() && source.text.empty() && !has_input_extension(source.name));
+            if (!is_unread && by_path_.emplace(paths::key(source.name), &source).second)
+                by_file_name_.emplace(ascii::lower(paths::file_name(source.name)), &source);
+        }
+}
+
+Source const* FileSet::find(std::string const& path) const {
+    auto const found = by_path_.find(paths::key(path));
+    return found == by_path_.end() ? nullptr : found->second;
+}
+
+Expected<Source> FileSet::read(std::string const& path) const {
+    auto const* given = find(path);
+    return given == nullptr ? options_.read_included(path, "") : in_utf_8(*given);
+}
+
+Expected<Source> FileSet::included(std::string const& path, std::string const& including) const {
+    auto on_disk = options_.read_included(path, including);
+    if (on_disk) return on_disk;
+    for (auto const& candidate : {path, paths::beside(including, path)})
+        if (auto const* given = find(candidate)) return in_utf_8(*given);
+    auto const file_name = ascii::lower(paths::file_name(path));
+    if (by_file_name_.count(file_name) != 1) return on_disk;
+    auto given = *by_file_name_.find(file_name)->second;
+    if (given.name == including) return on_disk;
+    given.remarks.push_back(path + " was not found; reading " + given.name + " instead");
+    return in_utf_8(std::move(given));
+}
+
+ReadIncluded FileSet::as_sqlcmd() const {
+    return
+        [this](std::string const& path, std::string const& including) { return included(path, including); };
+}
+
+ReadIncluded FileSet::as_project() const {
+    return [this](std::string const& path, std::string const& including) {
+        auto source = read(paths::beside(including, path));
+        if (source) return source;
+        return included(path, including);
+    };
+}
+
+Expected<std::vector<std::string>> FileSet::matching(std::string const& pattern) const {
+    if (options_.find_files) return options_.find_files(pattern);
+    std::vector<std::string> files;
+    auto const depth = static_cast<std::ptrdiff_t>(paths::parts(paths::wildcard_root(pattern)).size());
+    for (auto const& [path, source] : by_path_) {
+        auto const names = paths::parts(path);
+        if (paths::matches(pattern, path) &&
+            std::none_of(names.begin() + depth, names.end(), is_ignored_name))
+            files.push_back(paths::normalized(source->name));
+    }
+    std::sort(files.begin(), files.end(), paths::precedes);
+    return files;
+}
+
+Expected<Source> in_utf_8(Source source) {
+    if (source.text.size() > largest_source) return tl::unexpected(Error{source.name, too_large()});
+    auto decoded = decode(source.text);
+    if (!decoded) return tl::unexpected(in_source(source, std::move(decoded.error())));
+    if (decoded->is_taken_for_windows_1252) source.remarks.emplace_back(taken_for_windows_1252);
+    source.text = std::move(decoded->text);
+    return source;
+}
+
+std::vector<std::string> included_by(Source const& script, ScriptVariables& variables,
+                                     ReadIncluded const& read_included) {
+    std::vector<std::string> files;
+    read_script(script, variables, [&](std::string const& path, std::string const& including) {
+        auto source = read_included(path, including);
+        if (source) files.push_back(source->name);
+        return source;
+    });
+    return files;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,46 @@
+// The files that a script or a project can refer to.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "diagnosis/import/import.hpp"
+#include "diagnosis/import/tsql/sqlcmd.hpp"
+#include "io/source.hpp"
+
+namespace ssbroute::formats {
+
+/// Finds files among the given sources, and on disk if the options allow it. The arguments must outlive it.
+class FileSet {
+public:
+    FileSet(std::vector<InstanceSources> const& sources, ImportOptions const& options);
+
+    /// The given source at this path, or null.
+    [[nodiscard]] Source const* find(std::string const& path) const;
+    /// The file at this path, in UTF-8. Case is ignored.
+    [[nodiscard]] Expected<Source> read(std::string const& path) const;
+    /// Resolves `:r` as sqlcmd does, then from the including file, then by a file name that only one source
+    /// has.
+    [[nodiscard]] ReadIncluded as_sqlcmd() const;
+    /// Resolves `:r` from the including file first, as the build of a database project does.
+    [[nodiscard]] ReadIncluded as_project() const;
+    /// The files that match a normalized pattern, in path order.
+    [[nodiscard]] Expected<std::vector<std::string>> matching(std::string const& pattern) const;
+
+private:
+    [[nodiscard]] Expected<Source> included(std::string const& path, std::string const& including) const;
+
+    ImportOptions const& options_;
+    std::map<std::string, Source const*> by_path_;
+    std::multimap<std::string, Source const*> by_file_name_;
+};
+
+/// The source in UTF-8, with a remark if its encoding had to be guessed.
+Expected<Source> in_utf_8(Source source);
+
+/// Every file that a script in UTF-8 includes with `:r`, directly or not.
+std::vector<std::string> included_by(Source const& script, ScriptVariables& variables,
+                                     ReadIncluded const& read_included);
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,468 @@
+#include "diagnosis/import/import.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <iterator>
+#include <set>
+#include <span>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/exports/exports.hpp"
+#include "diagnosis/import/files/folders.hpp"
+#include "diagnosis/import/relevance.hpp"
+#include "diagnosis/import/sets/assignment.hpp"
+#include "diagnosis/import/sets/default_database.hpp"
+#include "diagnosis/import/sets/independent_scripts.hpp"
+#include "diagnosis/import/sets/inputs.hpp"
+#include "diagnosis/import/sets/one_server.hpp"
+#include "diagnosis/import/tsql/interpreter.hpp"
+#include "diagnosis/model/fix_script.hpp"
+#include "formats/json/scenario_json.hpp"
+#include "model/ascii.hpp"
+#include "text/phrases.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+struct UnrelatedFile {
+    Source const* source;
+    std::string server;  // if the caller named one
+    Changes attempts;
+};
+
+// Applies the selected inputs to their servers, in order.
+class Importer {
+public:
+    Importer(std::vector<InstanceSources> const& sources, ImportOptions const& options)
+        : sources_(sources), options_(options), files_(sources, options), servers_(options.strictness) {}
+
+    // Files without Service Broker statements are skipped, unless they are in `related`.
+    std::optional<Error> read(std::set<Source const*> const& related);
+    // The skipped files that affect the others, or are all that their server has.
+    [[nodiscard]] std::set<Source const*> related_files() const;
+    Expected<Import> take();
+
+private:
+    std::optional<Error> read(InputGroup& group);
+    std::optional<Error> read(InputFile& input, std::string const& instance, ScriptVariables& variables);
+    std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
+    std::optional<Error> read_export(Export& rows, std::vector<std::string> const& servers);
+    ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
+    ScriptResult read_project(Project const& project, InputFile const& input);
+    void add_script(ScriptResult script, std::string const& server);
+    bool is_created_later(std::string const& name);
+    void report(std::vector<Reported> reported);
+
+    std::optional<Error> add(ImportedInstance instance);
+    // Scripts and exports change servers only.
+    void load_given_instances();
+    // Null if the file was only included.
+    [[nodiscard]] ImportedSource const* source_at(Place const& place) const;
+    [[nodiscard]] std::string cleanup_advice(Place const& place) const;
+    // The remark on a dialog that is no longer begun, because a later statement removed its source.
+    std::optional<Reported> removal(ImportedMessage const& message,
+                                    std::vector<std::shared_ptr<Sender const>> const& senders);
+    // Leaves out the messages whose database or sender was removed.
+    void leave_out_lost_messages();
+    // Names the statement that dropped the database of a message's sender or target.
+    [[nodiscard]] std::optional<Reported> cleanup_warning(ImportedMessage const& message,
+                                                          bool has_origin) const;
+
+    // The source that is being read.
+    ImportedSource& current() { return result_.sources.back(); }
+
+    std::vector<InstanceSources> const& sources_;
+    ImportOptions const& options_;
+    FileSet files_;
+    ServerAssignment assignment_;
+    Servers servers_;
+    std::vector<ImportedInstance> given_;  // in JSON, and not touched since
+    std::unordered_set<std::string> given_names_;
+    std::size_t projects_ = 0;
+    std::span<InputFile const> unread_;  // the rest of the current group
+    // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
+    std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
+    // The senders of each message from a script, by its index in the result.
+    std::map<std::size_t, std::vector<std::shared_ptr<Sender const>>> senders_;
+    bool is_group_idle_ = true;  // no file of the current group affects routing
+    std::map<std::pair<std::string, Skipped::Kind>, std::vector<std::string>> skipped_;  // by folder and kind
+    std::vector<UnrelatedFile> unrelated_;
+    std::vector<FolderScript> folder_scripts_;  // without those of named servers
+    std::set<std::string> connected_;           // the servers that scripts ran on, in lowercase
+    Import result_;
+};
+
+std::string name_or_local(std::string const& instance) {
+    return instance.empty() ? std::string(local_server) : instance;
+}
+
+std::optional<Error> Importer::read(std::set<Source const*> const& related) {
+    auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
+    if (!groups) return std::move(groups.error());
+    for (auto const& group : *groups)
+        if (auto fault = check_one_server(group, files_, options_, result_.reported)) return fault;
+    auto assignment = assign_servers(*groups, options_.option_names, result_.reported);
+    if (!assignment) return std::move(assignment.error());
+    assignment_ = std::move(*assignment);
+    for (auto const& [alias, name] : assignment_.aliases) servers_.add_alias(alias, name);
+    for (auto const& group : *groups)
+        for (auto const& input : group.inputs)
+            if (std::holds_alternative<Project>(input.content)) ++projects_;
+    for (auto& group : *groups)
+        if (auto fault = read(group)) return fault;
+    return unused_database_scope(options_, sources_, connected_);
+}
+
+std::optional<Error> Importer::read(InputGroup& group) {
+    auto variables = initial_variables(options_);
+    unread_ = group.inputs;
+    last_creators_.reset();
+    is_group_idle_ = true;
+    std::optional<Place> script;
+    for (auto& input : group.inputs) {
+        unread_ = unread_.subspan(1);
+        result_.sources.push_back({.file = input.source->name,
+                                   .read_as = "",
+                                   .is_by_default = group.server.empty(),
+                                   .folder = input.source->folder});
+        if (auto fault = read(input, group.server, variables))
+            return in_source(*input.source, std::move(*fault));
+        current().is_by_default = current().is_by_default && !current().servers.empty();
+        if (current().is_script) script = Place{current().folder.empty() ? current().file : current().folder};
+        is_group_idle_ = is_group_idle_ && (current().is_script || current().is_skipped);
+    }
+    if (is_group_idle_ && script)
+        report({{*script, Severity::warning, "found no statement that affects routing"}});
+    return std::nullopt;
+}
+
+std::optional<Error> Importer::read(InputFile& input, std::string const& instance,
+                                    ScriptVariables& variables) {
+    auto const& file = input.source->name;
+    if (auto const* skipped = std::get_if<Skipped>(&input.content)) {
+        if (skipped->kind != Skipped::Kind::routine)
+            skipped_[{current().folder, skipped->kind}].push_back(file);
+        current().read_as = skipped->reason;
+        current().part_of = skipped->part_of;
+        current().is_skipped = true;
+        return std::nullopt;
+    }
+    if (auto const* json = std::get_if<Json>(&input.content)) return read_json(file, *json, instance);
+    load_given_instances();
+    if (auto* rows = std::get_if<Export>(&input.content)) return read_export(*rows, input.servers);
+    servers_.take_used();
+    auto const* project = std::get_if<Project>(&input.content);
+    auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
+    if (script.refusal) return script.refusal;
+    // Independent scripts often begin by creating the same database. The statements after it still run.
+    for (auto& one : script.reported)
+        if ((project != nullptr || !current().folder.empty()) && one.message.starts_with("message 1801:"))
+            one = {one.place, Severity::warning, one.message, one.certainty, true};
+    if (input.is_unrelated)
+        std::erase_if(script.reported, [](auto const& one) { return !one.is_missing_include; });
+    report(std::exchange(script.reported, {}));
+    if (input.is_unrelated) {
+        if (!script.messages.empty()) script.attempts.emplace_back();
+        unrelated_.push_back({input.source, instance, std::move(script.attempts)});
+        current().read_as = "unrelated to Service Broker";
+        current().is_skipped = current().is_dispensable = true;
+        return std::nullopt;
+    }
+    if (!script.definitions.empty()) folder_scripts_.push_back({file, std::move(script.definitions)});
+    add_script(std::move(script), input.servers.front());
+    return std::nullopt;
+}
+
+bool Importer::is_created_later(std::string const& name) {
+    if (!last_creators_) {
+        last_creators_.emplace();
+        for (auto const& input : unread_)
+            if (auto const* script = std::get_if<ScriptText>(&input.content);
+                script != nullptr && !input.is_unrelated)
+                for (auto& created : created_queues_and_contracts(script->text))
+                    (*last_creators_)[std::move(created)] = &input;
+    }
+    auto const found = last_creators_->find(ascii::lower(name));
+    return found != last_creators_->end() && found->second >= unread_.data();
+}
+
+ScriptResult Importer::read_script_file(InputFile& input, ScriptVariables& variables) {
+    Source const script{input.source->name, std::move(std::get<ScriptText>(input.content).text)};
+    auto const& server = input.servers.front();
+    current().read_as = "T-SQL";
+    current().is_fix_script = sql::is_fix_script(script.text);
+    auto const scoped = scoped_database(options_, server, script.name);
+    auto const database_on = [&](std::string const& connected) {
+        connected_.insert(ascii::lower(connected));
+        auto const database = scoped_database(options_, connected, script.name);
+        return database ? database : options_.database;
+    };
+    ScriptStart start{server, database_on(server), options_.now, files_.as_sqlcmd(), database_on};
+    start.lists_definitions = current().is_by_default && !current().folder.empty();
+    start.is_created_later = [this](std::string const& name) { return is_created_later(name); };
+    start.is_dry_run = input.is_unrelated;
+    if (!current().folder.empty()) start.unrelated_severity = Severity::warning;
+    if (!scoped) return run_script(script, start, servers_, variables);
+    // $(DatabaseName) follows the script's database, and later scripts get the earlier value back.
+    auto earlier = variables.extract("DatabaseName");
+    variables["DatabaseName"] = *scoped;
+    auto result = run_script(script, start, servers_, variables);
+    variables.erase("DatabaseName");
+    variables.insert(std::move(earlier));
+    return result;
+}
+
+std::optional<Error> Importer::read_json(std::string const& file, Json const& json,
+                                         std::string const& instance) {
+    current().read_as = "ssbroute JSON";
+    if (json.contains("instances")) {
+        auto import = read_import(json);
+        if (!import) return std::move(import.error());
+        current().is_by_default = false;
+        bool const is_renamed = import->instances.size() == 1 && !instance.empty();
+        if (is_renamed) import->instances.front().name = instance;
+        for (auto& one : import->instances)
+            if (auto fault = add(std::move(one))) return fault;
+        for (auto& message : import->messages) {
+            if (is_renamed) message.instance = instance;
+            message.place = {file};
+            result_.messages.push_back(std::move(message));
+        }
+        report(std::move(import->reported));
+        return std::nullopt;
+    }
+    auto const name = name_or_local(instance);
+    if (!json.contains("instance")) {
+        auto alone = read_instance(json);
+        if (!alone) return std::move(alone.error());
+        return add({name, std::move(*alone)});
+    }
+    auto const scenario = read_scenario(json);
+    if (!scenario) return scenario.error();
+    if (auto fault = add({name, scenario->instance()})) return fault;
+    result_.messages.push_back({name, scenario->message(), std::nullopt, {file}});
+    return std::nullopt;
+}
+
+std::optional<Error> Importer::add(ImportedInstance instance) {
+    if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second)
+        return Error{"", fmt::format("an earlier file already describes the server '{}'; list this file "
+                                     "first, or rename its server with {}",
+                                     instance.name, options_.option_names.instance)};
+    current().servers.push_back(instance.name);
+    given_.push_back(std::move(instance));
+    return std::nullopt;
+}
+
+void Importer::report(std::vector<Reported> reported) {
+    std::move(reported.begin(), reported.end(), std::back_inserter(result_.reported));
+}
+
+void Importer::load_given_instances() {
+    for (auto const& [name, instance, background] : given_)
+        for (auto& complaint : servers_.named(name).load(instance, background))
+            result_.reported.push_back({{name}, complaint.severity, std::move(complaint.message)});
+    given_.clear();
+}
+
+std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string> const& servers) {
+    std::vector<std::string_view> views;
+    views.reserve(rows.views.size());
+    for (auto const view : rows.views) views.push_back(name(view));
+    current().read_as = rows.servers.front().is_whole ? "a result of the collection query"
+                                                      : fmt::format("rows of {}", fmt::join(views, ", "));
+    if (!rows.servers.front().name().empty()) current().is_by_default = false;
+    report(std::move(rows.reported));
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+        if (servers[i].empty()) continue;
+        auto& server = servers_.named(servers[i]);
+        current().servers.push_back(server.name());
+        auto reported = apply_rows(rows.servers[i], server);
+        if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
+        report(std::move(reported));
+        if (result_.messages.empty()) result_.messages.reserve(rows.servers[i].messages.size());
+        for (auto& one : rows.servers[i].messages)
+            result_.messages.push_back({server.name(), std::move(one.message),
+                                        std::move(one.transmission_status), std::move(one.place),
+                                        std::move(one.from_service_name), std::move(one.dialog)});
+        rows.servers[i] = {};
+    }
+    return std::nullopt;
+}
+
+ScriptResult Importer::read_project(Project const& project, InputFile const& input) {
+    auto const& server = input.servers.front();
+    // The caller can rename the database of one project, but not of several.
+    auto const variables = initial_variables(options_);
+    auto const renamed = variables.find("DatabaseName");
+    auto const database =
+        scoped_database(options_, projects_ == 1 ? server : "", project.file)
+            .value_or(projects_ == 1 && renamed != variables.end() ? renamed->second : project.database);
+    current().read_as = fmt::format("a database project (database {}, {})", database,
+                                    counted(project.members.size(), "file"));
+    ScriptStart start{server, database, options_.now, files_.as_project()};
+    start.unrelated_severity = Severity::note;
+    if (!input.is_unrelated) return publish(project, start, servers_);
+    Servers scratch;
+    auto result = publish(project, start, scratch);
+    result.attempts = {{.database = database}};
+    return result;
+}
+
+void Importer::add_script(ScriptResult script, std::string const& server) {
+    auto& source = current();
+    source.is_script = true;
+    source.is_dispensable = !script.is_setup;
+    source.servers = servers_.take_used();
+    source.is_by_default =
+        source.is_by_default &&
+        std::any_of(source.servers.begin(), source.servers.end(),
+                    [&](std::string const& used) { return ascii::equal_without_case(used, server); });
+    if (source.is_by_default && assignment_.candidates.size() > 1)
+        assignment_.ambiguous.push_back(source.file);
+    if (source.is_by_default && script.concerns_routing)
+        servers_.named(server).facts().unnamed_scripts.push_back(source.file);
+    is_group_idle_ = is_group_idle_ && !script.concerns_routing;
+    for (auto& one : script.messages) {
+        senders_[result_.messages.size()] = std::move(one.senders);
+        result_.messages.push_back({std::move(one.server), std::move(one.message), std::nullopt,
+                                    std::move(one.place), std::move(one.from_service_name),
+                                    std::move(one.dialog)});
+    }
+}
+
+std::set<Source const*> Importer::related_files() const {
+    std::set<Source const*> related;
+    auto const& all = servers_.all();
+    for (auto const& [source, server, attempts] : unrelated_) {
+        bool counts = server.empty() ? all.empty() && given_.empty() : !servers_.has(server);
+        for (auto const& change : attempts)
+            for (auto const& one : all) counts = counts || one.is_concerned_by(change);
+        if (counts) related.insert(source);
+    }
+    return related;
+}
+
+std::optional<Reported> Importer::cleanup_warning(ImportedMessage const& message, bool has_origin) const {
+    auto const& service = message.message.to_service_name;
+    auto const origin = message.message.origin_database.value_or("");
+    // Waiting messages come from exports, and there can be millions.
+    if (has_origin && message.dialog.source == MessageSource::transmission_queue) return std::nullopt;
+    for (auto const& server : servers_.all()) {
+        bool const is_sender = !has_origin && ascii::equal_without_case(server.name(), message.instance);
+        auto const* dropped = is_sender ? server.dropped_database(origin) : server.dropped_with(service);
+        if (dropped == nullptr || (!has_origin && !is_sender)) continue;
+        return Reported{dropped->place, Severity::warning,
+                        fmt::format("this drops database '{}', which the dialog to '{}' needs{}",
+                                    dropped->name, service.text(), cleanup_advice(dropped->place))};
+    }
+    if (has_origin) return std::nullopt;
+    return Reported{message.place, Severity::note,
+                    fmt::format("the message to '{}' is left out: its database '{}' does not exist",
+                                service.text(), origin)};
+}
+
+ImportedSource const* Importer::source_at(Place const& place) const {
+    for (auto const& one : result_.sources)
+        if (one.file == place.file) return &one;
+    return nullptr;
+}
+
+std::string Importer::cleanup_advice(Place const& place) const {
+    auto const* source = source_at(place);
+    return source != nullptr && source->is_dispensable
+               ? "; if it is cleanup code, leave its file out with --exclude"
+               : "; if it is cleanup code, comment it out";
+}
+
+std::optional<Reported> Importer::removal(ImportedMessage const& message,
+                                          std::vector<std::shared_ptr<Sender const>> const& senders) {
+    Sender last;
+    for (auto const& sender : senders) {
+        last = sender ? *sender : Sender();
+        // A script that begins a dialog itself has finished by the time that another file drops its service.
+        if (!sender && message.from_service_name) {
+            auto const& dropped =
+                servers_.named(message.instance).facts(*message.message.origin_database).dropped_services;
+            if (auto const drop = dropped.find(message.from_service_name->text());
+                drop != dropped.end() && source_at(message.place) != nullptr &&
+                std::greater()(source_at(drop->second), source_at(message.place)))
+                last.removed_at = drop->second;
+        }
+        if (!last.removed_at) return std::nullopt;
+    }
+    return Reported{
+        *last.removed_at, last.is_replaced ? Severity::note : Severity::warning,
+        fmt::format("this {} the dialog to '{}' at {}, which is therefore not checked{}",
+                    last.is_replaced ? "replaces" : "removes", message.message.to_service_name.text(),
+                    file_and_line(message.place), last.is_replaced ? "" : cleanup_advice(*last.removed_at)),
+        Certainty::certain, true};
+}
+
+void Importer::leave_out_lost_messages() {
+    std::unordered_map<std::string, Instance const*> instances;
+    for (auto const& one : result_.instances) instances.emplace(ascii::lower(one.name), &one.instance);
+    auto& messages = result_.messages;
+    auto const is_lost = [&](ImportedMessage const& message) {
+        auto const instance = instances.find(ascii::lower(message.instance));
+        auto const& origin = message.message.origin_database;
+        bool const is_here =
+            instance != instances.end() && (!origin || instance->second->database(*origin) != nullptr);
+        auto const senders = senders_.find(static_cast<std::size_t>(&message - messages.data()));
+        auto const removed =
+            is_here && senders != senders_.end() ? removal(message, senders->second) : std::nullopt;
+        if (auto warning = removed ? removed : cleanup_warning(message, is_here))
+            result_.reported.push_back(std::move(*warning));
+        return !is_here || removed;
+    };
+    messages.erase(std::remove_if(messages.begin(), messages.end(), is_lost), messages.end());
+}
+
+Expected<Import> Importer::take() {
+    if (!assignment_.ambiguous.empty())
+        return tl::unexpected(
+            ambiguous_server(assignment_.ambiguous, assignment_.candidates, options_.option_names));
+    reconcile_independent_scripts(folder_scripts_, servers_, result_.reported);
+    for (auto const& [key, files] : skipped_)
+        result_.reported.push_back(skip_summary(key.first, key.second, files));
+    servers_.assume_ports();
+    // If no file describes a server, it is as it is when it is new.
+    if (servers_.all().empty() && given_.empty())
+        servers_.named(name_or_local(sources_.empty() ? "" : sources_.front().name));
+    for (auto const& server : servers_.all()) {
+        auto instance = server.instance();
+        if (!instance) {
+            auto const where = fmt::format("instance '{}': {}", server.name(), instance.error().where);
+            return tl::unexpected(Error{where, std::move(instance.error().message)});
+        }
+        result_.instances.push_back({server.name(), std::move(*instance), server.background()});
+    }
+    std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
+    leave_out_lost_messages();
+    return std::move(result_);
+}
+
+}  // namespace
+
+Expected<Source> no_included_files(std::string const& path, std::string const& /*including*/) {
+    return tl::unexpected(Error{path, "this file was not given"});
+}
+
+Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptions const& options) {
+    std::set<Source const*> related;
+    if (sources.size() == 1 && sources.front().sources.size() == 1)
+        related.insert(sources.front().sources.data());
+    // The first pass shows which databases matter. A second one adds the other files that change them.
+    std::optional<Importer> importer;
+    auto fault = importer.emplace(sources, options).read(related);
+    related = importer->related_files();
+    if (!fault && !related.empty()) fault = importer.emplace(sources, options).read(related);
+    if (fault) return tl::unexpected(std::move(*fault));
+    return importer->take();
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,203 @@
+#include <algorithm>
+#include <cstdint>
+#include <fmt/format.h>
+#include <unordered_map>
+#include <utility>
+
+#include "diagnosis/import/facts_json.hpp"
+#include "diagnosis/import/import.hpp"
+#include "formats/json/object_reader.hpp"
+#include "formats/json/scenario_json.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+Expected<Unknown> read_unknown(Json const& value) {
+    if (value.is_string())
+        if (auto const unknown = unknown_with_id(value.get_ref<std::string const&>())) return *unknown;
+    return tl::unexpected(Error{"", expected_but_found("the id of an assumption", value)});
+}
+
+Expected<Assumption> read_assumption(Json const& value) {
+    ObjectReader reader(value, {"id", "database", "message"});
+    auto const unknown = reader.made("id", reader.require("id"), read_unknown);
+    auto database = reader.text("database").value_or("");
+    auto sentence = reader.required_text("message");
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return Assumption{*unknown, std::move(database), std::move(sentence)};
+}
+
+Expected<ServiceOfDatabase> read_service_of_database(Json const& value) {
+    ObjectReader reader(value, {"database", "service"});
+    ServiceOfDatabase result{reader.required_text("database"), reader.required_text("service")};
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return result;
+}
+
+// Earlier releases saved a statement that was not evaluated only as an assumption about a database or server.
+void restore_doubts(Instance const& instance, Background& background) {
+    for (auto const& assumption : background.assumptions) {
+        if (assumption.unknown != Unknown::statement) continue;
+        for (auto const& database : instance.databases()) {
+            if (!assumption.database.empty() &&
+                !ascii::equal_without_case(assumption.database, database.name))
+                continue;
+            auto& facts = background.facts.databases[database.name];
+            facts.doubted_routes.emplace(any_name, Doubt{{}, assumption.sentence});
+            facts.doubted_services.emplace(any_name, Doubt{{}, assumption.sentence});
+        }
+    }
+}
+
+Expected<ImportedInstance> read_imported_instance(Json const& value) {
+    ObjectReader reader(value, {"name", "instance", "assumptions", "services_without_contract", "facts"});
+    auto name = reader.required_text("name");
+    auto instance = reader.made("instance", reader.require("instance"), read_instance);
+    Background background{
+        reader.list("assumptions", reader.find("assumptions"), read_assumption),
+        reader.list("services_without_contract", reader.find("services_without_contract"),
+                    read_service_of_database),
+        reader.made("facts", reader.find("facts"), read_server_facts).value_or(ServerFacts{})};
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    if (doubts_in(background.facts).empty()) restore_doubts(*instance, background);
+    return ImportedInstance{std::move(name), std::move(*instance), std::move(background)};
+}
+
+OrderedJson write_imported_instance(ImportedInstance const& one) {
+    OrderedJson value = {{"name", one.name}, {"instance", write_instance(one.instance)}};
+    for (auto const& assumption : one.background.assumptions)
+        value["assumptions"].push_back(write_assumption(assumption));
+    for (auto const& [database, service] : one.background.services_without_contract)
+        value["services_without_contract"].push_back(
+            OrderedJson{{"database", database}, {"service", service}});
+    if (auto facts = write_facts(one.background.facts); !facts.empty()) value["facts"] = std::move(facts);
+    return value;
+}
+
+// A message, and the instance that it says it is in.
+struct PlacedMessage {
+    std::optional<std::string> instance;
+    ImportedMessage message;
+};
+
+Expected<PlacedMessage> read_imported_message(Json const& value) {
+    ObjectReader reader(value,
+                        {"instance", "origin_database", "sent_by", "to_service_name", "to_broker_instance",
+                         "conversation_begun_at", "transmission_status", "from_service_name", "dialog"});
+    auto instance = reader.text("instance");
+    auto from = reader.text("from_service_name");
+    auto status = reader.text("transmission_status");
+    auto dialog = reader.made("dialog", reader.find("dialog"), read_dialog_facts);
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+
+    auto its_own = value;
+    its_own.erase("instance");
+    its_own.erase("dialog");
+    its_own.erase("transmission_status");
+    its_own.erase("from_service_name");
+    auto message = read_message(its_own);
+    if (!message) return tl::unexpected(std::move(message.error()));
+    ImportedMessage imported{"", std::move(*message), std::move(status)};
+    if (from) imported.from_service_name = ServiceName(std::move(*from));
+    if (dialog) imported.dialog = std::move(*dialog);
+    return PlacedMessage{std::move(instance), std::move(imported)};
+}
+
+Expected<Severity> read_severity(Json const& value) {
+    for (auto const severity : {Severity::note, Severity::warning, Severity::error})
+        if (value == std::string(name(severity))) return severity;
+    return tl::unexpected(Error{"", expected_but_found("note, warning or error", value)});
+}
+
+Expected<Reported> read_reported(Json const& value) {
+    ObjectReader reader(value, {"file", "line", "column", "severity", "message", "is_certain"});
+    Reported reported;
+    reported.place.file = reader.required_text("file");
+    reported.place.line = reader.made("line", reader.require("line"), read_count_from_one).value_or(1);
+    reported.place.column = reader.made("column", reader.require("column"), read_count_from_one).value_or(1);
+    reported.severity =
+        reader.made("severity", reader.require("severity"), read_severity).value_or(Severity::error);
+    reported.message = reader.required_text("message");
+    if (!reader.flag("is_certain", true)) reported.certainty = Certainty::assumed;
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return reported;
+}
+
+// What only the whole shows: instances that are given twice, messages that are nowhere.
+std::optional<Error> put_together(Import& import, std::vector<PlacedMessage> messages) {
+    if (import.instances.empty()) return Error{"/instances", "expected at least one instance, found none"};
+    std::unordered_map<std::string, ImportedInstance const*> instances;
+    for (std::size_t i = 0; i < import.instances.size(); ++i) {
+        auto const& one = import.instances[i];
+        if (!instances.emplace(ascii::lower(one.name), &one).second)
+            return Error{fmt::format("/instances/{}/name", i),
+                         fmt::format("duplicate instance name '{}'", one.name)};
+    }
+    for (std::size_t i = 0; i < messages.size(); ++i) {
+        auto& [wanted, message] = messages[i];
+        auto const found = instances.find(ascii::lower(wanted.value_or(import.instances.front().name)));
+        if (found == instances.end())
+            return Error{fmt::format("/messages/{}/instance", i),
+                         fmt::format("expected the name of an instance, found '{}'", *wanted)};
+        message.instance = found->second->name;
+        auto const& origin = message.message.origin_database;
+        if (origin && found->second->instance.database(*origin) == nullptr)
+            return Error{fmt::format("/messages/{}/origin_database", i),
+                         fmt::format("expected the name of a database of '{}', found '{}'", message.instance,
+                                     *origin)};
+        import.messages.push_back(std::move(message));
+    }
+    return std::nullopt;
+}
+
+OrderedJson write_imported_message(ImportedMessage const& message) {
+    OrderedJson value = {{"instance", message.instance}};
+    value.update(write_message(message.message));
+    if (message.from_service_name) value["from_service_name"] = message.from_service_name->text();
+    if (message.transmission_status) value["transmission_status"] = *message.transmission_status;
+    if (auto dialog = write_facts(message.dialog); !dialog.empty()) value["dialog"] = std::move(dialog);
+    return value;
+}
+
+}  // namespace
+
+OrderedJson write_reported(Reported const& reported) {
+    OrderedJson value = {{"file", reported.place.file},
+                         {"line", reported.place.line},
+                         {"column", reported.place.column},
+                         {"severity", std::string(name(reported.severity))},
+                         {"message", reported.message}};
+    if (reported.certainty == Certainty::assumed) value["is_certain"] = false;
+    return value;
+}
+
+OrderedJson write_assumption(Assumption const& assumption) {
+    OrderedJson value = {{"id", id(assumption.unknown)}};
+    if (!assumption.database.empty()) value["database"] = assumption.database;
+    value["message"] = assumption.sentence;
+    return value;
+}
+
+Expected<Import> read_import(Json const& value) {
+    ObjectReader reader(value, {"instances", "messages", "reported"});
+    Import import;
+    import.instances = reader.list("instances", reader.require("instances"), read_imported_instance);
+    auto messages = reader.list("messages", reader.find("messages"), read_imported_message);
+    import.reported = reader.list("reported", reader.find("reported"), read_reported);
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    if (auto fault = put_together(import, std::move(messages))) return tl::unexpected(std::move(*fault));
+    return import;
+}
+
+OrderedJson write_import(Import const& import) {
+    OrderedJson value = {{"instances", OrderedJson::array()},
+                         {"messages", OrderedJson::array()},
+                         {"reported", OrderedJson::array()}};
+    for (auto const& one : import.instances) value["instances"].push_back(write_imported_instance(one));
+    for (auto const& message : import.messages) value["messages"].push_back(write_imported_message(message));
+    for (auto const& reported : import.reported) value["reported"].push_back(write_reported(reported));
+    return value;
+}
+
+}  // namespace ssbroute::formats

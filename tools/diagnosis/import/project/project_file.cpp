@@ -1,0 +1,243 @@
+#include "diagnosis/import/project/project_file.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstddef>
+#include <fmt/format.h>
+#include <optional>
+#include <pugixml.hpp>
+#include <utility>
+
+#include "diagnosis/import/catalog/in_order.hpp"
+#include "diagnosis/import/exports/text_lines.hpp"
+#include "diagnosis/import/files/folders.hpp"
+#include "diagnosis/import/files/paths.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// Properties that refer to each other can grow exponentially.
+constexpr std::size_t longest_property = 65'536;
+
+// MSBuild writes special characters as `%3b`.
+std::string without_percent_escapes(std::string_view text) {
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        unsigned char code = 0;
+        auto const* const digits = text.data() + i + 1;
+        bool const is_escape = text[i] == '%' && i + 2 < text.size() &&
+                               std::from_chars(digits, digits + 2, code, 16).ptr == digits + 2 &&
+                               code < 0x80U;
+        result += is_escape ? static_cast<char>(code) : text[i];
+        if (is_escape) i += 2;
+    }
+    return result;
+}
+
+// The result of `'a' == 'b'` or `'a' != 'b'`; nothing for any other condition.
+std::optional<bool> compare_operands(std::string_view condition) {
+    auto const at = std::min(condition.find("=="), condition.find("!="));
+    if (at == std::string_view::npos || std::count(condition.begin(), condition.end(), '\'') != 4)
+        return std::nullopt;
+    auto const left = trimmed(condition.substr(0, at));
+    auto const right = trimmed(condition.substr(at + 2));
+    if (!left.starts_with('\'') || !right.ends_with('\'')) return std::nullopt;
+    return ascii::equal_without_case(left, right) == (condition[at] == '=');
+}
+
+class ProjectEvaluator {
+public:
+    ProjectEvaluator(Source const& source, FileSet const& files) : source_(source), files_(files) {
+        for (TextLines lines(source.text); !lines.at_end(); lines.advance())
+            line_starts_.push_back(static_cast<std::ptrdiff_t>(lines.here().offset));
+    }
+
+    Expected<ProjectFile> evaluate() {
+        pugi::xml_document document;
+        auto const parsed = document.load_buffer(source_.text.data(), source_.text.size(),
+                                                 pugi::parse_default, pugi::encoding_utf8);
+        if (parsed.status != pugi::status_ok)
+            return tl::unexpected(Error{
+                source_.name,
+                fmt::format("line {}: invalid XML: {}", place_at(parsed.offset).line, parsed.description())});
+        auto const root = document.child("Project");
+        if (root.empty())
+            return tl::unexpected(
+                Error{source_.name, "not a database project: the <Project> element is missing"});
+        read_properties(root);
+        read_items(root);
+        report_unevaluated(root);
+        if (fault_) return tl::unexpected(*fault_);
+        return std::move(result_);
+    }
+
+private:
+    using Items = InOrder<std::string, WithoutCase>;
+
+    [[nodiscard]] Place place_at(std::ptrdiff_t offset) const {
+        auto const line =
+            std::upper_bound(line_starts_.begin(), line_starts_.end(), offset) - line_starts_.begin();
+        return {source_.name, static_cast<std::size_t>(std::max<std::ptrdiff_t>(line, 1))};
+    }
+
+    void warn(pugi::xml_node node, std::string message) {
+        result_.reported.push_back({place_at(node.offset_debug()), Severity::warning, std::move(message)});
+    }
+
+    // Replaces `$(Name)`. An undefined property is empty.
+    std::string expand(std::string_view text) {
+        std::string result;
+        for (text = trimmed(text); !fault_;) {
+            auto const begin = text.find("$(");
+            auto const end = text.find(')', begin);
+            if (end == std::string_view::npos) return result.append(text);
+            result += text.substr(0, begin);
+            if (auto const property = result_.property(text.substr(begin + 2, end - begin - 2)))
+                result += property->value;
+            text.remove_prefix(end + 1);
+            if (result.size() > longest_property)
+                fault_ = {source_.name, "a property expands to more than 65,536 characters"};
+        }
+        return "";
+    }
+
+    std::optional<bool> condition_of(pugi::xml_node node) {
+        auto const condition = expand(node.attribute("Condition").value());
+        return condition.empty() ? true : compare_operands(condition);
+    }
+
+    bool is_included(pugi::xml_node node) {
+        auto const holds = condition_of(node);
+        if (!holds)
+            warn(node, fmt::format("the condition {} is not evaluated and is assumed to be true",
+                                   trimmed(node.attribute("Condition").value())));
+        return holds.value_or(true);
+    }
+
+    void read_properties(pugi::xml_node root) {
+        auto const file_name = paths::file_name(source_.name);
+        result_.properties = {
+            {"MSBuildProjectName", {std::string(file_name.substr(0, file_name.rfind('.')))}},
+            {"MSBuildProjectDirectory", {"."}},
+            {"Configuration", {"Debug"}},
+            {"Platform", {"AnyCPU"}}};
+        for (auto const group : root.children("PropertyGroup")) {
+            if (!is_included(group)) continue;
+            // Visual Studio's boilerplate has conditions on properties that do not matter here.
+            for (auto const property : group.children())
+                if (condition_of(property).value_or(true))
+                    result_.properties[property.name()] = {expand(property.child_value()),
+                                                           place_at(property.offset_debug())};
+        }
+    }
+
+    void read_items(pugi::xml_node root) {
+        bool const is_sdk_style = !root.attribute("Sdk").empty() || !root.child("Sdk").empty() ||
+                                  !root.child("Import").attribute("Sdk").empty();
+        auto const defaults = result_.property("EnableDefaultSqlItems");
+        if (is_sdk_style && !(defaults && ascii::equal_without_case(defaults->value, "false")))
+            include(items_["Build"], "**/*.sql", "bin/**;obj/**");
+        for (auto const group : root.children("ItemGroup"))
+            if (is_included(group))
+                for (auto const item : group.children()) read_item(item);
+        if (is_sdk_style)
+            for (auto const* type : {"PreDeploy", "PostDeploy", "None"})
+                for (auto const& path : paths_of(type)) items_["Build"].remove(path);
+        result_.objects = paths_of("Build");
+        result_.pre_deployment = paths_of("PreDeploy");
+        result_.post_deployment = paths_of("PostDeploy");
+        result_.unbuilt = paths_of("None");
+        std::erase_if(result_.unbuilt, [](std::string const& path) { return !has_script_extension(path); });
+        result_.parts = paths_of("ProjectReference");
+        // References to .NET projects contribute only assemblies.
+        std::erase_if(result_.parts,
+                      [](std::string const& path) { return paths::extension(path) != ".sqlproj"; });
+    }
+
+    void read_item(pugi::xml_node item) {
+        std::string const type = item.name();
+        if (type == "SqlCmdVariable" && is_included(item)) return read_variable(item);
+        bool const is_part = type == "ProjectReference" && metadata(item, "DatabaseSqlCmdVariable").empty() &&
+                             metadata(item, "DatabaseVariableLiteralValue").empty();
+        bool const is_script =
+            type == "Build" || type == "PreDeploy" || type == "PostDeploy" || type == "None";
+        if ((!is_part && !is_script) || !is_included(item)) return;
+        include(items_[type], item.attribute("Include").value(), item.attribute("Exclude").value());
+        for (auto const& path : files_in(item.attribute("Remove").value())) items_[type].remove(path);
+    }
+
+    void read_variable(pugi::xml_node item) {
+        for (auto const* name : {"DefaultValue", "Value"})
+            if (auto value = metadata(item, name); !value.empty())
+                result_.variables[item.attribute("Include").value()] = std::move(value);
+    }
+
+    std::string metadata(pugi::xml_node item, char const* name) {
+        return without_percent_escapes(expand(item.attribute(name).as_string(item.child_value(name))));
+    }
+
+    void include(Items& items, std::string_view included, std::string_view excluded) {
+        Items exceptions;
+        for (auto const& path : files_in(excluded)) exceptions.add(path, path);
+        for (auto const& path : files_in(included))
+            if (exceptions.find(path) == nullptr) items.add(path, path);
+    }
+
+    // Expands a list such as `a.sql;Routes\*.sql`.
+    std::vector<std::string> files_in(std::string_view list) {
+        auto const expanded = expand(list);
+        std::vector<std::string> found;
+        for (std::size_t at = 0, end = 0; at < expanded.size(); at = end + 1) {
+            end = std::min(expanded.find(';', at), expanded.size());
+            auto const item = trimmed(std::string_view(expanded).substr(at, end - at));
+            if (item.empty()) continue;
+            auto const path = paths::beside(source_.name, without_percent_escapes(item));
+            auto const matches = paths::has_wildcard(item) ? files_.matching(path) : std::vector{path};
+            if (matches)
+                found.insert(found.end(), matches->begin(), matches->end());
+            else
+                fault_ = matches.error();
+        }
+        return found;
+    }
+
+    std::vector<std::string> paths_of(std::string const& type) {
+        std::vector<std::string> result;
+        items_[type].for_each([&](std::string const& path) { result.push_back(path); });
+        return result;
+    }
+
+    void report_unevaluated(pugi::xml_node root) {
+        for (auto const node : root.children("Choose"))
+            warn(node, "<Choose> is not evaluated; its files and properties are skipped");
+        for (auto const node : root.children("Import")) {
+            std::string_view const path = node.attribute("Project").value();
+            if (node.attribute("Sdk").empty() && !paths::file_name(path).starts_with("Microsoft."))
+                warn(node,
+                     fmt::format("the import of {} is not evaluated; its files and properties are skipped",
+                                 path));
+        }
+    }
+
+    Source const& source_;
+    FileSet const& files_;
+    std::vector<std::ptrdiff_t> line_starts_;
+    std::map<std::string, Items> items_;  // by item type
+    ProjectFile result_;
+    std::optional<Error> fault_;
+};
+
+}  // namespace
+
+Fact<std::string> ProjectFile::property(std::string_view name) const {
+    auto const found = properties.find(name);
+    if (found == properties.end() || found->second.value.empty()) return std::nullopt;
+    return found->second;
+}
+
+Expected<ProjectFile> read_project_file(Source const& source, FileSet const& files) {
+    return ProjectEvaluator(source, files).evaluate();
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,110 @@
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "diagnosis/import/project/project.hpp"
+#include "diagnosis/model/built_in_services.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+class Publisher {
+public:
+    Publisher(Project const& project, ScriptStart const& start, Servers& servers)
+        : project_(project),
+          start_(start),
+          database_(start.database.value_or(project.database)),
+          servers_(servers),
+          server_(servers.named(start.server)),
+          variables_(project.variables) {
+        variables_["DatabaseName"] = database_;
+        result_.reported = project.reported;
+    }
+
+    ScriptResult publish() {
+        prepare_database();
+        for (auto const& script : project_.pre_deployment) run(script);
+        publish_objects();
+        if (project_.is_incomplete)
+            for (auto const aspect : {Aspect::service, Aspect::route})
+                server_.doubt({aspect, Action::adds, database_},
+                              {{project_.file}, "a missing project reference"});
+        for (auto const& script : project_.post_deployment) run(script);
+        bool const uses_broker =
+            server_.any_service(database_, [](ServiceName const& name) { return !is_built_in(name); });
+        if (uses_broker && !server_.facts(database_).broker)
+            result_.reported.push_back({{project_.file},
+                                        Severity::warning,
+                                        "the project does not set ServiceBrokerOption, so publishing may "
+                                        "disable the broker; it is assumed to be enabled"});
+        return std::move(result_);
+    }
+
+private:
+    void prepare_database() {
+        if (!server_.has_database(database_)) {
+            server_.create_database(database_);
+            server_.facts(database_).place = {project_.file};
+        }
+        auto const& option = project_.broker_option;
+        if (option)
+            for (auto& complaint : server_.change_broker(database_, option->value))
+                result_.reported.push_back({option->place, complaint.severity, std::move(complaint.message)});
+        auto& facts = server_.facts(database_);
+        if (option)
+            facts.broker = {*server_.broker(database_), option->place};
+        else if (server_.broker(database_) == Broker::enabled)
+            facts.broker.reset();
+        if (project_.is_trustworthy) facts.is_trustworthy = project_.is_trustworthy;
+    }
+
+    // Object files are declarations. A trial run in an empty database shows what they declare, and which of
+    // them send messages and so depend on the others.
+    void publish_objects() {
+        Servers trial;
+        auto& declared = trial.named(start_.server);
+        declared.set_routes(database_, {});
+        std::vector<Source const*> senders;
+        std::vector<Source const*> others;
+        for (auto const& object : project_.objects)
+            (run_script(object, start_, trial, variables_).messages.empty() ? others : senders)
+                .push_back(&object);
+        declared.any_route(database_, [&](Route const& route) {
+            server_.drop_route(database_, route.name);
+            return false;
+        });
+        declared.any_service(database_, [&](ServiceName const& service) {
+            if (!is_built_in(service)) server_.drop_service(database_, service.text());
+            return false;
+        });
+        for (auto const* object : others) run(*object);
+        for (auto const* object : senders) run(*object);
+    }
+
+    void run(Source const& script) {
+        auto read = run_script(script, start_, servers_, variables_);
+        result_.concerns_routing |= read.concerns_routing;
+        result_.is_setup |= read.is_setup;
+        if (read.concerns_routing)
+            for (auto const& remark : script.remarks)
+                result_.reported.push_back({{script.name}, Severity::warning, remark});
+        std::move(read.messages.begin(), read.messages.end(), std::back_inserter(result_.messages));
+        std::move(read.reported.begin(), read.reported.end(), std::back_inserter(result_.reported));
+    }
+
+    Project const& project_;
+    ScriptStart const& start_;
+    std::string database_;
+    Servers& servers_;
+    Server& server_;
+    ScriptVariables variables_;
+    ScriptResult result_;
+};
+
+}  // namespace
+
+ScriptResult publish(Project const& project, ScriptStart const& start, Servers& servers) {
+    return Publisher(project, start, servers).publish();
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,263 @@
+#include "diagnosis/import/sets/assignment.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <optional>
+#include <set>
+#include <unordered_map>
+
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/exports/server_identity.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+ServerIdentity reported_identity(ServerRows const& rows) {
+    auto identity = ServerIdentity::parse(rows.name());
+    if (!rows.server_name) identity.instance.reset();
+    if (rows.endpoint.port) identity.broker_port = rows.endpoint.port->value;
+    return identity;
+}
+
+Error needs_instance_option(std::string const& file, std::string_view problem,
+                            OptionNames const& option_names) {
+    return {known_as(file), fmt::format("{}; name its server with {}", problem, option_names.instance)};
+}
+
+// The rows of one server in one file, and where they go.
+struct ExportPart {
+    InputGroup const& group;
+    std::string const& file;
+    ServerRows const& rows;
+    std::string& server;
+};
+
+class ServerAssigner {
+public:
+    ServerAssigner(std::vector<InputGroup>& groups, OptionNames const& option_names,
+                   std::vector<Reported>& reported)
+        : groups_(groups), option_names_(option_names), reported_(reported) {}
+
+    Expected<ServerAssignment> assign() {
+        for (auto& group : groups_) collect(group);
+        for (auto const& part : parts_)
+            if (!part.server.empty() && !part.rows.name().empty()) add_to_named_server(part);
+        for (auto const& name : named_)
+            if (!first_exports_.contains(name)) add_identity(ServerIdentity::parse(name), name);
+        // Full names come first, so that a bare machine name sees every instance that it could mean.
+        for (bool const has_full_name : {true, false})
+            for (auto const& part : parts_)
+                if (part.group.server.empty() && !part.rows.name().empty() &&
+                    part.rows.server_name.has_value() == has_full_name)
+                    find_server(part);
+        assign_defaults();
+        for (auto const& part : parts_) {
+            if (part.server.empty()) continue;
+            if (part.rows.is_whole) supersede_earlier_export(part);
+            if (!part.rows.name().empty()) add_alias(part);
+        }
+        if (fault_) return tl::unexpected(*fault_);
+        return std::move(result_);
+    }
+
+private:
+    void fail(Error error) {
+        if (!fault_) fault_ = std::move(error);
+    }
+
+    void collect(InputGroup& group) {
+        if (!group.server.empty()) named_.insert(group.server);
+        has_named_group_ = has_named_group_ || !group.server.empty();
+        if (group.is_live) add_candidate(group.server);
+        for (auto& input : group.inputs) {
+            auto const* read = std::get_if<Export>(&input.content);
+            input.servers.assign(read == nullptr ? 1 : read->servers.size(), group.server);
+            bool const has_only_messages =
+                read != nullptr && read->views == std::vector{CatalogueView::transmission_queue};
+            if (group.server.empty() && !has_only_messages && !input.is_unrelated &&
+                !std::holds_alternative<Skipped>(input.content))
+                has_unnamed_configuration_ = true;
+            is_divided_ = is_divided_ || input.is_given_for_a_server;
+            if (auto const* json = std::get_if<Json>(&input.content); json != nullptr && group.server.empty())
+                add_names_of_import(*json);
+            if (read == nullptr) continue;
+            if (read->servers.size() > 1 && !group.server.empty()) keep_rows_of(group.server, *read, input);
+            for (std::size_t i = 0; i < read->servers.size(); ++i)
+                parts_.push_back({group, input.source->name, read->servers[i], input.servers[i]});
+        }
+    }
+
+    void add_names_of_import(Json const& json) {
+        has_unnamed_json_ = true;
+        if (!json.contains("instances")) return;
+        for (auto const& instance : json["instances"])
+            if (instance.contains("name") && instance["name"].is_string())
+                named_.insert(instance["name"].get<std::string>());
+    }
+
+    void keep_rows_of(std::string const& server, Export const& read, InputFile& input) {
+        for (std::size_t i = 0; i < read.servers.size(); ++i)
+            if (!reported_identity(read.servers[i]).matches(ServerIdentity::parse(server)))
+                input.servers[i].clear();
+        auto const& file = input.source->name;
+        if (std::count(input.servers.begin(), input.servers.end(), server) != 1)
+            fail({known_as(file),
+                  fmt::format(
+                      "the file has rows from {} servers, and '{}' does not select one; give it without {}",
+                      read.servers.size(), server, option_names_.instance)});
+        reported_.push_back({{file},
+                             Severity::warning,
+                             fmt::format("only the rows from '{}' are read, although the file has {} servers",
+                                         server, read.servers.size())});
+    }
+
+    void add_to_named_server(ExportPart const& part) {
+        auto const identity = reported_identity(part.rows);
+        auto const& first = *first_exports_.emplace(part.server, &part).first->second;
+        // A Server Name column can hold any label, so it is not compared with a machine name.
+        bool const is_comparable = first.rows.machine_name.has_value() == part.rows.machine_name.has_value();
+        auto earlier = reported_identity(first.rows);
+        earlier.broker_port.reset();
+        if (is_comparable && !identity.matches(earlier))
+            fail(needs_instance_option(
+                part.file,
+                fmt::format("this export is from {}, but {} under the same name is from {}", part.rows.name(),
+                            first.file, first.rows.name()),
+                option_names_));
+        if (part.group.is_live) refuse_second_name(part);
+        add_identity(identity, part.server);
+        auto given = ServerIdentity::parse(part.server);
+        given.broker_port = identity.broker_port;
+        add_identity(given, part.server);
+    }
+
+    // Rejects one server under two names, such as a listener and its primary replica. The GUIDs are compared
+    // too, because servers in two domains can share a name.
+    void refuse_second_name(ExportPart const& part) {
+        auto fingerprint = part.rows.name();
+        for (auto const& database : part.rows.databases)
+            if (database.service_broker_guid) fingerprint += database.service_broker_guid->text();
+        if (auto const [first, is_new] = live_servers_.emplace(fingerprint, part.server); !is_new)
+            fail({part.file, fmt::format("this is the same server as {}; give it only once", first->second)});
+    }
+
+    void add_identity(ServerIdentity const& identity, std::string const& server) {
+        identities_[identity.key()].emplace_back(identity, server);
+    }
+
+    void add_candidate(std::string const& server) {
+        if (candidates_.insert(server).second) result_.candidates.push_back(server);
+    }
+
+    // A reported name becomes an alias only if it identifies exactly one server.
+    void add_alias(ExportPart const& part) {
+        auto const name = part.rows.name();
+        if (!named_.contains(name) && servers_matching(ServerIdentity::parse(name)).size() == 1)
+            result_.aliases.emplace_back(name, part.server);
+    }
+
+    std::vector<std::string> servers_matching(ServerIdentity const& identity) {
+        std::set<std::string, LessWithoutCase> servers;
+        for (auto const& [other, server] : identities_[identity.key()])
+            if (identity.matches(other)) servers.insert(server);
+        return {servers.begin(), servers.end()};
+    }
+
+    void find_server(ExportPart const& part) {
+        auto const identity = reported_identity(part.rows);
+        auto const servers = servers_matching(identity);
+        if (servers.size() > 1) return fail(ambiguous_server({part.file}, servers, option_names_));
+        part.server = servers.empty() ? part.rows.name() : servers.front();
+        if (servers.empty()) {
+            if (candidates_.contains(part.server) || named_.contains(part.server))
+                fail(needs_instance_option(
+                    part.file,
+                    fmt::format("this export is from another instance on {} and does not say which",
+                                part.server),
+                    option_names_));
+            add_identity(identity, part.server);
+        }
+        add_candidate(part.server);
+    }
+
+    void assign_defaults() {
+        auto& candidates = result_.candidates;
+        // A file with only waiting messages does not describe a server of its own.
+        // Neither do the files that are left over when the caller divides the input among servers.
+        if (candidates.empty() && named_.size() > 1 && (!has_unnamed_configuration_ || is_divided_))
+            candidates.assign(named_.begin(), named_.end());
+        bool const is_ambiguous = candidates.size() > 1;
+        bool const keeps_name = has_named_group_ && !has_unnamed_json_;
+        auto const server = candidates.size() == 1 && (keeps_name || named_.contains(candidates.front()))
+                                ? candidates.front()
+                                : std::string(local_server);
+        for (auto& group : groups_) {
+            if (!group.server.empty()) continue;
+            for (auto& input : group.inputs) {
+                if (is_ambiguous && !input.servers.front().empty()) continue;
+                if (is_ambiguous && std::holds_alternative<Export>(input.content))
+                    result_.ambiguous.push_back(input.source->name);
+                else
+                    std::fill(input.servers.begin(), input.servers.end(), server);
+            }
+        }
+    }
+
+    void supersede_earlier_export(ExportPart const& part) {
+        auto const* earlier = std::exchange(whole_exports_[part.server], &part);
+        if (earlier == nullptr) return;
+        for (auto const* one : {&part, earlier})
+            if (one->group.server.empty() && one->rows.name().empty())
+                fail(needs_instance_option(
+                    one->file,
+                    fmt::format("cannot tell whether {} and {} are exports of two servers", earlier->file,
+                                part.file),
+                    option_names_));
+        earlier->server.clear();
+        reported_.push_back(
+            {{part.file},
+             Severity::warning,
+             fmt::format("this export replaces {}, an earlier export of the same server", earlier->file)});
+    }
+
+    std::vector<InputGroup>& groups_;
+    OptionNames const& option_names_;
+    std::vector<Reported>& reported_;
+    std::vector<ExportPart> parts_;
+    std::set<std::string, LessWithoutCase> named_;  // by the caller
+    std::set<std::string, LessWithoutCase> candidates_;
+    std::unordered_map<std::string, std::vector<std::pair<ServerIdentity, std::string>>>
+        identities_;  // by key
+    std::map<std::string, ExportPart const*, LessWithoutCase> first_exports_;
+    std::map<std::string, ExportPart const*, LessWithoutCase> whole_exports_;
+    std::unordered_map<std::string, std::string> live_servers_;  // by fingerprint
+    bool has_unnamed_configuration_ = false;
+    bool has_named_group_ = false;
+    bool is_divided_ = false;
+    bool has_unnamed_json_ = false;  // its server can be `(local)`, which exports then apply to
+    ServerAssignment result_;
+    std::optional<Error> fault_;
+};
+
+}  // namespace
+
+Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, OptionNames const& option_names,
+                                          std::vector<Reported>& reported) {
+    return ServerAssigner(groups, option_names, reported).assign();
+}
+
+Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
+                       OptionNames const& option_names) {
+    auto const servers = shortened(fmt::format("{}", fmt::join(candidates, ", ")));
+    auto error = needs_instance_option(
+        files.front(), "this file could belong to several servers (" + servers + ")", option_names);
+    if (files.size() > 1)
+        error.message +=
+            fmt::format(", and do the same for {}", fmt::join(files.begin() + 1, files.end(), ", "));
+    return error;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,31 @@
+// The second step of an import: which server each file describes.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/import/sets/inputs.hpp"
+
+namespace ssbroute::formats {
+
+struct ServerAssignment {
+    /// The servers that a file without a server name could describe. If there are several, a script must
+    /// choose with `:connect`.
+    std::vector<std::string> candidates = {};
+    /// Pairs of the name that a server reports and the name under which it is imported.
+    std::vector<std::pair<std::string, std::string>> aliases = {};
+    /// The files that could describe any of the candidates.
+    std::vector<std::string> ambiguous = {};
+};
+
+/// Sets `InputFile::servers`. A name from the caller wins over the name in an export. If the caller names no
+/// server and the exports name only one, it is imported as `(local)`, like any single server.
+Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, OptionNames const& option_names,
+                                          std::vector<Reported>& reported);
+
+/// Refuses files that could describe any of several servers.
+Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
+                       OptionNames const& option_names);
+
+}  // namespace ssbroute::formats

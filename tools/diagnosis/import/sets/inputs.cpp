@@ -1,0 +1,327 @@
+#include "diagnosis/import/sets/inputs.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/files/folders.hpp"
+#include "diagnosis/import/files/paths.hpp"
+#include "diagnosis/import/relevance.hpp"
+#include "diagnosis/import/sets/default_database.hpp"
+#include "io/text_encoding.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+using FileIdentity = std::pair<std::string, std::string_view>;
+
+FileIdentity identity_of(Source const& source) { return {paths::normalized(source.name), source.text}; }
+
+bool is_named(InstanceSources const& instance) {
+    return instance.is_live ||
+           !(instance.name.empty() || ascii::equal_without_case(instance.name, local_server));
+}
+
+bool is_hidden_in_folder(Source const& source) {
+    auto const path = paths::normalized(source.name);
+    auto const folder = paths::normalized(source.folder);
+    if (source.folder.empty() || !paths::is_inside(path, folder)) return false;
+    auto const names = paths::parts(std::string_view(path).substr(folder.size()));
+    return std::any_of(names.begin(), names.end(), is_ignored_name);
+}
+
+// The query is often saved beside its results. Its header has had this line in every release.
+bool is_collection_query(std::string_view script) {
+    return script.find("-i queries.sql -o export.json\n--   ssbroute ") != std::string_view::npos;
+}
+
+bool is_build_output(std::string const& path, std::string const& project) {
+    auto const key = paths::key(path);
+    return paths::is_inside(key, paths::key(paths::beside(project, "bin"))) ||
+           paths::is_inside(key, paths::key(paths::beside(project, "obj")));
+}
+
+std::vector<InputFile> in_reading_order(std::vector<Source> const& sources) {
+    std::vector<InputFile> inputs;
+    for (auto const& source : sources)
+        if (!is_hidden_in_folder(source)) inputs.push_back({&source});
+    for (auto begin = inputs.begin(), end = begin; begin != inputs.end(); begin = end) {
+        auto const& folder = begin->source->folder;
+        end = std::find_if(begin, inputs.end(),
+                           [&](InputFile const& input) { return input.source->folder != folder; });
+        if (!folder.empty())
+            std::sort(begin, end, [](InputFile const& a, InputFile const& b) {
+                return paths::precedes(a.source->name, b.source->name);
+            });
+    }
+    return inputs;
+}
+
+// Selects among the files of one group.
+class InputSelector {
+public:
+    // `taken` holds the files that belong to other groups.
+    InputSelector(InstanceSources const& group, std::set<FileIdentity> taken, FileSet const& files,
+                  ImportOptions const& options, std::vector<Reported>& reported)
+        : server_(group.name),
+          inputs_(in_reading_order(group.sources)),
+          taken_(std::move(taken)),
+          neighbors_(group.sources),
+          files_(files),
+          options_(options),
+          reported_(reported) {
+        for (auto& input : inputs_) input.is_given_for_a_server = taken_.contains(identity_of(*input.source));
+    }
+
+    Expected<std::vector<InputFile>> select(std::set<Source const*> const& related) {
+        for (auto& input : inputs_) input.is_unrelated = !related.contains(input.source);
+        for (auto& input : inputs_)
+            if (is_project_file(input.source->name))
+                if (auto fault = read_once(input, &InputSelector::load))
+                    return tl::unexpected(std::move(*fault));
+        skip_members();
+        for (auto& input : inputs_)
+            if (std::holds_alternative<std::monostate>(input.content))
+                if (auto fault = read_once(input, &InputSelector::parse))
+                    return tl::unexpected(in_source(*input.source, std::move(*fault)));
+        find_included_scripts();
+        skip_members();
+        if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
+        report_unpublished();
+        return std::move(inputs_);
+    }
+
+private:
+    // A file that is skipped in its folder still counts if the user also names it.
+    std::optional<Error> read_once(InputFile& input,
+                                   std::optional<Error> (InputSelector::*read)(InputFile&)) {
+        auto identity = identity_of(*input.source);
+        if (taken_.contains(identity)) {
+            input.content = Skipped{"given more than once"};
+            has_duplicate_ = true;
+            return std::nullopt;
+        }
+        auto fault = (this->*read)(input);
+        if (!std::holds_alternative<Skipped>(input.content)) taken_.insert(std::move(identity));
+        return fault;
+    }
+
+    std::optional<Error> load(InputFile& input) {
+        auto const& source = *input.source;
+        if (auto skipped = skip_unread(source)) {
+            input.content = std::move(*skipped);
+            return std::nullopt;
+        }
+        auto const folder = paths::beside(source.name, "");
+        auto project = load_project(source, files_, initial_variables(options_));
+        if (project && project->members.empty()) {
+            if (source.folder.empty())
+                return Error{source.name, "found no scripts in this project; give its whole folder"};
+            input.content = Skipped::unrelated("a project without scripts");
+            return std::nullopt;
+        }
+        project_folders_.emplace(folder, source.name);
+        if (!project) {
+            if (source.folder.empty() || neighbors_.has_broker_script_in(folder))
+                return std::move(project.error());
+            input.content = Skipped::unrelated(project.error().message);
+            return std::nullopt;
+        }
+        add_members(input, project->members);
+        unpublished_[project->file] = project->unbuilt;
+        input.content = std::move(*project);
+        return std::nullopt;
+    }
+
+    [[nodiscard]] bool is_broker_script(std::string const& path) const {
+        auto const script = files_.read(path);
+        return script && has_broker_statement(script->text);
+    }
+
+    void find_included_scripts() {
+        auto variables = initial_variables(options_);
+        for (auto& input : inputs_) {
+            auto const* script = std::get_if<ScriptText>(&input.content);
+            if (script == nullptr || (inputs_.size() == 1 && !input.is_unrelated)) continue;
+            add_members(input,
+                        included_by({input.source->name, script->text}, variables, files_.as_sqlcmd()));
+        }
+    }
+
+    // If files include each other, the first one is run.
+    void add_members(InputFile& input, std::vector<std::string> const& members) {
+        auto const& owner = input.source->name;
+        for (auto const& member : members)
+            input.is_unrelated = input.is_unrelated && !is_broker_script(member);
+        if (owners_.contains(paths::key(owner))) return;
+        for (auto const& member : members) owners_.emplace(paths::key(member), owner);
+        owners_.erase(paths::key(owner));
+    }
+
+    void skip_members() {
+        for (auto& input : inputs_)
+            if (auto const owner = owners_.find(paths::key(input.source->name)); owner != owners_.end())
+                input.content = Skipped{"part of " + owner->second, owner->second};
+    }
+
+    // In the folder of a project, the project alone decides which scripts count.
+    std::optional<Skipped> excluded_by_project(Source const& source) {
+        if (source.folder.empty()) return std::nullopt;
+        auto const path = paths::normalized(source.name);
+        for (auto const& [folder, project] : project_folders_) {
+            if (!paths::is_inside(path, folder)) continue;
+            if (has_script_extension(path) && !is_build_output(path, project))
+                unpublished_[project].push_back(path);
+            return Skipped{"not built by " + project, project};
+        }
+        return std::nullopt;
+    }
+
+    std::optional<Error> parse(InputFile& input) {
+        auto const& source = *input.source;
+        auto skipped = skip_unread(source);
+        auto const excluded =
+            skipped && skipped->kind == Skipped::Kind::generated ? std::nullopt : excluded_by_project(source);
+        if (skipped || (excluded && has_script_extension(source.name))) {
+            input.content = excluded ? *excluded : *skipped;
+            return std::nullopt;
+        }
+        auto recognized = recognize(source);
+        skipped = skip_recognized(source, recognized, neighbors_);
+        bool const is_export = !recognized || std::holds_alternative<Tables>(recognized->content);
+        if (skipped || (excluded && !is_export)) {
+            input.content = excluded ? *excluded : *skipped;
+            return std::nullopt;
+        }
+        if (recognized) return accept(input, std::move(*recognized));
+        if (recognized.error().kind != Unrecognized::Kind::empty || !has_script_extension(source.name) ||
+            inputs_.size() == 1)
+            return Error{recognized.error().where, recognized.error().message};
+        input.content = Skipped{"empty"};
+        return std::nullopt;
+    }
+
+    std::optional<Error> accept(InputFile& input, Recognized recognized) {
+        auto const& source = *input.source;
+        auto* script = std::get_if<ScriptText>(&recognized.content);
+        input.is_unrelated = input.is_unrelated && script != nullptr && !has_broker_statement(script->text) &&
+                             !is_generated_script(script->text);
+        if (recognized.is_taken_for_windows_1252 && !input.is_unrelated)
+            reported_.push_back({{source.name}, Severity::warning, std::string(taken_for_windows_1252)});
+        if (auto const* tables = std::get_if<Tables>(&recognized.content))
+            return parse_export(input, *tables);
+        if (script != nullptr && inputs_.size() > 1 && is_collection_query(script->text))
+            input.content = Skipped{"the collection query itself"};
+        else if (script != nullptr)
+            input.content.emplace<ScriptText>(std::move(*script));
+        else
+            input.content.emplace<Json>(std::move(std::get<Json>(recognized.content)));
+        return std::nullopt;
+    }
+
+    std::optional<Error> parse_export(InputFile& input, Tables const& tables) {
+        auto const& name = input.source->name;
+        if (auto const [first, is_new] = exports_.emplace(input.source->text, name); !is_new) {
+            input.content = Skipped{"a copy of " + first->second};
+            return std::nullopt;
+        }
+        auto database = scoped_database(options_, server_, name);
+        if (!database) database = options_.database;
+        auto const& read =
+            input.content.emplace<Export>(read_export(name, tables, database, options_.option_names));
+        return unreadable_row(read.reported, options_.strictness, options_.option_names);
+    }
+
+    [[nodiscard]] std::optional<Error> require_input() const {
+        bool const is_all_skipped = std::all_of(inputs_.begin(), inputs_.end(), [](InputFile const& input) {
+            return std::holds_alternative<Skipped>(input.content);
+        });
+        if (!is_all_skipped || has_duplicate_) return std::nullopt;
+        for (auto const& input : inputs_) {
+            auto const& source = *input.source;
+            if (auto const& skipped = std::get<Skipped>(input.content); skipped.part_of.empty())
+                return Error{source.folder.empty() ? source.name : source.folder,
+                             fmt::format("found no script, export or database project to read ({}: {})",
+                                         source.name, skipped.reason)};
+        }
+        return std::nullopt;
+    }
+
+    void report_unpublished() {
+        std::set<std::string> seen;
+        for (auto const& [path, text] : taken_) seen.insert(paths::key(path));
+        for (auto& [project, scripts] : unpublished_) {
+            std::erase_if(scripts, [&](std::string const& path) {
+                auto const key = paths::key(path);
+                return owners_.contains(key) || !seen.insert(key).second || !is_broker_script(path);
+            });
+            if (scripts.empty()) continue;
+            reported_.push_back({.place = {project},
+                                 .severity = Severity::warning,
+                                 .message = fmt::format(
+                                     "skipped Service Broker scripts that the project does not publish: {}; "
+                                     "if they are run by hand, name them after the project",
+                                     some_file_names(scripts)),
+                                 .is_advisory = true});
+        }
+    }
+
+    std::string const& server_;
+    std::vector<InputFile> inputs_;
+    std::set<FileIdentity> taken_;
+    Neighbors neighbors_;
+    FileSet const& files_;
+    ImportOptions const& options_;
+    std::vector<Reported>& reported_;
+    std::unordered_map<std::string, std::string> owners_;  // the project or script that reads a file
+    // In descending order, so that a nested project comes before the one that contains it.
+    std::map<std::string, std::string, std::greater<>> project_folders_;
+    std::map<std::string, std::vector<std::string>> unpublished_;  // scripts, by project
+    std::unordered_map<std::string_view, std::string> exports_;    // file names, by content
+    bool has_duplicate_ = false;
+};
+
+// A file that is given both with and without a server belongs to that server.
+std::set<FileIdentity> files_of_named_servers(std::vector<InstanceSources> const& sources) {
+    std::set<FileIdentity> files;
+    for (auto const& instance : sources)
+        if (is_named(instance))
+            for (auto const& source : instance.sources) files.insert(identity_of(source));
+    return files;
+}
+
+}  // namespace
+
+ScriptVariables initial_variables(ImportOptions const& options) {
+    ScriptVariables variables(options.variables.begin(), options.variables.end());
+    // The scripts of a database project use it without defining it.
+    if (options.database) variables.emplace("DatabaseName", *options.database);
+    return variables;
+}
+
+Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> const& sources,
+                                                FileSet const& files, ImportOptions const& options,
+                                                std::set<Source const*> const& related,
+                                                std::vector<Reported>& reported) {
+    std::vector<InputGroup> groups;
+    for (auto const& instance : sources) {
+        auto inputs =
+            InputSelector(instance,
+                          is_named(instance) ? std::set<FileIdentity>() : files_of_named_servers(sources),
+                          files, options, reported)
+                .select(related);
+        if (!inputs) return tl::unexpected(std::move(inputs.error()));
+        groups.push_back({is_named(instance) ? instance.name : "", instance.is_live, std::move(*inputs)});
+    }
+    return groups;
+}
+
+}  // namespace ssbroute::formats

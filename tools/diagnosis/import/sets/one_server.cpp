@@ -1,0 +1,99 @@
+#include "diagnosis/import/sets/one_server.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/relevance.hpp"
+#include "diagnosis/import/tsql/interpreter.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// A trial run distinguishes the Service Broker endpoint from other endpoints, and follows `:connect`.
+bool creates_endpoint(InputFile const& input, FileSet const& files, ImportOptions const& options) {
+    Servers trial;
+    auto& endpoint = trial.named(local_server).facts().endpoint;
+    endpoint.exists = {false, {}};
+    auto variables = initial_variables(options);
+    ScriptStart start{std::string(local_server), options.database, options.now, files.as_sqlcmd()};
+    if (auto const* project = std::get_if<Project>(&input.content)) {
+        start.read_included = files.as_project();
+        publish(*project, start, trial);
+    } else {
+        run_script({input.source->name, std::get<ScriptText>(input.content).text}, start, trial, variables);
+    }
+    return is_known_to_be(endpoint.exists, true);
+}
+
+bool has_words(InputFile const& input, FileSet const& files, std::string_view words) {
+    if (auto const* script = std::get_if<ScriptText>(&input.content)) return has_phrase(script->text, words);
+    auto const* project = std::get_if<Project>(&input.content);
+    return project != nullptr &&
+           std::any_of(project->members.begin(), project->members.end(), [&](std::string const& path) {
+               auto const member = files.read(path);
+               return member && has_phrase(member->text, words);
+           });
+}
+
+// The outermost folder of the file that does not also contain the other one. Failing that, the file itself.
+std::string own_folder(std::string const& file, std::string const& other) {
+    auto const common =
+        std::mismatch(file.begin(), file.end(), other.begin(), other.end()).first - file.begin();
+    return file.substr(0, file.find_first_of("/\\", static_cast<std::size_t>(common)));
+}
+
+std::optional<std::pair<Source const*, Source const*>> two_endpoints(InputGroup const& group,
+                                                                     FileSet const& files,
+                                                                     ImportOptions const& options) {
+    Source const* first = nullptr;
+    // A setup script that can be run again begins by dropping its endpoint. That is not a migration.
+    bool is_first_repeatable = false;
+    for (auto const& input : group.inputs) {
+        bool const drops = has_words(input, files, "drop endpoint");
+        bool const creates =
+            has_words(input, files, "create endpoint") && creates_endpoint(input, files, options);
+        if (drops && !(creates && is_first_repeatable)) first = nullptr;
+        if (!creates) continue;
+        if (first != nullptr) return std::pair(first, input.source);
+        first = input.source;
+        is_first_repeatable = drops;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<Error> check_one_server(InputGroup const& group, FileSet const& files,
+                                      ImportOptions const& options, std::vector<Reported>& reported) {
+    if (!group.server.empty() || group.inputs.size() < 2) return std::nullopt;
+    auto const scripts = two_endpoints(group, files, options);
+    if (!scripts) return std::nullopt;
+    auto const& [first, second] = *scripts;
+    auto const own = own_folder(first->name, second->name);
+    auto const parent = own.substr(0, own.find_last_of("/\\") + 1);
+    std::set<std::string> parts;
+    for (auto const& input : group.inputs)
+        if (!input.is_unrelated && (std::holds_alternative<ScriptText>(input.content) ||
+                                    std::holds_alternative<Project>(input.content)))
+            parts.insert(own_folder(input.source->name, parent));
+    auto message = fmt::format(
+        "{} and {} each create a Service Broker endpoint, so they appear to be for two servers; name the "
+        "servers of {} with {}, as their routes do (if they are for one server, give all files the same "
+        "name)",
+        first->name, second->name, fmt::join(parts, parts.size() == 2 ? " and " : ", "),
+        options.option_names.instance);
+    if (!second->folder.empty() && options.strictness != Strictness::lenient)
+        return Error{second->folder, std::move(message)};
+    reported.push_back({.place = {second->name},
+                        .severity = Severity::warning,
+                        .message = std::move(message),
+                        .is_advisory = true});
+    return std::nullopt;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,105 @@
+#include "diagnosis/import/tsql/broker_text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+
+#include "diagnosis/import/tsql/tokens.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+bool is_word_character(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_'; }
+
+// The lowercase words outside comments, each surrounded by single spaces. Strings are included, because they
+// may be dynamic SQL.
+std::string words_of_code(std::string_view bytes) {
+    auto const ascii_text = ascii_only(bytes);
+    std::string_view const text = ascii_text;
+    std::string words = " ";
+    bool is_in_string = false;
+    auto const comments_end = text.rfind("*/") + 1;  // an unterminated comment must not hide statements
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        char const c = ascii::lower(text[at]);
+        if (c == '\'') is_in_string = !is_in_string;
+        if (!is_in_string && c == '-' && text.substr(at, 2) == "--")
+            at = std::min(text.find_first_of("\r\n", at), text.size());
+        else if (!is_in_string && c == '/' && at < comments_end && text.substr(at, 2) == "/*")
+            at = std::min(text.find("*/", at + 2), text.size()) + 1;
+        if (is_word_character(c) || c == ':')
+            words += c;
+        else if (words.back() != ' ')
+            words += ' ';
+    }
+    if (words.back() != ' ') words += ' ';
+    return words;
+}
+
+bool contains_words(std::string_view text, std::string_view words) {
+    return text.find(" " + std::string(words) + " ") != std::string_view::npos;
+}
+
+bool defines_broker_object(std::string_view words, std::string_view verb) {
+    constexpr std::array objects = {
+        "route ",          "service ",           "queue ", "contract ", "message type ",
+        "remote service ", "event notification "};
+    for (auto at = words.find(verb); at != std::string_view::npos; at = words.find(verb, at + 1)) {
+        auto const rest = words.substr(at + verb.size());
+        if (!rest.starts_with("service master key ") &&
+            std::any_of(objects.begin(), objects.end(),
+                        [&](auto object) { return rest.starts_with(object); }))
+            return true;
+    }
+    return false;
+}
+
+bool has_broker_words(std::string_view words) {
+    constexpr std::array verbs = {" create ", " alter ", " drop "};
+    constexpr std::array phrases = {"begin dialog",
+                                    "enable_broker",
+                                    "disable_broker",
+                                    "new_broker",
+                                    "error_broker_conversations",
+                                    "for service_broker",
+                                    "with service_name"};
+    return std::any_of(verbs.begin(), verbs.end(),
+                       [&](auto verb) { return defines_broker_object(words, verb); }) ||
+           std::any_of(phrases.begin(), phrases.end(), [&](auto one) { return contains_words(words, one); });
+}
+
+}  // namespace
+
+std::string ascii_only(std::string_view bytes) {
+    std::string text(bytes);
+    std::erase_if(text, [](char c) { return c == '\0' || static_cast<unsigned char>(c) >= 0x80U; });
+    return text;
+}
+
+bool has_broker_statement(std::string_view bytes) { return has_broker_words(words_of_code(bytes)); }
+
+bool mentions_broker(std::string_view bytes) {
+    constexpr std::array phrases = {"sys routes",        "sys services",    "sys service_queues",
+                                    "create master key", "set trustworthy", "service_broker_endpoints",
+                                    "service_broker"};
+    auto const words = words_of_code(bytes);
+    return has_broker_words(words) ||
+           std::any_of(phrases.begin(), phrases.end(), [&](auto one) { return contains_words(words, one); });
+}
+
+bool has_phrase(std::string_view bytes, std::string_view words) {
+    return contains_words(words_of_code(bytes), words);
+}
+
+std::vector<std::string> created_queues_and_contracts(std::string_view script) {
+    std::vector<std::string> names;
+    tsql::Tokens const tokens(script);
+    for (std::size_t at = 0; at < tokens.size(); ++at) {
+        if (!tokens.is(at, {"CREATE"}) || !tokens.is(at + 1, {"QUEUE", "CONTRACT"})) continue;
+        for (at += 2; tokens[at + 1] == ".";) at += 2;
+        names.push_back(ascii::lower(tokens.name(at)));
+    }
+    return names;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,94 @@
+#include "diagnosis/import/tsql/dialogs.hpp"
+
+#include <fmt/format.h>
+
+#include "diagnosis/import/tsql/executor.hpp"
+#include "diagnosis/import/tsql/fact_recorder.hpp"
+#include "model/ascii.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+
+BrokerIdentifier identifier_of(Servers& servers, Server& server, std::string const& database,
+                               Place const& place, Remarks& remarks) {
+    if (auto identifier = server.identifier(database)) return *identifier;
+    auto stand_in = servers.stand_in();
+    server.set_identifier(database, stand_in);
+    remarks.add({place, Severity::note,
+                 fmt::format("the broker GUID of database '{}' was not given; using a placeholder",
+                             shortened(server.spelled(database)))});
+    return stand_in;
+}
+
+void Dialogs::add(BeginDialog const& statement, Context context) {
+    auto const from = context.evaluation.value(statement.from_service);
+    DialogFacts dialog{.source = MessageSource::dialog, .is_encrypted = statement.is_encrypted};
+    auto const contract = statement.contract ? context.evaluation.value(*statement.contract)
+                                             : Value{Value::Kind::text, "DEFAULT"};
+    if (contract.kind == Value::Kind::text) dialog.contract = spelled_contract(contract.text);
+    add(statement.target, context.server.spelled(context.database),
+        from.kind == Value::Kind::text ? std::optional(ServiceName(from.text)) : std::nullopt,
+        std::move(dialog), context);
+}
+
+// A notification ON SERVER sends its messages from msdb, whichever database is current (Configure Dialog
+// Security for Event Notifications, step 3).
+void Dialogs::add(CreateEventNotification const& statement, Context context) {
+    bool const is_of_server = statement.scope == CreateEventNotification::Scope::server;
+    add(statement.target, is_of_server ? "msdb" : context.server.spelled(context.database),
+        ServiceName("http://schemas.microsoft.com/SQL/Notifications/EventNotificationService"),
+        {.source = MessageSource::event_notification,
+         .contract = "http://schemas.microsoft.com/SQL/Notifications/PostEventNotification",
+         .notification = shown(statement.notification.text)},
+        context);
+}
+
+// It is normal for a procedure to take its target as a parameter.
+void Dialogs::report_unknown(std::string_view what, Place const& place, Context const& context) {
+    remarks_.add({place, context.sender ? Severity::note : Severity::warning,
+                  fmt::format("{}{} is only known at run time", dialog_not_evaluated, what)});
+}
+
+void Dialogs::add(Target const& target, std::string const& origin, std::optional<ServiceName> from_service,
+                  DialogFacts dialog, Context& context) {
+    auto& server = context.server;
+    if (context.database.empty()) return report_unknown("its database", context.place, context);
+    auto const service = context.evaluation.value(target.service);
+    if (service.kind == Value::Kind::not_known)
+        return report_unknown("the target service " + shortened(shown(target.service.text)),
+                              target.service.place, context);
+    if (service.kind == Value::Kind::null)
+        return remarks_.add(
+            {target.service.place, Severity::note, "the target service is NULL; dialog skipped"});
+    auto const broker =
+        target.broker_instance ? context.evaluation.value(*target.broker_instance) : Value{Value::Kind::null};
+    if (broker.kind == Value::Kind::not_known)
+        return report_unknown("the broker GUID " + shortened(shown(target.broker_instance->text)),
+                              target.broker_instance->place, context);
+
+    bool const is_current = ascii::equal_without_case(broker.text, "CURRENT DATABASE");
+    if (context.database == unnamed_database && (is_current || origin == unnamed_database))
+        for (auto& complaint : require_database(server, context.database))
+            remarks_.add({context.place, complaint.severity, std::move(complaint.message)});
+    std::optional<BrokerIdentifier> identifier;
+    if (is_current)
+        identifier = identifier_of(servers_, server, context.database, context.place, remarks_);
+    else if (broker.kind != Value::Kind::null)
+        identifier = BrokerIdentifier(broker.text);
+    if (ascii::equal_without_case(origin, "master")) server.show_master();
+
+    auto const canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
+    auto const sender = from_service ? std::optional(from_service->text()) : std::nullopt;
+    auto const* encryption = dialog.is_encrypted.value_or(false) ? "ON" : "OFF";
+    auto const [position, is_new] = positions_.try_emplace(
+        {server.name(), origin, service.text, canonical, sender, dialog.contract, encryption},
+        messages_.size());
+    Message const message{origin, SentBy::initiator, ServiceName(service.text), std::move(identifier)};
+    if (is_new)
+        messages_.push_back(
+            {server.name(), message, context.place, std::move(from_service), std::move(dialog)});
+    auto& senders = messages_[position->second].senders;
+    if (senders.empty() || senders.back() != context.sender) senders.push_back(context.sender);
+}
+
+}  // namespace ssbroute::formats

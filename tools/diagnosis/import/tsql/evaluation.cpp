@@ -1,0 +1,626 @@
+#include "diagnosis/import/tsql/evaluation.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <functional>
+#include <iterator>
+#include <optional>
+#include <system_error>
+#include <utility>
+
+#include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/import/wildcard.hpp"
+#include "model/ascii.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+using Comparison = CatalogueQuery::Comparison;
+
+Truth known(bool truth) { return truth ? Truth::yes : Truth::no; }
+
+Truth negated(Truth truth) {
+    if (truth == Truth::yes) return Truth::no;
+    if (truth == Truth::no) return Truth::yes;
+    return truth;
+}
+
+// The weaker of two truths: AND.
+Truth both(Truth a, Truth b) {
+    for (auto const truth : {Truth::no, Truth::not_known, Truth::null})
+        if (a == truth || b == truth) return truth;
+    return Truth::yes;
+}
+
+// The stronger of two truths: OR.
+Truth either(Truth a, Truth b) { return negated(both(negated(a), negated(b))); }
+
+Value null_value() { return {Value::Kind::null}; }
+Value text_value(std::string_view text) { return {Value::Kind::text, std::string(text)}; }
+
+Value number_value(std::size_t number) { return {Value::Kind::number, std::to_string(number)}; }
+
+Value among(std::vector<std::string> texts) {
+    constexpr std::size_t most_alternatives = 64;
+    std::sort(texts.begin(), texts.end());
+    texts.erase(std::unique(texts.begin(), texts.end()), texts.end());
+    if (texts.size() > most_alternatives || (texts.size() == 1 && texts.front() == unknown_text)) return {};
+    return {Value::Kind::not_known, "", std::move(texts)};
+}
+
+std::string quoted_name(std::string_view name) {
+    std::string quoted = "[";
+    for (char const c : name) quoted += c == ']' ? std::string("]]") : std::string(1, c);
+    return quoted + "]";
+}
+
+// Stops early if the work runs out.
+std::string with_replaced(std::string const& text, std::string const& pattern, std::string const& piece,
+                          Work& work) {
+    auto const lowercase = ascii::lower(text);
+    auto const wanted = ascii::lower(pattern);
+    std::string result;
+    std::size_t from = 0;
+    work.take(text.size() * pattern.size());
+    while (!wanted.empty() && work.take(piece.size())) {
+        auto const at = lowercase.find(wanted, from);
+        if (at == std::string::npos) break;
+        result.append(text, from, at - from).append(piece);
+        from = at + wanted.size();
+    }
+    return result.append(text, from);
+}
+
+enum class Case : std::uint8_t { counts, does_not_count };
+
+std::string_view without_trailing_spaces(std::string_view text) {
+    auto const last = text.find_last_not_of(' ');
+    return text.substr(0, last == std::string_view::npos ? 0 : last + 1);
+}
+
+bool equal_texts(std::string_view a, std::string_view b, Case letters) {
+    a = without_trailing_spaces(a);
+    b = without_trailing_spaces(b);
+    return letters == Case::counts ? a == b : ascii::equal_without_case(a, b);
+}
+
+// A whole number; nothing for any other.
+std::optional<std::int64_t> as_number(std::string_view text) {
+    std::int64_t number = 0;
+    auto const* const end = text.data() + text.size();
+    auto const [rest, fault] = std::from_chars(text.data(), end, number);
+    if (text.empty() || fault != std::errc() || rest != end) return std::nullopt;
+    return number;
+}
+
+// Where one of them is a number, the other is taken as one.
+Truth equal(Value const& a, Value const& b, Case letters) {
+    using Kind = Value::Kind;
+    if (a.kind == Kind::not_known || b.kind == Kind::not_known) return Truth::not_known;
+    if (a.kind == Kind::null || b.kind == Kind::null) return Truth::null;
+    if ((a.text == unnamed_database) != (b.text == unnamed_database))
+        return is_system_database(a.text) || is_system_database(b.text) ? Truth::no : Truth::not_known;
+    if (a.kind == Kind::text && b.kind == Kind::text) return known(equal_texts(a.text, b.text, letters));
+    auto const x = as_number(a.text);
+    auto const y = as_number(b.text);
+    return x && y ? known(*x == *y) : Truth::not_known;
+}
+
+// Only whole numbers are ordered.
+Truth is_ordered(Value const& a, ComparisonOfValues::Operator comparison, Value const& b) {
+    using Operator = ComparisonOfValues::Operator;
+    auto const x = as_number(a.text);
+    auto const y = as_number(b.text);
+    if (!x || !y || (a.kind == Value::Kind::text && b.kind == Value::Kind::text)) return Truth::not_known;
+    if (*x == *y)
+        return known(comparison == Operator::less_or_equal || comparison == Operator::greater_or_equal);
+    return known((*x < *y) == (comparison == Operator::less || comparison == Operator::less_or_equal));
+}
+
+// LIKE with % and _; the patterns are without [...].
+bool is_like(std::string_view text, std::string_view pattern) {
+    return matches_sequence(pattern, text, '%', [](char a, char b) { return a == '_' || a == b; });
+}
+
+// Whether a row passes the comparison of one of its columns.
+Truth passes(Value const& cell, Comparison::Operator comparison, std::vector<Value> const& values,
+             Case letters) {
+    switch (comparison) {
+        case Comparison::Operator::is_null:
+            return cell.kind == Value::Kind::not_known ? Truth::not_known
+                                                       : known(cell.kind == Value::Kind::null);
+        case Comparison::Operator::is_not_null:
+            return negated(passes(cell, Comparison::Operator::is_null, values, letters));
+        case Comparison::Operator::not_equal:
+            return negated(passes(cell, Comparison::Operator::equal, values, letters));
+        case Comparison::Operator::equal:
+        case Comparison::Operator::one_of: break;
+    }
+    auto truth = Truth::no;
+    for (auto const& value : values) truth = either(truth, equal(cell, value, letters));
+    return truth;
+}
+
+// A query whose values are evaluated.
+struct Wanted {
+    std::string const& column;
+    Comparison::Operator comparison;
+    std::vector<Value> values;
+};
+
+using CellOf = std::function<Value(std::string_view column)>;
+
+Case letters_of(std::string_view column, QueriedView view) {
+    bool const names_a_service = column == "remote_service_name" || view == QueriedView::services;
+    return names_a_service ? Case::counts : Case::does_not_count;
+}
+
+Truth passes_all(std::vector<Wanted> const& wanted, QueriedView view, CellOf const& cell_of) {
+    auto truth = Truth::yes;
+    for (auto const& one : wanted)
+        truth = both(truth,
+                     passes(cell_of(one.column), one.comparison, one.values, letters_of(one.column, view)));
+    return truth;
+}
+
+// `column = 'text'`, which is looked up and not searched for.
+std::optional<std::string> wanted_name(std::vector<Wanted> const& wanted, std::string_view column = "name") {
+    for (auto const& one : wanted) {
+        bool const is_name = one.column == column && one.comparison == Comparison::Operator::equal;
+        if (is_name && one.values.size() == 1 && one.values.front().kind == Value::Kind::text)
+            return std::string(without_trailing_spaces(one.values.front().text));
+    }
+    return std::nullopt;
+}
+
+template <typename Text>
+Value cell(std::optional<Text> const& text) {
+    return text ? text_value(text->text()) : null_value();
+}
+
+Value cell_of_route(Route const& route, std::string_view column) {
+    if (column == "name") return text_value(route.name);
+    if (column == "remote_service_name") return cell(route.remote_service_name);
+    if (column == "broker_instance") return cell(route.broker_instance);
+    if (column == "lifetime") return route.lifetime ? Value{} : null_value();
+    if (column == "address") return text_value(route.address.text());
+    if (column == "mirror_address") return cell(route.mirror_address);
+    return {};
+}
+
+Value cell_of_database(Server& server, std::string const& database, std::string_view column,
+                       Change const& pending) {
+    // A database that may not exist may or may not match.
+    if (server.is_object_in_doubt({Aspect::database, Action::alters, database})) return {};
+    if (column == "name") return text_value(database);
+    auto const& facts = server.facts(database);
+    auto const option = [&](Aspect aspect, bool is_known, bool is_on, Action turns_on = Action::adds) {
+        if (pending.aspect == aspect && ascii::equal_without_case(pending.database, database))
+            return number_value(pending.action == turns_on ? 0 : 1);
+        return is_known ? number_value(is_on ? 1 : 0) : Value();
+    };
+    if (column == "is_broker_enabled")
+        return option(Aspect::broker, facts.broker.doubt() == nullptr,
+                      server.broker(database) == Broker::enabled);
+    if (auto const& fact = facts.is_trustworthy; column == "is_trustworthy_on")
+        return option(Aspect::trustworthy, fact.has_value(), is_known_to_be(fact, true));
+    if (auto const& fact = facts.is_read_only; column == "is_read_only")
+        return option(Aspect::writable, fact.has_value(), is_known_to_be(fact, true), Action::removes);
+    if (column == "service_broker_guid" && !facts.doubted_identifier) {
+        auto const identifier = server.identifier(database);
+        return identifier ? text_value(identifier->text()) : Value{};
+    }
+    return {};
+}
+
+Value cell_of_endpoint(EndpointFacts const& endpoint, std::string_view column) {
+    if (column == "name" && endpoint.name) return text_value(endpoint.name->value);
+    if (column == "type_desc") return text_value("SERVICE_BROKER");
+    if (column == "type") return {Value::Kind::number, "3"};
+    if (column == "protocol_desc") return text_value("TCP");
+    return {};
+}
+
+// Searches row by row, each of which costs work.
+class Search {
+public:
+    Search(std::vector<Wanted> const& wanted, QueriedView view, Work& work)
+        : wanted_(wanted), view_(view), work_(work) {}
+
+    // Whether the search is over.
+    bool row(CellOf const& cell_of) {
+        constexpr std::size_t work_of_a_row = 8;
+        if (!work_.take(work_of_a_row)) {
+            found_ = Truth::not_known;
+            return true;
+        }
+        found_ = either(found_, passes_all(wanted_, view_, cell_of));
+        return found_ == Truth::yes;
+    }
+    // Of EXISTS: there is a row, or there is none.
+    [[nodiscard]] Truth found() const { return found_ == Truth::null ? Truth::no : found_; }
+
+private:
+    std::vector<Wanted> const& wanted_;
+    QueriedView view_;
+    Work& work_;
+    Truth found_ = Truth::no;
+};
+
+std::vector<Wanted> evaluated(CatalogueQuery const& query, Evaluation& evaluation) {
+    std::vector<Wanted> wanted;
+    for (auto const& comparison : query.comparisons) {
+        wanted.push_back({comparison.column, comparison.comparison, {}});
+        for (auto const& value : comparison.values) wanted.back().values.push_back(evaluation.value(value));
+    }
+    return wanted;
+}
+
+}  // namespace
+
+std::vector<std::string> Value::possible_texts() const {
+    if (kind == Kind::null) return {};
+    if (kind != Kind::not_known) return {text};
+    return alternatives.empty() ? std::vector{std::string(unknown_text)} : alternatives;
+}
+
+std::size_t Value::size() const {
+    auto bytes = text.size();
+    for (auto const& one : alternatives) bytes += one.size();
+    return bytes;
+}
+
+Value one_of(Value const& first, Value const& second) {
+    if (first == second) return first;
+    auto texts = first.possible_texts();
+    for (auto& text : second.possible_texts()) texts.push_back(std::move(text));
+    return among(std::move(texts));
+}
+
+Value Evaluation::value(Operand const& operand) {
+    switch (operand.kind) {
+        case Operand::Kind::constant:
+            return has_unknown_text(operand.text) ? among({operand.text}) : text_value(operand.text);
+        case Operand::Kind::number:
+            return has_unknown_text(operand.text) ? Value() : Value{Value::Kind::number, operand.text};
+        case Operand::Kind::null: return null_value();
+        case Operand::Kind::current_database:
+            return database_.empty() ? Value() : text_value(server_.spelled(database_));
+        case Operand::Kind::variable: {
+            auto const found = variables_.find(ascii::lower(operand.text));
+            if (found == variables_.end() || !work_.take(found->second.size())) return {};
+            return found->second;
+        }
+        case Operand::Kind::quoted_name: {
+            auto name = sum(operand.arguments);
+            if (name.kind == Value::Kind::null) return name;
+            if (name.kind != Value::Kind::not_known) return text_value(quoted_name(name.text));
+            auto texts = name.possible_texts();
+            for (auto& text : texts) text = quoted_name(text);
+            return among(std::move(texts));
+        }
+        case Operand::Kind::identifier_of: {
+            auto const name = sum(operand.arguments);
+            auto const identifier =
+                name.kind == Value::Kind::text ? server_.identifier(name.text) : std::nullopt;
+            return identifier ? text_value(identifier->text()) : Value{};
+        }
+        case Operand::Kind::endpoint_name: {
+            auto const& endpoint = server_.facts().endpoint;
+            if (is_known_to_be(endpoint.exists, false)) return null_value();
+            return text_value(endpoint.name ? std::string_view(endpoint.name->value) : unnamed_endpoint);
+        }
+        case Operand::Kind::last_error: return session_.may_have_failed ? Value() : number_value(0);
+        case Operand::Kind::transaction_count:
+            return session_.open_transactions ? number_value(*session_.open_transactions) : Value();
+        case Operand::Kind::transaction_state:
+            if (session_.may_have_failed || !session_.open_transactions) return {};
+            return number_value(std::min<std::size_t>(*session_.open_transactions, 1));
+        case Operand::Kind::sum: return sum(operand.arguments);
+        case Operand::Kind::concatenation:
+        case Operand::Kind::first_not_null: return text_function(operand);
+        case Operand::Kind::conversion: {
+            auto converted = value(operand.arguments.front());
+            if (converted.kind == Value::Kind::number) converted.kind = Value::Kind::text;
+            return converted;
+        }
+        case Operand::Kind::replacement: return replaced(operand.arguments);
+        case Operand::Kind::choice: return chosen(operand.arguments);
+        case Operand::Kind::rows: return among(value(operand.arguments.front()).possible_texts());
+        case Operand::Kind::other: break;
+    }
+    return {};
+}
+
+Value Evaluation::value(Expression const& expression) { return sum(expression.operands); }
+
+Value Evaluation::sum(std::vector<Operand> const& operands) {
+    if (operands.empty()) return {};
+    auto result = value(operands.front());
+    if (operands.size() > 1 && !work_.take(result.size())) return {};
+    for (auto operand = std::next(operands.begin()); operand != operands.end(); ++operand) {
+        auto const next = value(*operand);
+        // Beside text that is no number, a number must come from a string variable. Otherwise it is
+        // arithmetic.
+        auto const is_text = [](Value const& one) {
+            return one.kind == Value::Kind::text && !one.text.empty() && !as_number(one.text);
+        };
+        bool const has_number = result.kind == Value::Kind::number || next.kind == Value::Kind::number;
+        if (has_number && !is_text(result) && !is_text(next)) return {};
+        result = concatenated(std::move(result), next);
+    }
+    return result;
+}
+
+Value Evaluation::concatenated(Value left, Value const& right) {
+    if (left.kind != Value::Kind::not_known && right.kind != Value::Kind::not_known) {
+        if (left.kind == Value::Kind::null || right.kind == Value::Kind::null) return null_value();
+        if (!work_.take(right.text.size())) return {};
+        return {Value::Kind::text, std::move(left.text) + right.text};
+    }
+    auto const starts = left.possible_texts();
+    auto const ends = right.possible_texts();
+    // Copying text is much cheaper than parsing it.
+    constexpr std::size_t bytes_per_unit = 16;
+    if (!work_.take(starts.size() * ends.size() + (left.size() / bytes_per_unit) * ends.size() +
+                    right.size() * starts.size()))
+        return {};
+    std::vector<std::string> texts;
+    texts.reserve(starts.size() * ends.size());
+    for (auto const& start : starts)
+        for (auto const& end : ends) texts.push_back(start + end);
+    return among(std::move(texts));
+}
+
+// CONCAT, ISNULL and COALESCE.
+Value Evaluation::text_function(Operand const& call) {
+    bool const concatenates = call.kind == Operand::Kind::concatenation;
+    auto result = concatenates ? text_value("") : null_value();
+    for (auto const& argument : call.arguments) {
+        auto const next = value(argument);
+        if (next.kind == Value::Kind::null) continue;
+        if (concatenates)
+            result = concatenated(std::move(result), next);
+        else if (result.kind == Value::Kind::null)
+            result = next;
+        else if (result.kind == Value::Kind::not_known)
+            result = one_of(result, next);
+    }
+    return result;
+}
+
+Value Evaluation::replaced(std::vector<Operand> const& arguments) {
+    if (arguments.size() != 3) return {};
+    auto const original = value(arguments[0]);
+    auto const pattern = value(arguments[1]);
+    auto const replacement = value(arguments[2]);
+    if (original.kind == Value::Kind::null || replacement.kind == Value::Kind::null) return null_value();
+    if (pattern.kind != Value::Kind::text) return {};
+    std::vector<std::string> texts;
+    for (auto const& text : original.possible_texts())
+        for (auto const& piece : replacement.possible_texts())
+            texts.push_back(with_replaced(text, pattern.text, piece, work_));
+    bool const is_known =
+        original.kind != Value::Kind::not_known && replacement.kind != Value::Kind::not_known;
+    return is_known ? text_value(texts.front()) : among(std::move(texts));
+}
+
+Value Evaluation::chosen(std::vector<Operand> const& branches) {
+    std::optional<Value> result;
+    auto const with = [&](Value const& next) { return result ? one_of(*result, next) : next; };
+    for (auto const& branch : branches) {
+        auto const holds = branch.condition ? truth(*branch.condition) : Truth::yes;
+        if (holds == Truth::yes) return with(value(branch));
+        if (holds == Truth::not_known) result = with(value(branch));
+    }
+    return with(null_value());
+}
+
+bool Evaluation::has_database(std::string const& database) {
+    if (database == unnamed_database && server_.assume_database(database)) assumed_.push_back(database);
+    if (server_.has_database(database)) return true;
+    if (!server_.is_dropped(database) && !server_.knows_its_databases()) missed_.push_back(database);
+    return false;
+}
+
+std::string Evaluation::database_of(CatalogueQuery const& query) {
+    auto const& name = query.database ? query.database->text : database_;
+    if (!server_.is_dropped(name) && server_.assume_database(name)) assumed_.push_back(name);
+    return name;
+}
+
+Truth Evaluation::exists(CatalogueQuery const& query) {
+    bool const is_of_server = query.view == QueriedView::databases || query.view == QueriedView::endpoints;
+    if (!is_of_server && (query.database ? has_unknown_text(query.database->text) : database_.empty()))
+        return Truth::not_known;
+    switch (query.view) {
+        case QueriedView::routes: return exists_route(query);
+        case QueriedView::services: return exists_service(query);
+        case QueriedView::databases: return exists_database(query);
+        case QueriedView::endpoints: return exists_endpoint(query);
+        case QueriedView::symmetric_keys: return exists_key(query);
+        case QueriedView::contract_usages: return exists_contract_usage(query);
+        case QueriedView::queues:
+        case QueriedView::objects: return exists_queue(query);
+    }
+    return Truth::not_known;
+}
+
+Truth Evaluation::exists_route(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    if (server_.is_object_in_doubt(
+            {Aspect::route, Action::alters, database, wanted_name(wanted).value_or("")}))
+        return Truth::not_known;
+    Search search(wanted, query.view, work_);
+    auto const look_at = [&](Route const& route) {
+        return search.row([&](std::string_view column) { return cell_of_route(route, column); });
+    };
+    if (auto const name = wanted_name(wanted)) {
+        if (auto const* route = server_.route(database, *name)) look_at(*route);
+    } else {
+        server_.any_route(database, look_at);
+    }
+    missed_rows_ |= search.found() == Truth::no && !server_.knows_routes(database);
+    return search.found();
+}
+
+Truth Evaluation::exists_service(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    if (server_.is_object_in_doubt(
+            {Aspect::service, Action::alters, database, wanted_name(wanted).value_or("")}))
+        return Truth::not_known;
+    Search search(wanted, query.view, work_);
+    auto const look_at = [&](ServiceName const& service) {
+        return search.row(
+            [&](std::string_view column) { return column == "name" ? text_value(service.text()) : Value{}; });
+    };
+    if (auto const name = wanted_name(wanted)) {
+        if (server_.has_service(database, *name)) look_at(ServiceName(*name));
+    } else {
+        server_.any_service(database, look_at);
+    }
+    missed_rows_ |= search.found() == Truth::no && !server_.knows_services(database);
+    return search.found();
+}
+
+Truth Evaluation::exists_database(CatalogueQuery const& query) {
+    auto const wanted = evaluated(query, *this);
+    Search search(wanted, query.view, work_);
+    auto const look_at = [&](std::string const& database) {
+        return search.row(
+            [&](std::string_view column) { return cell_of_database(server_, database, column, pending_); });
+    };
+    if (auto const name = wanted_name(wanted)) {
+        if (server_.is_object_in_doubt({Aspect::database, Action::alters, *name})) return Truth::not_known;
+        if (has_database(*name)) look_at(server_.spelled(*name));
+        return search.found();
+    }
+    for (auto const& database : server_.databases())
+        if (look_at(database)) break;
+    return search.found();
+}
+
+Truth Evaluation::exists_endpoint(CatalogueQuery const& query) {
+    auto const wanted = evaluated(query, *this);
+    Search search(wanted, query.view, work_);
+    auto const& endpoint = server_.facts().endpoint;
+    if (endpoint.exists.doubt() != nullptr) return Truth::not_known;
+    if (endpoint.name || is_known_to_be(endpoint.exists, true))
+        search.row([&](std::string_view column) { return cell_of_endpoint(endpoint, column); });
+    missed_rows_ |= search.found() == Truth::no && !endpoint.exists;
+    return search.found();
+}
+
+// Only queues are tracked, so a query of sys.objects must give their type or the name of one.
+Truth Evaluation::exists_queue(CatalogueQuery const& query) {
+    auto const wanted = evaluated(query, *this);
+    auto const full_name = wanted_name(wanted, "object_id");
+    auto const queue = full_name ? queue_named(*full_name, query.database ? query.database->text : database_)
+                                 : Change{.object = wanted_name(wanted).value_or("")};
+    bool const is_queue =
+        query.view == QueriedView::queues ||
+        ascii::equal_without_case(wanted_name(wanted, "type").value_or(""), "SQ") ||
+        (session_.queue_names != nullptr && session_.queue_names->contains(ascii::lower(queue.object)));
+    if (!is_queue || queue.object.empty()) return Truth::not_known;
+    auto const current = database_of(query);
+    auto const exists = server_.has_queue(full_name ? queue.database : current, queue.schema, queue.object);
+    if (!exists.has_value()) return Truth::not_known;
+    missed_rows_ |= !*exists && !server_.knows_queues_and_contracts(current);
+    Search search(wanted, query.view, work_);
+    if (*exists)
+        search.row([&](std::string_view column) {
+            if (column == "type") return text_value("SQ");
+            if (column == "object_id") return full_name ? text_value(*full_name) : Value();
+            return column == "name" ? text_value(queue.object) : Value();
+        });
+    return search.found();
+}
+
+// The master key is the only symmetric key that is tracked.
+Truth Evaluation::exists_key(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    if (wanted.size() != 1 || wanted_name(wanted) != "##MS_DatabaseMasterKey##" ||
+        !server_.has_database(database))
+        return Truth::not_known;
+    auto const& has_key = server_.facts(database).has_master_key;
+    return has_key ? known(has_key->value) : Truth::not_known;
+}
+
+Truth Evaluation::exists_contract_usage(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    auto const service = wanted_name(wanted, "services.name");
+    auto const contract = wanted_name(wanted, "service_contracts.name");
+    if (wanted.size() != 2 || !service || !contract || !server_.has_service(database, *service))
+        return Truth::not_known;
+    auto const& contracts = server_.facts(database).services[*service].contracts;
+    if (!contracts) return Truth::not_known;
+    return known(std::find(contracts->value.begin(), contracts->value.end(), *contract) !=
+                 contracts->value.end());
+}
+
+Truth Evaluation::compare(ComparisonOfValues const& comparison) {
+    using Operator = ComparisonOfValues::Operator;
+    auto const left = value(comparison.left);
+    auto const right = value(comparison.right);
+    switch (comparison.comparison) {
+        case Operator::equal: return equal(left, right, Case::does_not_count);
+        case Operator::not_equal: return negated(equal(left, right, Case::does_not_count));
+        default: break;
+    }
+    if (left.kind == Value::Kind::not_known || right.kind == Value::Kind::not_known) return Truth::not_known;
+    if (left.kind == Value::Kind::null || right.kind == Value::Kind::null) return Truth::null;
+    if (comparison.comparison != Operator::like && comparison.comparison != Operator::not_like)
+        return is_ordered(left, comparison.comparison, right);
+    if (left.text == unnamed_database || right.text.find('[') != std::string::npos) return Truth::not_known;
+    if (!work_.take(left.text.size() * (right.text.size() + 1))) return Truth::not_known;
+    auto const truth = known(is_like(ascii::lower(left.text), ascii::lower(right.text)));
+    return comparison.comparison == Operator::like ? truth : negated(truth);
+}
+
+Truth Evaluation::truth(Condition const& condition) {
+    struct Visitor {
+        Evaluation& self;
+
+        Truth operator()(UnknownCondition const&) const { return Truth::not_known; }
+        Truth operator()(Not const& one) const {
+            return one.condition.empty() ? Truth::not_known : negated(self.truth(one.condition.front()));
+        }
+        Truth operator()(AllOf const& all) const {
+            auto truth = Truth::yes;
+            for (auto const& one : all.conditions) truth = both(truth, self.truth(one));
+            return truth;
+        }
+        Truth operator()(AnyOf const& any) const {
+            auto truth = Truth::no;
+            for (auto const& one : any.conditions) truth = either(truth, self.truth(one));
+            return truth;
+        }
+        Truth operator()(Exists const& one) const { return self.exists(one.query); }
+        Truth operator()(DatabaseExists const& one) const {
+            auto const name = self.value(one.database);
+            if (name.kind == Value::Kind::not_known ||
+                self.server_.is_object_in_doubt({Aspect::database, Action::alters, name.text}))
+                return Truth::not_known;
+            return known(name.kind == Value::Kind::text &&
+                         self.has_database(std::string(without_trailing_spaces(name.text))));
+        }
+        Truth operator()(IsNull const& one) const {
+            auto const value = self.value(one.value);
+            if (value.kind == Value::Kind::not_known) return Truth::not_known;
+            return known(value.kind == Value::Kind::null);
+        }
+        Truth operator()(IsIn const& one) const {
+            std::vector<Value> values;
+            for (auto const& value : one.values) values.push_back(self.value(value));
+            return passes(self.value(one.value), Comparison::Operator::one_of, values, Case::does_not_count);
+        }
+        Truth operator()(ComparisonOfValues const& one) const { return self.compare(one); }
+    };
+    return std::visit(Visitor{*this}, condition.what);
+}
+
+}  // namespace ssbroute::formats

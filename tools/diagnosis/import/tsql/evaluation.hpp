@@ -1,0 +1,130 @@
+// What expressions and conditions of T-SQL come to, as far as that is known.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+#include "diagnosis/import/catalog/server.hpp"
+#include "diagnosis/import/tsql/statement.hpp"
+
+namespace ssbroute::formats {
+
+/// How much may still be done. A script that executes itself over and over has to end somewhere.
+class Work {
+public:
+    explicit Work(std::size_t amount) : left_(amount) {}
+
+    /// Whether that much was left. Once it was not, nothing is.
+    bool take(std::size_t amount) {
+        left_ = amount <= left_ && !spent_ ? left_ - amount : 0;
+        spent_ = spent_ || left_ == 0;
+        return !spent_;
+    }
+    [[nodiscard]] bool is_spent() const { return spent_; }
+
+private:
+    std::size_t left_;
+    bool spent_ = false;
+};
+
+struct Value {
+    enum class Kind : std::uint8_t { text, number, null, not_known };
+
+    Kind kind = Kind::not_known;
+    std::string text = {};
+    /// For a value that is not known: the texts that it can be, in order, with `unknown_text` for the pieces
+    /// that only the server knows. Empty if it can be anything.
+    std::vector<std::string> alternatives = {};
+
+    /// The texts that a value of any kind can be. None for NULL.
+    [[nodiscard]] std::vector<std::string> possible_texts() const;
+    /// The bytes of text that it holds.
+    [[nodiscard]] std::size_t size() const;
+
+    friend bool operator==(Value const&, Value const&) = default;
+};
+
+/// A value that is one of the two.
+Value one_of(Value const& first, Value const& second);
+
+/// What @@ERROR, @@TRANCOUNT, XACT_STATE() and OBJECT_ID depend on. By default they are not known.
+struct SessionState {
+    bool may_have_failed = true;
+    std::optional<std::size_t> open_transactions = std::nullopt;
+    /// The lowercase names that the script uses for queues. OBJECT_ID of any other name may mean a table.
+    std::set<std::string> const* queue_names = nullptr;
+};
+
+/// What a script gets when it looks up the endpoint's name and no file gives it.
+inline constexpr std::string_view unnamed_endpoint = "(the Service Broker endpoint)";
+
+/// By their names with the `@`, in lower case.
+using Variables = std::unordered_map<std::string, Value>;
+
+/// Of a condition: as SQL knows it (null: as a comparison with NULL), or not known here.
+enum class Truth : std::uint8_t { no, yes, null, not_known };
+
+/// Evaluates in the state that a server, a current database and variables are in.
+///
+/// Texts are compared as under the server's default collation: without regard to case (ASCII) and to trailing
+/// spaces; names of services with regard to case, as their columns are.
+class Evaluation {
+public:
+    /// All of them must outlive it.
+    Evaluation(Server& server, std::string const& database, Variables const& variables, Work& work,
+               SessionState session = {})
+        : server_(server), database_(database), variables_(variables), work_(work), session_(session) {}
+
+    [[nodiscard]] Value value(Operand const& operand);
+    [[nodiscard]] Value value(Expression const& expression);
+    [[nodiscard]] Truth truth(Condition const& condition);
+    /// The same, supposing that a database option has the opposite of the value that the change sets.
+    [[nodiscard]] Truth truth_before(Change const& change, Condition const& condition) {
+        pending_ = change;
+        return truth(condition);
+    }
+
+    /// Databases that a condition found missing although nothing says that they are.
+    [[nodiscard]] std::vector<std::string> const& missed() const { return missed_; }
+    /// Databases that a condition looked into for the first time, and that were therefore assumed.
+    [[nodiscard]] std::vector<std::string> const& assumed() const { return assumed_; }
+    /// Whether a condition missed a route or a service in a database of which not all are given.
+    [[nodiscard]] bool missed_rows() const { return missed_rows_; }
+
+private:
+    Value sum(std::vector<Operand> const& operands);
+    Value concatenated(Value left, Value const& right);
+    Value text_function(Operand const& call);
+    Value replaced(std::vector<Operand> const& arguments);
+    Value chosen(std::vector<Operand> const& branches);
+    Truth exists(CatalogueQuery const& query);
+    Truth exists_route(CatalogueQuery const& query);
+    Truth exists_service(CatalogueQuery const& query);
+    Truth exists_database(CatalogueQuery const& query);
+    Truth exists_endpoint(CatalogueQuery const& query);
+    Truth exists_queue(CatalogueQuery const& query);
+    Truth exists_key(CatalogueQuery const& query);
+    Truth exists_contract_usage(CatalogueQuery const& query);
+    Truth compare(ComparisonOfValues const& comparison);
+    bool has_database(std::string const& database);
+    // The database that a query looks into.
+    std::string database_of(CatalogueQuery const& query);
+
+    Server& server_;
+    std::string const& database_;
+    Variables const& variables_;
+    Work& work_;
+    SessionState session_;
+    Change pending_;
+    std::vector<std::string> missed_;
+    std::vector<std::string> assumed_;
+    bool missed_rows_ = false;
+};
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,875 @@
+#include "diagnosis/import/tsql/interpreter.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <unordered_map>
+#include <utility>
+
+#include "diagnosis/import/tsql/broker_text.hpp"
+#include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/import/tsql/dialogs.hpp"
+#include "diagnosis/import/tsql/excerpt.hpp"
+#include "diagnosis/import/tsql/executor.hpp"
+#include "diagnosis/import/tsql/parse.hpp"
+#include "diagnosis/import/tsql/procedures.hpp"
+#include "diagnosis/import/tsql/session.hpp"
+#include "formats/sql/script.hpp"
+#include "model/ascii.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// The nesting of procedures and dynamic SQL, as the server limits it (message 217).
+constexpr int deepest_execution = 32;
+constexpr std::size_t most_rounds = 1000;
+
+// What a script may do: so much, and so much more for each of its bytes.
+constexpr std::size_t free_work = std::size_t{64} << 20U;
+constexpr std::size_t work_for_a_byte = 32;
+constexpr std::size_t work_of_a_statement = 64;
+constexpr std::size_t work_of_parsing_a_byte = 8;
+
+std::string key(std::string_view variable) { return ascii::lower(variable); }
+
+bool only_stops(std::vector<Statement> const& statements) {
+    return any_statement(statements,
+                         [](Statement const& one) { return std::holds_alternative<Jump>(one.what); }) &&
+           !concerns_routing(statements);
+}
+
+// What sp_MSforeachdb makes of a text.
+std::string with_name(std::string_view text, std::string_view database) {
+    std::string result;
+    for (char const c : text) result += c == '?' ? std::string(database) : std::string(1, c);
+    return result;
+}
+
+// Quotes only the text before the first unknown piece.
+std::string description_of(std::string_view dynamic_sql) {
+    auto const piece = dynamic_sql.find(unknown_text);
+    auto const beginning =
+        dynamic_sql.substr(0, piece == std::string_view::npos ? piece : piece + unknown_text.size());
+    return piece == 0 ? "dynamic SQL" : "dynamic SQL " + shown(tsql::excerpt(beginning));
+}
+
+// The statements with which a script ends, if they only remove things.
+struct ClosingCleanup {
+    Statement const* start = nullptr;
+    std::set<std::string> dropped_databases = {};  // in lowercase
+    std::vector<DropSender const*> dropped_senders = {};
+};
+
+ClosingCleanup closing_cleanup(std::vector<Parsed> const& batches) {
+    ClosingCleanup cleanup;
+    auto const note_dropped = [&](Statement const& one) {
+        if (auto const* drop = std::get_if<DropDatabase>(&one.what))
+            cleanup.dropped_databases.insert(ascii::lower(drop->database.text));
+        if (auto const* drop = std::get_if<DropSender>(&one.what)) cleanup.dropped_senders.push_back(drop);
+        return false;
+    };
+    // NOLINTNEXTLINE(modernize-loop-convert): Emscripten has no std::views::reverse.
+    for (auto batch = batches.rbegin(); batch != batches.rend(); ++batch) {
+        if (batch->rejected_at) continue;
+        for (auto one = batch->statements.rbegin(); one != batch->statements.rend(); ++one) {
+            auto const purpose = purpose_of(*one);
+            if (purpose == Purpose::setup) return cleanup;
+            if (purpose == Purpose::cleanup) cleanup.start = &*one;
+            any_statement(*one, note_dropped);
+        }
+    }
+    return cleanup;
+}
+
+// A file that cannot be included may have Service Broker statements, so it is always reported.
+void excuse(std::vector<Reported>& reported, ScriptStart const& start) {
+    for (auto& one : reported) {
+        auto const least = one.is_missing_include ? Severity::warning : Severity::note;
+        one.severity = std::min(one.severity, std::max(start.unrelated_severity, least));
+        one.is_advisory = start.unrelated_severity != Severity::error;
+    }
+}
+
+class Interpreter {
+public:
+    Interpreter(ScriptStart const& start, Servers& servers, std::size_t bytes)
+        : start_(start), servers_(servers), work_(free_work + work_for_a_byte * bytes) {}
+
+    ScriptResult run(std::string const& file, Script script) &&;
+
+    void operator()(UseDatabase const& one);
+    void operator()(BeginDialog const& one) { add_dialog(one, module_); }
+    void operator()(CreateEventNotification const& one);
+    void operator()(DropSender const& one);
+    void operator()(CreateContract const& one) {
+        session_.server().create_contract(scope().database, known_name(one.contract));
+    }
+    void operator()(Module const& one);
+    void operator()(Assignment const& one);
+    void operator()(ExecuteString const& one);
+    void operator()(ProcedureCall const& one);
+    void operator()(Unsimulated const& one);
+    void operator()(Transaction const& one) { session_.apply(one, place()); }
+    void operator()(Block const& one) { run(one.statements); }
+    void operator()(Try const& one);
+    void operator()(If const& one);
+    void operator()(While const& one);
+    void operator()(Jump const& one);
+    template <typename CatalogStatement>
+    void operator()(CatalogStatement const&) {
+        change_catalog();
+    }
+
+private:
+    using Goal = Paths::Target;
+    // Where jumps lead within a batch, a procedure or dynamic SQL.
+    struct Frame {
+        Goal end = {};
+        Goal loop_end = {};
+        Goal round_end = {};
+        std::map<std::string, Goal> labels = {};
+        bool ignores_jumps = false;
+    };
+
+    // --- batches ---
+
+    ScriptResult refuse_as_too_large(std::string const& file);
+    void connect(Connection const& connection);
+    void run_batch(Batch const& batch, Parsed const& parsed);
+    // Reports what the parser found. Returns whether the batch runs.
+    bool compiles(Parsed const& parsed);
+    // Ends the script if its cleanup would drop the database of one of its messages.
+    void skip_cleanup();
+    void run_frame(std::vector<Statement> const& statements, Goal end);
+    void run_in_scope(std::vector<Statement> const& statements, Scope inner);
+    void run(std::vector<Statement> const& statements);
+    void run(Statement const& statement);
+    template <typename Run>
+    void perhaps(Doubt const& cause, Run const& body) {
+        auto const behind = paths_.new_target();
+        paths_.fork(behind, cause);
+        body();
+        paths_.arrive(behind);
+    }
+
+    // --- statements ---
+
+    void change_catalog();
+    void run_dynamic(std::string const& text, ExecuteString const& statement);
+    void run_text(std::string const& text, ExecuteString const& statement, std::string const& database);
+    void run_procedure(std::shared_ptr<Procedure const> const& procedure, ProcedureCall const& call);
+    void run_until_stable(While const& loop, Doubt const& cause);
+    void run_round(While const& loop);
+    // A dialog in a called procedure was added with its definition.
+    template <typename Dialog>
+    void add_dialog(Dialog const& one, std::shared_ptr<Sender const> sender) {
+        is_setup_ = true;
+        if (calls_ == 0)
+            dialogs_.add(one,
+                         {session_.server(), scope().database, evaluation(), place(), std::move(sender)});
+    }
+    std::shared_ptr<Sender>& sender_named(DropSender const& one) {
+        auto const& name = session_.server_name();
+        return (servers_.has(name) ? servers_.named(name) : session_.server())
+            .sender(one.is_of_server ? "" : scope().database, one.schema, one.name);
+    }
+    std::shared_ptr<Sender> define_sender(DropSender const& name);
+    void look_up_identifiers(std::vector<Operand> const& operands);
+    // Returns false if the jump is not a guard: a stop that no condition or label qualifies.
+    bool step_over_guard(Jump const& one);
+    [[nodiscard]] bool is_in_broker_file(Place const& at) const {
+        return servers_.broker_files().contains(at.file);
+    }
+
+    // --- values ---
+
+    [[nodiscard]] Place const& place() const { return statement_->place; }
+    Scope& scope() { return session_.scope(); }
+    Evaluation evaluation() { return evaluation_on(session_.server()); }
+    Evaluation evaluation_on(Server& server) {
+        return {server, scope().database, scope().variables, work_, session_.state(batches_with_error_ > 0)};
+    }
+    // `statement` is the IF that the condition belongs to, if any.
+    Truth truth(Condition const& condition, If const* statement = nullptr);
+    Goal label(std::string const& name);
+    // Within a procedure or dynamic SQL, the statement to name is the one that the user can find.
+    [[nodiscard]] Doubt outermost(Doubt const& own) const {
+        return depth_ > 0 && paths_.doubt() != nullptr ? *paths_.doubt() : own;
+    }
+
+    // --- errors ---
+
+    void note(Place const& at, std::string message) {
+        remarks_.add({at, Severity::note, std::move(message)});
+    }
+    // Returns whether there is no error among them.
+    bool report(Complaints complaints);
+    void report(Reported remark);
+    void fail(Place const& at);
+    void may_fail(Doubt const& cause);
+
+    ScriptStart const& start_;
+    Servers& servers_;
+    Work work_;
+    Remarks remarks_;
+    Paths paths_{work_};
+    Servers scratch_;
+    Session session_{start_, start_.is_dry_run ? scratch_ : servers_, paths_, work_, remarks_};
+    Dialogs dialogs_{servers_, remarks_};
+    Procedures procedures_{servers_, work_};
+
+    Goal script_end_ = paths_.new_target();
+    Goal execution_resumes_ = paths_.new_target();  // SET NOEXEC OFF
+    Goal batch_end_ = paths_.new_target();
+    std::optional<Goal> catch_block_;
+    Frame frame_;
+    Statement const* statement_ = nullptr;
+    int depth_ = 0;                   // of procedures and dynamic SQL
+    int calls_ = 0;                   // of procedures
+    int nesting_ = 0;                 // of statements
+    std::shared_ptr<Sender> module_;  // that is being defined
+    std::optional<Goal> guard_;       // where the guard that was stepped over leads
+
+    OnError on_error_ = OnError::ignore;
+    std::optional<Place> failed_at_;        // in this batch, outside TRY
+    std::optional<Doubt> may_have_failed_;  // the same, if it is not certain
+    std::size_t failures_ = 0;
+    int batches_with_error_ = 0;    // counts down; @@ERROR outlasts its batch
+    std::vector<Reported> caught_;  // errors in the innermost TRY
+
+    bool is_over_ = false;
+    bool concerns_routing_ = false;
+    bool mentions_broker_ = false;  // in the script or a file that it includes
+    bool is_setup_ = false;
+    ClosingCleanup cleanup_;
+    std::string new_database_;  // created since the last USE
+};
+
+// --- batches ---
+
+ScriptResult Interpreter::refuse_as_too_large(std::string const& file) {
+    auto const message =
+        fmt::format("the script exceeds the limit of {} million syntax elements; split it into several files",
+                    most_elements / 1'000'000);
+    session_.doubt({Change()}, {{file}, "the whole script"});
+    return {{}, {{{file}, Severity::error, message}}, true, Error{"", message}};
+}
+
+ScriptResult Interpreter::run(std::string const& file, Script script) && {
+    session_.is_in_broker_file = mentions_broker_ = is_in_broker_file({file});
+    auto elements = script.elements();
+    std::vector<Parsed> batches;
+    std::set<std::pair<std::string, std::pair<std::uint64_t, std::uint64_t>>> harmless;
+    for (auto const& step : script.steps) {
+        auto const* batch = std::get_if<Batch>(&step);
+        if (batch == nullptr || elements > most_elements) continue;
+        auto const& parsed = batches.emplace_back(parse(*batch, most_elements - elements));
+        elements += parsed.elements;
+        session_.note_queues(parsed.statements);
+        for (auto const& one : parsed.harmless_refusals) harmless.insert({one.file, {one.line, one.column}});
+    }
+    if (elements > most_elements) return refuse_as_too_large(file);
+    for (auto& reported : script.reported) {
+        if (harmless.contains({reported.place.file, {reported.place.line, reported.place.column}}))
+            reported.severity = Severity::note;
+        remarks_.add(std::move(reported));
+    }
+    cleanup_ = closing_cleanup(batches);
+    auto parsed = batches.begin();
+    for (auto const& step : script.steps) {
+        if (is_over_) break;
+        if (auto const* batch = std::get_if<Batch>(&step))
+            run_batch(*batch, *parsed++);
+        else if (auto const* on_error = std::get_if<OnError>(&step))
+            on_error_ = *on_error;
+        else if (auto const* missing = std::get_if<MissingInclude>(&step))
+            session_.doubt({Change()}, {missing->place, ":r"});
+        else
+            connect(std::get<Connection>(step));
+    }
+    paths_.arrive(execution_resumes_);
+    paths_.arrive(script_end_);
+    session_.disconnect();
+    return {dialogs_.take(),
+            remarks_.take(),
+            concerns_routing_ || session_.count_doubted() > 0,
+            std::nullopt,
+            session_.take_definitions(),
+            session_.take_attempts(),
+            is_setup_};
+}
+
+void Interpreter::connect(Connection const& connection) {
+    bool const is_start = is_this_computer(connection.host) && !connection.instance && !connection.port;
+    paths_.arrive(execution_resumes_);
+    session_.connect(is_start ? start_.server : connection.server);
+    new_database_.clear();
+}
+
+bool Interpreter::compiles(Parsed const& parsed) {
+    for (auto const& reported : parsed.reported) {
+        if (reported.weight() == Severity::error) fail(reported.place);
+        remarks_.add(reported);
+    }
+    if (!parsed.rejected_at || servers_.strictness() == Strictness::lenient) return true;
+    remarks_.add({*parsed.rejected_at, Severity::warning,
+                  "this syntax error keeps the whole batch from running; use --lenient to apply it anyway"});
+    return false;
+}
+
+void Interpreter::skip_cleanup() {
+    std::map<std::shared_ptr<Sender const>, std::string> dropped;
+    for (auto const* one : cleanup_.dropped_senders)
+        if (auto const& sender = sender_named(*one)) dropped[sender] = one->name;
+    for (auto const& one : dialogs_.messages()) {
+        auto const& database = *one.message.origin_database;
+        auto const sender = dropped.find(one.senders.front());
+        bool const drops_database = cleanup_.dropped_databases.contains(ascii::lower(database));
+        if (!drops_database && sender == dropped.end()) continue;
+        is_over_ = true;
+        return remarks_.add(
+            {cleanup_.start->place, Severity::warning,
+             fmt::format("the script ends by dropping {}'{}'; using the configuration before this teardown",
+                         drops_database ? "database " : "",
+                         shortened(drops_database ? database : sender->second))});
+    }
+}
+
+void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
+    concerns_routing_ = concerns_routing_ || concerns_routing(parsed.statements) ||
+                        std::any_of(parsed.reported.begin(), parsed.reported.end(),
+                                    [](Reported const& one) { return one.certainty == Certainty::certain; });
+    failed_at_.reset();
+    may_have_failed_.reset();
+    if (batches_with_error_ > 0) --batches_with_error_;
+    auto const rounds = compiles(parsed) ? std::min(batch.times, most_rounds) : 0;
+    if (batch.times > most_rounds && !parsed.statements.empty())
+        note(parsed.statements.front().place,
+             fmt::format("running the batch {} times instead of {}", most_rounds, batch.times));
+    for (std::size_t i = 0; i < rounds && !is_over_; ++i) {
+        scope().variables.clear();
+        run_frame(parsed.statements, batch_end_);
+        if (failed_at_ && on_error_ == OnError::exit) break;
+    }
+    scope().variables.clear();
+    if (on_error_ == OnError::ignore) return;
+    if (may_have_failed_) paths_.fork(script_end_, *may_have_failed_);
+    if (!failed_at_) return;
+    is_over_ = true;
+    remarks_.add({*failed_at_, Severity::warning, "`:on error exit` stops the script after this batch"});
+}
+
+void Interpreter::run_frame(std::vector<Statement> const& statements, Goal end) {
+    auto outer = std::exchange(frame_, {end, end, end});
+    run(statements);
+    // After a GOTO that leads backward or into a block, any statement may run, with any values.
+    auto const is_unresolved = [&](auto const& one) { return paths_.is_awaited(one.second); };
+    if (work_.take(frame_.labels.size() * paths_.count_waiting()) &&
+        std::any_of(frame_.labels.begin(), frame_.labels.end(), is_unresolved)) {
+        auto const cause = *paths_.doubt();
+        for (auto const& one : frame_.labels) paths_.arrive(one.second);
+        scope().variables.clear();
+        frame_.ignores_jumps = true;
+        perhaps(cause, [&] { run(statements); });
+    }
+    paths_.arrive(end);
+    frame_ = std::move(outer);
+}
+
+void Interpreter::run_in_scope(std::vector<Statement> const& statements, Scope inner) {
+    ++depth_;
+    auto outer = paths_.enter(std::move(inner));
+    run_frame(statements, paths_.new_target());
+    paths_.leave(std::move(outer));
+    --depth_;
+}
+
+void Interpreter::run(std::vector<Statement> const& statements) {
+    for (std::size_t i = 0; i < statements.size() && !is_over_; ++i) {
+        // SINGLE_USER ... MULTI_USER leaves no restriction behind, whether or not the two run.
+        bool const runs_through = !catch_block_ && paths_.current().transactions.most == 0;
+        if (paths_.doubt() != nullptr && runs_through && is_temporary(statements, i, scope().database))
+            continue;
+        run(statements[i]);
+    }
+}
+
+void Interpreter::run(Statement const& statement) {
+    if (auto const* jump = std::get_if<Jump>(&statement.what)) {
+        if (jump->kind == Jump::Kind::label && !frame_.ignores_jumps) paths_.arrive(label(jump->label));
+        if (jump->kind == Jump::Kind::go_on_executing) paths_.arrive(execution_resumes_);
+    }
+    if (guard_ && !paths_.is_awaited(*guard_)) guard_.reset();
+    if (guard_ &&
+        (std::holds_alternative<Jump>(statement.what) ||
+         std::holds_alternative<Transaction>(statement.what) || purpose_of(statement) == Purpose::cleanup))
+        return;
+    if (paths_.is_reachable() && &statement == cleanup_.start) skip_cleanup();
+    ++nesting_;
+    auto const* outer = std::exchange(statement_, &statement);
+    if (work_.take(paths_.is_reachable() ? work_of_a_statement : 1) && paths_.is_reachable() && !is_over_)
+        std::visit(*this, statement.what);
+    statement_ = outer;
+    --nesting_;
+    if (!work_.is_spent() || std::exchange(is_over_, true)) return;
+    remarks_.add(
+        {statement.place, Severity::error, "the script exceeds the evaluation limit; the rest is skipped"});
+    session_.doubt({Change()}, {statement.place, "the rest of the script"});
+}
+
+// --- errors ---
+
+bool Interpreter::report(Complaints complaints) {
+    bool const took_effect = !has_error(complaints);
+    for (auto& one : complaints)
+        report(Reported{place(), one.severity, std::move(one.message), one.certainty});
+    return took_effect;
+}
+
+void Interpreter::report(Reported remark) {
+    if (remark.weight() != Severity::error) return remarks_.add(std::move(remark));
+    auto const at = remark.place;
+    if (paths_.doubt() != nullptr) remark.certainty = Certainty::assumed;
+    if (catch_block_)
+        caught_.push_back(std::move(remark));
+    else
+        remarks_.add(std::move(remark));
+    fail(at);
+}
+
+void Interpreter::fail(Place const& at) {
+    batches_with_error_ = 2;
+    if (paths_.doubt() == nullptr) ++failures_;
+    if (catch_block_) return paths_.jump(*catch_block_, {at, "an error"});
+    if (auto const* cause = paths_.doubt()) return may_fail(*cause);
+    if (!failed_at_) failed_at_ = at;
+}
+
+void Interpreter::may_fail(Doubt const& cause) {
+    batches_with_error_ = 2;
+    if (catch_block_) return paths_.fork(*catch_block_, cause);
+    if (!may_have_failed_) may_have_failed_ = cause;
+}
+
+// --- statements ---
+
+void Interpreter::operator()(UseDatabase const& one) {
+    auto const& name = one.database.text;
+    new_database_.clear();
+    if (has_unknown_text(name)) {
+        scope().database.clear();
+        scope().database_doubt = {place(), "USE"};
+    } else if (report(require_database(session_.server(), name))) {
+        scope().database = session_.server().spelled(name);
+    }
+}
+
+void Interpreter::change_catalog() {
+    auto const& what = statement_->what;
+    for (auto const& change : is_setup_ ? Changes() : changes_of(*statement_, ""))
+        is_setup_ |= change.action == Action::adds && change.aspect >= Aspect::route;
+    if (auto const* created = std::get_if<CreateDatabase>(&what))
+        new_database_ = shown(created->database.text);
+    bool const is_outside = is_system_database(scope().database) || scope().database == unnamed_database;
+    if (std::holds_alternative<CreateService>(what) && is_outside && !new_database_.empty())
+        remarks_.add(
+            {place(), Severity::warning,
+             fmt::format("this service is created in {}, not in the new database '{}'; a USE may be missing",
+                         scope().database, shortened(std::exchange(new_database_, "")))});
+    auto result = session_.apply(*statement_);
+    report(std::move(result.complaints));
+    if (result.may_fail) may_fail(*result.may_fail);
+}
+
+std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
+    auto& sender = sender_named(name);
+    // A definition that may not run shares the fate of the earlier one.
+    if (sender && !sender->removed_at && paths_.doubt() != nullptr) return sender;
+    if (sender) *sender = {place(), true};
+    sender = std::make_shared<Sender>();
+    return sender;
+}
+
+void Interpreter::operator()(CreateEventNotification const& one) {
+    add_dialog(
+        one, define_sender({"", one.notification.text, one.scope == CreateEventNotification::Scope::server}));
+}
+
+// The usual condition on a DROP only tests whether the object exists, so any DROP that may run counts.
+void Interpreter::operator()(DropSender const& one) {
+    if (!servers_.has(session_.server_name())) return;
+    if (auto const& sender = sender_named(one)) sender->removed_at = place();
+}
+
+void Interpreter::operator()(Unsimulated const& one) {
+    auto const cause = outermost({place(), one.description});
+    work_.take(work_of_parsing_a_byte * one.text.size());
+    session_.doubt(changes_of(*statement_, scope().database), cause, one.affects_other_servers);
+    if (!one.statements.empty()) perhaps(cause, [&] { run(one.statements); });
+}
+
+// Nothing calls the module here, but its dialogs are questions too. A variable that it assigns several times
+// has an unknown value.
+void Interpreter::operator()(Module const& one) {
+    if (one.procedure) {
+        auto procedure = *one.procedure;
+        procedure.database = scope().database;
+        work_.take(procedure.text.size());
+        procedures_.define(session_.server_name(), std::move(procedure), paths_.doubt() == nullptr);
+    }
+    std::unordered_map<std::string, std::size_t> assigned;
+    for (auto const& statement : one.statements)
+        if (auto const* assignment = std::get_if<Assignment>(&statement.what))
+            assigned[key(assignment->variable.text)] +=
+                assignment->value.operands.front().kind != Operand::Kind::null ? 1U : 0U;
+
+    auto outer = paths_.enter({scope().database});
+    if (!one.statements.empty() || servers_.has(session_.server_name()))
+        module_ = define_sender({one.schema, one.name});
+    for (auto const& statement : one.statements) {
+        run(statement);
+        if (auto const* assignment = std::get_if<Assignment>(&statement.what))
+            if (auto const name = key(assignment->variable.text); assigned[name] > 1)
+                scope().variables[name] = {};
+    }
+    module_.reset();
+    paths_.leave(std::move(outer));
+    if (one.procedure && mentions_broker_)
+        for (auto const& service : services_created_by(*one.procedure))
+            if (session_.server().has_database(scope().database))
+                session_.server().facts(scope().database).procedure_services[service] = place();
+}
+
+void Interpreter::look_up_identifiers(std::vector<Operand> const& operands) {
+    for (auto const& operand : operands) {
+        look_up_identifiers(operand.arguments);
+        if (operand.kind != Operand::Kind::identifier_of) continue;
+        auto const database = evaluation().value(Expression{operand.arguments, operand.place});
+        if (database.kind == Value::Kind::text && report(require_database(session_.server(), database.text)))
+            identifier_of(servers_, session_.server(), database.text, place(), remarks_);
+    }
+}
+
+void Interpreter::operator()(Assignment const& one) {
+    look_up_identifiers(one.value.operands);
+    auto value = evaluation().value(one.value);
+    auto& variable = scope().variables[key(one.variable.text)];
+    variable = one.reads_rows || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
+}
+
+void Interpreter::operator()(ExecuteString const& one) {
+    if (one.linked_server)
+        return note(place(), fmt::format("statements for linked server '{}' are skipped",
+                                         shortened(shown(one.linked_server->text))));
+    auto const text = evaluation().value(one.text);
+    if (text.kind == Value::Kind::text) return run_dynamic(text.text, one);
+    if (text.kind != Value::Kind::not_known) return;  // NULL does nothing
+    for (auto const& possible : text.possible_texts())
+        if (session_.is_in_broker_file || mentions_broker(possible) || has_phrase(possible, "database"))
+            perhaps({one.text.place, description_of(possible)}, [&] { run_dynamic(possible, one); });
+}
+
+void Interpreter::run_dynamic(std::string const& text, ExecuteString const& statement) {
+    if (depth_ == deepest_execution)
+        return report(Reported{
+            place(), Severity::error,
+            fmt::format("message 217: dynamic SQL is nested more than {} levels deep", deepest_execution)});
+    if (statement.for_each_database) {
+        for (auto const& database : session_.server().databases())
+            run_text(with_name(text, database), statement, scope().database);
+    } else if (!statement.database) {
+        run_text(text, statement, scope().database);
+    } else if (auto const& name = statement.database->text; has_unknown_text(name)) {
+        run_text(text, statement, "");
+    } else if (report(require_database(session_.server(), name))) {
+        run_text(text, statement, session_.server().spelled(name));
+    }
+}
+
+void Interpreter::run_text(std::string const& text, ExecuteString const& statement,
+                           std::string const& database) {
+    if (!work_.take(work_of_parsing_a_byte * text.size()) || !paths_.is_reachable()) return;
+    Scope inner{database, statement.shares_variables ? scope().variables : Variables(),
+                scope().database_doubt};
+    work_.take(inner.variables.size());
+    for (auto const& parameter : statement.parameters)
+        inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
+    auto const parsed = parse(Batch::of_string(text, statement.text.place));
+    if (!charge_parsing(parsed, work_)) return;
+    // An error in text that may not run, or that has unknown pieces, proves nothing.
+    if (paths_.doubt() != nullptr)
+        session_.doubt(changes_in_unknown_pieces(text, database),
+                       outermost({statement.text.place, description_of(text)}));
+    else if (!compiles(parsed))
+        return;
+    run_in_scope(parsed.statements, std::move(inner));
+}
+
+void Interpreter::operator()(ProcedureCall const& one) {
+    auto const cause = outermost({place(), "EXEC " + shortened(shown(one.procedure))});
+    if (is_system_procedure(one)) {
+        std::vector<std::string> arguments;
+        for (auto const& argument : one.arguments) {
+            auto const texts = evaluation().value(argument.value).possible_texts();
+            arguments.push_back(texts.size() == 1 ? texts.front() : std::string(unknown_text));
+        }
+        return session_.doubt(changes_of_call(one, arguments, scope().database), cause);
+    }
+    auto const matters = [&](Statement const& statement) {
+        if (!std::holds_alternative<ExecuteString>(statement.what)) return may_change_facts(statement);
+        return mentions_broker_ || is_in_broker_file(statement.place);
+    };
+    for (auto const& procedure : procedures_.find(session_.server_name(), one, scope().database))
+        if (procedures_.reaches(session_.server_name(), procedure, matters))
+            perhaps(cause, [&] { run_procedure(procedure, one); });
+}
+
+void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedure,
+                                ProcedureCall const& call) {
+    auto& body = procedures_.body(procedure);
+    // One recursive call with unknown arguments covers all deeper ones.
+    if (body.active_calls == 2 || depth_ == deepest_execution) return;
+    Scope inner{procedure->database};
+    if (procedure->database == unnamed_database)
+        inner.database = call.database ? call.database->text : scope().database;
+    if (has_unknown_text(inner.database)) inner.database.clear();
+    bool const knows_arguments = body.active_calls == 0;
+    for (auto const& parameter : body.parameters)
+        inner.variables[parameter.name] =
+            knows_arguments && call.is_complete ? parameter.default_value : Value();
+    for (std::size_t i = 0; i < call.arguments.size() && knows_arguments; ++i) {
+        auto const& argument = call.arguments[i];
+        auto name = key(argument.variable.text);
+        if (name.empty() && i < body.parameters.size()) name = body.parameters[i].name;
+        auto const& first = argument.value.operands.front();
+        if (first.kind != Operand::Kind::other || !ascii::equal_without_case(first.text, "DEFAULT"))
+            inner.variables[name] = evaluation().value(argument.value);
+    }
+    ++body.active_calls;
+    ++calls_;
+    bool const outer = std::exchange(session_.is_in_broker_file, is_in_broker_file(procedure->place));
+    run_in_scope(body.statements, std::move(inner));
+    session_.is_in_broker_file = outer;
+    --calls_;
+    --body.active_calls;
+}
+
+// --- control flow ---
+
+// A database that a condition asks for exists, unless the input lists the databases, or the IF creates or
+// drops it.
+Truth Interpreter::truth(Condition const& condition, If const* statement) {
+    if (start_.is_dry_run) return Truth::not_known;
+    // A check for SQLCMD mode before the first :connect must not add a server to the result.
+    std::optional<Server> scratch;
+    if (!servers_.has(session_.server_name()) &&
+        (std::holds_alternative<ComparisonOfValues>(condition.what) ||
+         std::holds_alternative<UnknownCondition>(condition.what)))
+        scratch.emplace(session_.server_name());
+    auto first = evaluation_on(scratch ? *scratch : session_.server());
+    auto holds = first.truth(condition);
+    for (auto const& database : first.assumed()) report(note_on_assumed(database));
+    if (statement == nullptr) return holds;
+
+    // A script that stops unless the server is as it expects is meant for such a server.
+    auto const& branch = statement->branches.front();
+    auto const is_guard = [&] { return &branch.condition == &condition && only_stops(branch.statements); };
+    if (holds == Truth::no && !first.missed().empty() && is_guard()) return holds;
+    bool is_any_assumed = false;
+    for (auto const& database : first.missed()) {
+        auto const makes_or_drops = [&](Statement const& one) {
+            auto const changes = changes_of(one, scope().database);
+            return std::any_of(changes.begin(), changes.end(), [&](Change const& change) {
+                return change.aspect == Aspect::database &&
+                       ascii::equal_without_case(change.database, database);
+            });
+        };
+        if (!any_statement(*statement_, makes_or_drops))
+            is_any_assumed |= report(require_database(session_.server(), database));
+    }
+    if (is_any_assumed) holds = evaluation().truth(condition);
+    // If the branch runs whenever the option is not yet set, the option ends up set either way.
+    if (auto const option =
+            holds == Truth::not_known ? only_option_set(*statement, scope().database) : std::nullopt;
+        option && evaluation().truth_before(*option, condition) == Truth::yes)
+        return Truth::yes;
+    bool const is_open =
+        holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && branch.checks_server;
+    if (!is_open || !is_guard()) return holds;
+    note(condition.place, fmt::format("condition not evaluated: {}; assuming that the script continues",
+                                      shortened(shown(condition.text))));
+    return Truth::no;
+}
+
+void Interpreter::operator()(If const& one) {
+    auto const end = paths_.new_target();
+    for (auto const& branch : one.branches) {
+        auto const holds = truth(branch.condition, &one);
+        if (holds == Truth::yes) {
+            run(branch.statements);
+            return paths_.arrive(end);
+        }
+        if (holds != Truth::not_known ||
+            (branch.statements.empty() && one.otherwise.empty() && one.branches.size() == 1))
+            continue;
+        Doubt const cause{branch.condition.place, "IF " + shortened(shown(branch.condition.text))};
+        perhaps(cause, [&] {
+            run(branch.statements);
+            paths_.jump(end, cause);
+        });
+    }
+    run(one.otherwise);
+    paths_.arrive(end);
+}
+
+void Interpreter::operator()(While const& one) {
+    if (one.condition.empty()) return;
+    auto const& condition = one.condition.front();
+    auto const outer_end = std::exchange(frame_.loop_end, paths_.new_target());
+    auto const outer_round = std::exchange(frame_.round_end, paths_.new_target());
+    auto const waiting = paths_.count_waiting();
+    auto holds = truth(condition);
+    for (std::size_t round = 0; holds == Truth::yes && paths_.is_reachable() && !is_over_; ++round) {
+        if (round == most_rounds && concerns_routing(one.body))
+            note(condition.place, fmt::format("the loop is stopped after {} iterations", most_rounds));
+        if (round == most_rounds || paths_.count_waiting() > waiting) break;
+        run_round(one);
+        holds = truth(condition);
+    }
+    if (holds == Truth::yes || holds == Truth::not_known)
+        run_until_stable(one, {condition.place, "WHILE " + shortened(shown(condition.text))});
+    paths_.arrive(frame_.loop_end);
+    frame_.loop_end = outer_end;
+    frame_.round_end = outer_round;
+}
+
+void Interpreter::run_round(While const& loop) {
+    run(loop.body);
+    paths_.arrive(frame_.round_end);
+}
+
+// Each round makes more values unknown, which can open more branches in the next one.
+void Interpreter::run_until_stable(While const& loop, Doubt const& cause) {
+    auto const count_unknown = [&] {
+        auto const& variables = scope().variables;
+        return std::count_if(variables.begin(), variables.end(),
+                             [](auto const& one) { return one.second.kind == Value::Kind::not_known; });
+    };
+    std::size_t doubted = 0;
+    auto const at_start = scope().variables;
+    bool is_first = true;
+    for (bool is_stable = false; !is_stable && paths_.is_reachable() && !is_over_;) {
+        auto const unknown = count_unknown();
+        auto const before = session_.count_doubted();
+        perhaps(cause, [&] { run_round(loop); });
+        auto const in_round = session_.count_doubted() - before;
+        is_stable = count_unknown() <= unknown && in_round <= doubted &&
+                    (!std::exchange(is_first, false) || scope().variables == at_start);
+        doubted = in_round;
+    }
+}
+
+void Interpreter::operator()(Try const& one) {
+    auto const handler = paths_.new_target();
+    auto const end = paths_.new_target();
+    auto const outer_handler = std::exchange(catch_block_, handler);
+    auto outer_errors = std::exchange(caught_, {});
+    run(one.statements);
+    catch_block_ = outer_handler;
+    auto errors = std::exchange(caught_, std::move(outer_errors));
+    if (!paths_.is_awaited(handler)) return;
+    paths_.jump(end, {place(), "TRY"});
+    paths_.arrive(handler);
+    auto const failures = failures_;
+    run(one.caught);
+    // A CATCH block that raises an error has not handled the original one.
+    for (auto& error : errors) {
+        if (failures_ == failures)
+            note(error.place, "CATCH handles this: " + error.message);
+        else if (catch_block_)
+            caught_.push_back(std::move(error));
+        else
+            remarks_.add(std::move(error));
+    }
+    paths_.arrive(end);
+}
+
+Interpreter::Goal Interpreter::label(std::string const& name) {
+    return frame_.labels.try_emplace(key(name), paths_.new_target()).first->second;
+}
+
+bool Interpreter::step_over_guard(Jump const& one) {
+    using Kind = Jump::Kind;
+    if (nesting_ > 1 || !frame_.labels.empty()) return false;
+    if (one.kind == Kind::leave_batch || one.kind == Kind::throw_error) guard_ = batch_end_;
+    if (one.kind == Kind::end_connection) guard_ = script_end_;
+    if (one.kind == Kind::stop_executing) guard_ = execution_resumes_;
+    if (!guard_) return false;
+    if (raises_error(*statement_)) fail(place());
+    paths_.fork(*guard_, {place(), "the script stops here unless it is run step by step"});
+    return true;
+}
+
+void Interpreter::operator()(Jump const& one) {
+    if (frame_.ignores_jumps || step_over_guard(one)) return;
+    auto const jump = [&](Goal goal, std::string_view word) {
+        paths_.jump(goal, {place(), std::string(word)});
+    };
+    switch (one.kind) {
+        case Jump::Kind::leave_batch: return jump(frame_.end, "RETURN");
+        case Jump::Kind::leave_loop: return jump(frame_.loop_end, "BREAK");
+        case Jump::Kind::next_round: return jump(frame_.round_end, "CONTINUE");
+        case Jump::Kind::go_to: return jump(label(one.label), "GOTO");
+        case Jump::Kind::raise_error: return fail(place());
+        case Jump::Kind::may_raise_error: return may_fail(outermost({place(), "RAISERROR"}));
+        case Jump::Kind::throw_error: fail(place()); return jump(batch_end_, "THROW");
+        case Jump::Kind::end_connection:
+            fail(place());
+            if (paths_.is_reachable() && paths_.doubt() == nullptr) {
+                remarks_.add(
+                    {place(), Severity::warning, "the script ends here: RAISERROR ends the connection"});
+                is_over_ = true;
+                return;
+            }
+            return jump(script_end_, "RAISERROR");
+        case Jump::Kind::stop_executing:
+            if (paths_.doubt() == nullptr)
+                note(place(), "statements are skipped until NOEXEC and PARSEONLY are OFF");
+            return jump(execution_resumes_, "SET NOEXEC ON");
+        case Jump::Kind::label:
+        case Jump::Kind::go_on_executing: return;
+    }
+}
+
+}  // namespace
+
+ScriptResult run_script(Source const& source, ScriptStart const& start, Servers& servers,
+                        ScriptVariables& variables) {
+    std::vector<std::string> files;
+    bool has_statement = false;
+    bool has_mention = false;
+    auto const classify = [&](Source const& file) {
+        files.push_back(file.name);
+        has_statement = has_statement || has_broker_statement(file.text);
+        has_mention = has_mention || has_statement || mentions_broker(file.text);
+    };
+    classify(source);
+    auto script = read_script(source, variables, [&](std::string const& path, std::string const& including) {
+        auto included = start.read_included(path, including);
+        if (included) classify(*included);
+        return included;
+    });
+    if (has_mention) servers.broker_files().insert(files.begin(), files.end());
+    std::size_t bytes = 0;
+    for (auto const& step : script.steps)
+        if (auto const* batch = std::get_if<Batch>(&step)) bytes += batch->text().size();
+    auto result = Interpreter(start, servers, bytes).run(source.name, std::move(script));
+    if (!has_statement) excuse(result.reported, start);
+    // One of our own scripts may have every statement commented out.
+    result.concerns_routing |= source.text.starts_with(sql::signature);
+    return result;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,261 @@
+#include "diagnosis/import/tsql/session.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <iterator>
+#include <utility>
+
+#include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/import/tsql/executor.hpp"
+#include "diagnosis/import/tsql/fact_recorder.hpp"
+#include "model/ascii.hpp"
+#include "text/phrases.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+// Empty unless the statement creates a database, a service or a route.
+std::optional<std::vector<std::string>> defined_options(Statement const& statement) {
+    std::vector<std::string> options;
+    if (auto const* route = std::get_if<CreateRoute>(&statement.what)) {
+        auto const& one = route->definition;
+        for (auto const* text : {&one.service_name, &one.broker_instance, &one.address, &one.mirror_address})
+            options.push_back(text->value_or(""));
+        options.push_back(one.lifetime ? std::to_string(*one.lifetime) : "");
+    } else if (auto const* service = std::get_if<CreateService>(&statement.what)) {
+        options.push_back(service->queue.name);
+        for (auto const& contract : service->contracts) options.push_back(contract.text);
+    } else if (!std::holds_alternative<CreateDatabase>(statement.what)) {
+        return std::nullopt;
+    }
+    return options;
+}
+
+// The error that SQL Server raises for the statement in a transaction. Empty if it is allowed there.
+std::string_view error_in_transaction(Statement const& statement) {
+    auto const& what = statement.what;
+    auto const* setting = std::get_if<Setting>(&what);
+    if (std::holds_alternative<AlterDatabase>(what) ||
+        (setting != nullptr && std::holds_alternative<Setting::Mode>(setting->what)))
+        return "message 226: ALTER DATABASE is not allowed in a transaction";
+    if (std::holds_alternative<SetEndpoint>(what) || std::holds_alternative<DropEndpoint>(what))
+        return "message 574: an endpoint statement is not allowed in a transaction";
+    return "";
+}
+
+// Whether nothing ties the change to Service Broker: its database, endpoint or renamed object could be any.
+bool is_unspecific(Change const& change) {
+    if (change.aspect >= Aspect::queue_name) return change.object.empty();
+    return change.aspect < Aspect::route && change.database.empty();
+}
+
+}  // namespace
+
+Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks)
+    : start_(start), servers_(servers), paths_(paths), work_(work), remarks_(remarks) {
+    connect(start.server);
+}
+
+void Session::connect(std::string server) {
+    disconnect();
+    server_name_ = std::move(server);
+    auto const database = start_.database_on ? start_.database_on(server_name_) : start_.database;
+    paths_.current() = {{database.value_or(std::string(unnamed_database))}};
+}
+
+void Session::disconnect() {
+    if (auto const& open = paths_.current().transactions; open.most > 0)
+        doubt_journal(open.first_change, {transaction_start_, "a transaction that may not be committed"});
+    journal_.clear();
+    savepoints_.clear();
+}
+
+Server& Session::server() {
+    auto& result = servers_.named(server_name_);
+    auto const& database = scope().database;
+    if (!database.empty() && database != unnamed_database && !result.is_dropped(database))
+        result.assume_database(database);
+    return result;
+}
+
+SessionState Session::state(bool has_failed) {
+    auto const& open = paths_.current().transactions;
+    return {has_failed, open.fewest == open.most ? std::optional(open.most) : std::nullopt, &queue_names_};
+}
+
+void Session::note_queues(std::vector<Statement> const& statements) {
+    any_statement(statements, [&](Statement const& one) {
+        auto const* setting = std::get_if<Setting>(&one.what);
+        if (auto const* queue = setting != nullptr ? std::get_if<Setting::Queue>(&setting->what) : nullptr)
+            queue_names_.insert(ascii::lower(queue->queue.name));
+        return false;
+    });
+}
+
+Complaints Session::missing_references(Statement const& statement) {
+    auto const* service = std::get_if<CreateService>(&statement.what);
+    auto const& catalog = server();
+    auto const& database = scope().database;
+    // Input that has no queue at all is an excerpt.
+    if (service == nullptr || !start_.is_created_later || !catalog.knows_queues_and_contracts(database) ||
+        (queue_names_.empty() && !catalog.has_any_queue(database)))
+        return {};
+    Complaints complaints;
+    auto const report = [&](std::string_view kind, std::string const& name) {
+        if (start_.is_created_later(name)) return;
+        complaints.push_back(
+            {servers_.strictness() == Strictness::lenient ? Severity::warning : Severity::error,
+             fmt::format("{} {} does not exist in database {}", kind, in_quotes(name), in_quotes(database))});
+    };
+    if (catalog.has_queue(database, service->queue.schema, service->queue.name) == false)
+        report("queue", service->queue.name);
+    for (auto const& contract : service->contracts)
+        if (!catalog.may_have_contract(database, spelled_contract(contract.text)))
+            report("contract", contract.text);
+    return complaints;
+}
+
+Session::Result Session::apply(Statement const& statement) {
+    auto& catalog = server();
+    auto const changes = changes_of(statement, scope().database);
+    auto const any_change = [&](auto const& test) {
+        return std::any_of(changes.begin(), changes.end(), test);
+    };
+    auto const* cause = paths_.doubt();
+    if (cause == nullptr && scope().database.empty() &&
+        any_change([](Change const& one) { return one.database.empty(); }))
+        cause = &scope().database_doubt;
+    auto const& open = paths_.current().transactions;
+    auto const error = open.most > 0 && !is_transaction_implicit_ ? error_in_transaction(statement) : "";
+    if (!error.empty() && open.fewest > 0) return {{{Severity::error, std::string(error)}}};
+    Doubt const in_transaction{statement.place, "a statement that fails if a transaction is still open"};
+    if (cause == nullptr && !error.empty()) cause = &in_transaction;
+    if (cause != nullptr) {
+        Result result;
+        if (any_change([&](Change const& one) { return catalog.may_reject(one); })) result.may_fail = *cause;
+        doubt(changes, *cause);
+        return result;
+    }
+
+    Result result{missing_references(statement)};
+    if (has_error(result.complaints)) {
+        catalog.facts(scope().database).dropped_services[changes.front().object] = statement.place;
+        return result;
+    }
+    if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
+        record_attempt({.database = setting->database->text});
+    Changes still_doubted;
+    bool is_error_uncertain = false;
+    for (auto const& change : changes) {
+        record_attempt(change);
+        doubt_named_databases(change, statement.place);
+        if (open.most > 0) {
+            auto effects = catalog.effects(change);
+            work_.take(catalog.cost_of(change));
+            std::move(effects.begin(), effects.end(), std::back_inserter(journal_));
+        }
+        is_error_uncertain |= catalog.is_object_in_doubt(change) && catalog.conflicts_with(change);
+        // If the object may or may not exist, CREATE and ALTER may fail. After DROP it is gone either way.
+        if (auto const* earlier =
+                catalog.doubt_on_object({Aspect::database, Action::alters, change.database}))
+            result.may_fail = *earlier;
+        if (auto const* earlier = catalog.doubt_on_object(change)) {
+            result.may_fail = *earlier;
+            auto effects = change.action == Action::removes ? Changes() : catalog.effects(change);
+            std::move(effects.begin(), effects.end(), std::back_inserter(still_doubted));
+        }
+    }
+    bool const is_unnamed_duplicate = any_change([&](Change const& one) {
+        return one.database == unnamed_database && one.action == Action::adds && catalog.conflicts_with(one);
+    });
+    if (auto options = start_.lists_definitions ? defined_options(statement) : std::nullopt)
+        definitions_.push_back({catalog.name(), changes.front(), statement.place, std::move(*options),
+                                catalog.conflicts_with(changes.front())});
+    for (auto& complaint : execute(statement, catalog, scope().database, start_.now))
+        result.complaints.push_back(std::move(complaint));
+    if (is_unnamed_duplicate && has_error(result.complaints))
+        result.complaints.back().message +=
+            "; all scripts without USE share this database, so check independent scripts one at a time";
+    if (is_error_uncertain)
+        for (auto& complaint : result.complaints) complaint.certainty = Certainty::assumed;
+    for (auto const& effect : still_doubted) catalog.doubt_effect(effect, *result.may_fail);
+    return result;
+}
+
+// A change in the unnamed database may apply to any other user database.
+void Session::doubt_named_databases(Change const& change, Place const& place) {
+    if (change.database != unnamed_database) return;
+    for (auto& complaint : require_database(server(), change.database))
+        remarks_.add({place, complaint.severity, std::move(complaint.message)});
+    work_.take(server().doubt_in_named_databases(change, {place, std::string(missing_use)}));
+}
+
+void Session::record_attempt(Change change) {
+    if (is_in_broker_file && change.database == unnamed_database) change.database.clear();
+    if (start_.is_dry_run) attempts_.push_back(std::move(change));
+}
+
+void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
+    if (!is_in_broker_file) std::erase_if(changes, is_unspecific);
+    for (auto const& change : changes) record_attempt(change);
+    // Ignore a rename unless it can apply to a known queue.
+    std::erase_if(changes, [&](Change one) {
+        if (one.aspect != Aspect::queue_name) return false;
+        if (one.database == unnamed_database) one.database.clear();
+        work_.take(server().cost_of(one));
+        return server().effects(one).empty();
+    });
+    if (changes.empty()) return;
+    ++doubted_;
+    remarks_.add(
+        {cause.place, Severity::note,
+         fmt::format("not evaluated: {}; the facts that it can change are in doubt", cause.statement)});
+    for (auto const& change : changes) {
+        doubt_named_databases(change, cause.place);
+        work_.take(server().doubt(change, cause));
+        if (on_all_servers) work_.take(servers_.doubt_all(change, cause));
+    }
+}
+
+void Session::doubt_journal(std::size_t first, Doubt const& cause) {
+    if (first >= journal_.size()) return;
+    remarks_.add({cause.place, Severity::note,
+                  fmt::format("not evaluated: {}; the facts that it changed are in doubt", cause.statement)});
+    work_.take(journal_.size() - first);
+    auto& catalog = server();
+    for (auto i = first; i < journal_.size(); ++i) catalog.doubt_effect(journal_[i], cause);
+}
+
+void Session::apply(Transaction const& statement, Place const& place) {
+    auto& open = paths_.current().transactions;
+    switch (statement.kind) {
+        case Transaction::Kind::begin:
+            if (open.most == 0) {
+                open.first_change = journal_.size();
+                transaction_start_ = place;
+                is_transaction_implicit_ = statement.is_implicit;
+            }
+            ++open.fewest;
+            ++open.most;
+            return;
+        case Transaction::Kind::save:
+            // After a SAVE that may not run, a rollback can go back to the earlier savepoint of that name.
+            if (paths_.doubt() == nullptr || !savepoints_.contains(statement.name))
+                savepoints_[statement.name] = journal_.size();
+            return;
+        case Transaction::Kind::commit:
+            if (open.fewest > 0) --open.fewest;
+            if (open.most > 0) --open.most;
+            return;
+        case Transaction::Kind::roll_back: break;
+    }
+    if (open.most == 0) return;
+    auto const savepoint = statement.name.empty() ? savepoints_.end() : savepoints_.find(statement.name);
+    Doubt const cause{place, "a transaction with ROLLBACK"};
+    if (savepoint != savepoints_.end() && savepoint->second >= open.first_change)
+        return doubt_journal(savepoint->second, cause);
+    doubt_journal(open.first_change, cause);
+    open = {};
+}
+
+}  // namespace ssbroute::formats

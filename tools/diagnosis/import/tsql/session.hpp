@@ -1,0 +1,85 @@
+// A script's connection to its server. Statements change the catalog through it, or put facts in doubt.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/import/catalog/change.hpp"
+#include "diagnosis/import/tsql/evaluation.hpp"
+#include "diagnosis/import/tsql/interpreter.hpp"
+#include "diagnosis/import/tsql/paths.hpp"
+#include "diagnosis/import/tsql/remarks.hpp"
+#include "diagnosis/import/tsql/statement.hpp"
+
+namespace ssbroute::formats {
+
+class Session {
+public:
+    /// The arguments must outlive the session.
+    Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks);
+
+    /// Ends the current connection and starts another.
+    void connect(std::string server);
+    /// Puts the changes of an open transaction in doubt.
+    void disconnect();
+
+    [[nodiscard]] std::string const& server_name() const { return server_name_; }
+    /// The server is added to the result on first use.
+    Server& server();
+    [[nodiscard]] Scope& scope() { return paths_.current().scope; }
+    /// `has_failed` says whether a statement may have failed recently.
+    [[nodiscard]] SessionState state(bool has_failed);
+
+    struct Result {
+        Complaints complaints = {};
+        /// Set if the statement may fail, depending on facts in doubt.
+        std::optional<Doubt> may_fail = {};
+    };
+    /// Executes a catalog statement if it is known to run. Otherwise doubts the facts that it would change.
+    Result apply(Statement const& statement);
+    void apply(Transaction const& statement, Place const& place);
+    /// Registers the names of the queues in a batch of the script, before any batch runs.
+    void note_queues(std::vector<Statement> const& statements);
+
+    /// Reports the statement, and doubts the facts that the changes affect, here or on every server read so
+    /// far.
+    void doubt(Changes changes, Doubt const& cause, bool on_all_servers = false);
+
+    /// How many statements could not be applied so far.
+    [[nodiscard]] std::size_t count_doubted() const { return doubted_; }
+    std::vector<Definition> take_definitions() { return std::move(definitions_); }
+    Changes take_attempts() { return std::move(attempts_); }
+
+    /// Whether the file of the running statement mentions Service Broker.
+    bool is_in_broker_file = false;
+
+private:
+    // The error for a service on a queue or contract that does not exist.
+    Complaints missing_references(Statement const& statement);
+    void doubt_named_databases(Change const& change, Place const& place);
+    void record_attempt(Change change);
+    void doubt_journal(std::size_t first, Doubt const& cause);
+
+    ScriptStart const& start_;
+    Servers& servers_;
+    Paths& paths_;
+    Work& work_;
+    Remarks& remarks_;
+    std::string server_name_;
+    std::size_t doubted_ = 0;
+    std::vector<Definition> definitions_;
+    Changes attempts_;  // of a dry run
+    // The effects of the statements that ran in a transaction. A savepoint is an index into them.
+    Changes journal_;
+    std::map<std::string, std::size_t> savepoints_;
+    Place transaction_start_;
+    bool is_transaction_implicit_ = false;
+    std::set<std::string> queue_names_;  // in lowercase
+};
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,283 @@
+// Properties of the diagnosis and its fixes, judged by the simulator. A failure prints the files that
+// reproduce it.
+#include <algorithm>
+#include <gtest/gtest.h>
+#include <map>
+#include <rapidcheck.h>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/api/imported_estate.hpp"
+#include "diagnosis/checks/lint.hpp"
+#include "diagnosis/diagnose.hpp"
+#include "diagnosis/fixes/apply.hpp"
+#include "diagnosis/lookup.hpp"
+#include "diagnosis/model/fix_script.hpp"
+#include "diagnosis/properties/estates/generator.hpp"
+
+namespace ssbroute::estates {
+namespace {
+
+using diagnosis::Verdict;
+using Files = std::vector<formats::InstanceSources>;
+
+void log_file(formats::Source const& file) {
+    RC_LOG() << "==> " << file.name << " <==\n" << file.text << '\n';
+}
+
+formats::Import import_files(Files const& files) {
+    auto import = formats::import(files, {.now = now()});
+    if (!import) RC_FAIL(import.error().message);
+    for (auto const& report : import->reported)
+        if (report.severity == Severity::error) RC_FAIL(report.message);
+    RC_ASSERT(import->instances.size() == files.size());
+    return std::move(*import);
+}
+
+diagnosis::Diagnosis diagnose_import(formats::Import import) {
+    return diagnosis::diagnose(api::estate_of(std::move(import), {}, now()).value()).value();
+}
+
+diagnosis::Diagnosis diagnose_exports(Deployment const& deployment, Omission const& omitted = {}) {
+    auto const files = exports_of(deployment, omitted);
+    for (auto const& server : files) log_file(server.sources.front());
+    return diagnose_import(import_files(files));
+}
+
+formats::Import run_script(Deployment const& deployment, sql::FixPlan const& plan) {
+    auto files = exports_of(deployment);
+    files.back().sources.push_back({"fix.sql", sql::fix_script(plan, now())});
+    log_file(files.back().sources.back());
+    return import_files(files);
+}
+
+diagnosis::MessageAnswer const* answer_to(delivery::Conversation const& conversation,
+                                          diagnosis::Diagnosis const& found) {
+    auto const answer = std::find_if(found.answers.begin(), found.answers.end(), [&](auto const& one) {
+        auto const& message = one.scenario.message();
+        return message.origin_database == conversation.initiator.database &&
+               message.to_service_name == conversation.to_service_name &&
+               message.to_broker_instance == conversation.to_broker_instance;
+    });
+    return answer == found.answers.end() ? nullptr : &*answer;
+}
+
+Verdict verdict_on(delivery::Conversation const& conversation, diagnosis::Diagnosis const& found) {
+    auto const* answer = answer_to(conversation, found);
+    RC_ASSERT(answer != nullptr);
+    return answer->verdict;
+}
+
+bool all_messages_arrive(Deployment const& deployment) {
+    return std::all_of(deployment.waiting.begin(), deployment.waiting.end(),
+                       [&](auto const& one) { return simulate(deployment, one).works; });
+}
+
+// Restoring the route to one load-balanced database, for a message that names it, unavoidably offers that
+// route to dialogs that name none (MATCH-3).
+bool rejoins_pool(Deployment const& fixed, delivery::Conversation const& conversation,
+                  RoundTrip const& old_trip, RoundTrip const& new_trip) {
+    auto pool = old_trip.targets;
+    for (auto const& other : fixed.waiting)
+        if (other.to_service_name == conversation.to_service_name && other.to_broker_instance)
+            pool.merge(simulate(fixed, other).targets);
+    return !conversation.to_broker_instance && new_trip.targets == pool;
+}
+
+bool is_executable(sql::FixStep const& step) { return step.fix.grade == sql::Grade::verified; }
+
+bool changes_something(sql::FixPlan const& plan) {
+    return std::any_of(plan.steps.begin(), plan.steps.end(), is_executable);
+}
+
+bool claims_to_be_complete(sql::FixPlan const& plan) {
+    return plan.remaining.empty() && std::all_of(plan.steps.begin(), plan.steps.end(), is_executable);
+}
+
+TEST(Estates, AHealthyEstateGetsNoCauseAndNoFix) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = healthy_deployment();
+        auto const found = diagnose_exports(deployment);
+        RC_ASSERT(all_messages_arrive(deployment));
+        for (auto const& conversation : deployment.waiting)
+            RC_ASSERT(verdict_on(conversation, found) == Verdict::arrives);
+        for (auto const& answer : found.answers)
+            if (!answer.diagnostics.empty()) RC_FAIL(answer.diagnostics.front().message);
+        RC_ASSERT(found.plan.steps.empty());
+        RC_ASSERT(found.plan.remaining.empty());
+    }));
+}
+
+TEST(Estates, LintFailsWheneverAKnownMessageIsBlocked) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_faults(healthy_deployment());
+        auto const found = diagnose_exports(deployment, some_omission(deployment));
+        auto const is_blocked = [](auto const& one) { return one.verdict == Verdict::blocked; };
+        auto const is_error = [](auto const& one) { return one.severity == Severity::error; };
+        RC_PRE(diagnosis::any_of(found.answers, is_blocked));
+        RC_ASSERT(diagnosis::any_of(diagnosis::lint(found.estate).findings, is_error));
+    }));
+}
+
+TEST(Estates, TheWalkAgreesWithTheSimulator) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_faults(healthy_deployment());
+        auto const found = diagnose_exports(deployment);
+        for (auto const& conversation : deployment.waiting) {
+            auto const trip = simulate(deployment, conversation);
+            auto const verdict = verdict_on(conversation, found);
+            RC_ASSERT((verdict == Verdict::arrives) == trip.works);
+            if (!trip.starts) RC_ASSERT(verdict == Verdict::blocked);
+        }
+    }));
+}
+
+TEST(Estates, TheScriptFixesTheFault) {
+    EXPECT_TRUE(rc::check([] {
+        auto const before = with_faults(healthy_deployment());
+        RC_PRE(!all_messages_arrive(before));
+        auto plan = diagnose_exports(before).plan;
+        RC_PRE(!before.is_ambiguous || claims_to_be_complete(plan));
+        if (before.needs_decision)
+            for (auto& step : plan.steps) step.fix.grade = sql::Grade::verified;
+        auto const after = updated(before, run_script(before, plan));
+        RC_ASSERT(all_messages_arrive(after));
+    }));
+}
+
+// The statements of a plan, by the setting, or the table and service, that they change.
+std::map<std::string, std::set<std::string>> changes_by_subject(sql::FixPlan const& plan) {
+    std::map<std::string, std::set<std::string>> changes;
+    for (auto const& step : plan.steps) {
+        auto const statement = sql::statement(step.fix.change, now());
+        auto const* route = diagnosis::resulting_route(step.fix.change);
+        auto const subject =
+            route != nullptr && route->remote_service_name ? route->remote_service_name->text() : statement;
+        changes[step.server + "/" + std::string(sql::database_of(step.fix.change)) + "/" + subject].insert(
+            statement);
+    }
+    return changes;
+}
+
+TEST(Estates, WhereAndLintOfferTheSameWorkingChangeForOneFault) {
+    EXPECT_TRUE(rc::check([] {
+        auto const healthy = healthy_deployment();
+        auto const before = with_one_fault(healthy);
+        RC_PRE(!all_messages_arrive(before));
+        // A return route without an identifier can reach two tenants. To `lint`, that is a second fault.
+        RC_PRE(diagnosis::lint(diagnose_import(import_files(exports_of(healthy))).estate).plan.steps.empty());
+        auto found = diagnose_exports(before);
+        auto const report = diagnosis::lint(found.estate);
+        // `lint` can add changes for the routes of idle conversations.
+        auto of_lint = changes_by_subject(report.plan);
+        for (auto const& change : changes_by_subject(found.plan))
+            RC_ASSERT(of_lint[change.first] == change.second);
+        for (auto const& finding : report.findings)
+            if (finding.fix) RC_ASSERT(finding.server == finding.fix_server);
+
+        if (before.is_ambiguous) return;
+        for (auto& step : found.plan.steps) step.fix.grade = sql::Grade::verified;
+        auto const after = updated(before, run_script(before, found.plan));
+        for (auto dialog : before.waiting) {
+            for (std::size_t number = 0; number < healthy.databases.size(); ++number)
+                if (dialog.to_broker_instance == healthy.databases[number].guid)
+                    dialog.to_broker_instance = after.databases[number].guid;
+            RC_ASSERT(simulate(after, dialog).works);
+        }
+    }));
+}
+
+TEST(Estates, TheScriptChangesNoDestinationAndEnablesNoBroker) {
+    EXPECT_TRUE(rc::check([] {
+        auto const plan = diagnose_exports(with_faults(healthy_deployment())).plan;
+        for (auto const& step : plan.steps) {
+            if (!is_executable(step)) continue;
+            auto const statement = sql::statement(step.fix.change, now());
+            RC_ASSERT(!statement.starts_with("ALTER DATABASE"));
+            if (statement.starts_with("CREATE ROUTE")) continue;
+            for (auto const* option : {"ADDRESS", "BROKER_INSTANCE"})
+                RC_ASSERT(statement.find(option) == std::string::npos);
+        }
+    }));
+}
+
+TEST(Estates, TheScriptBreaksNothingThatWorked) {
+    EXPECT_TRUE(rc::check([] {
+        auto const before = with_faults(healthy_deployment());
+        auto const plan = diagnose_exports(before).plan;
+        RC_PRE(changes_something(plan));
+        auto const after = updated(before, run_script(before, plan));
+        for (auto const* conversations : {&before.waiting, &before.idle})
+            for (auto const& conversation : *conversations) {
+                auto const old_trip = simulate(before, conversation);
+                if (!old_trip.works) continue;
+                auto const new_trip = simulate(after, conversation);
+                RC_ASSERT(new_trip.works);
+                RC_ASSERT(new_trip.targets == old_trip.targets ||
+                          rejoins_pool(after, conversation, old_trip, new_trip));
+            }
+    }));
+}
+
+// Where a conversation's messages may go: to its targets in the healthy deployment, or where they go already.
+bool stays_within(RoundTrip const& trip, std::set<std::string> meant, RoundTrip before) {
+    meant.merge(before.targets);
+    return std::includes(meant.begin(), meant.end(), trip.targets.begin(), trip.targets.end());
+}
+
+// Whether the omitted server has the database from which the last one was copied.
+bool omits_original(Deployment const& deployment, Omission const& omitted) {
+    auto const& copy = deployment.databases.back();
+    return std::any_of(deployment.databases.begin(), deployment.databases.end(), [&](auto const& one) {
+        return one.server == omitted.server && one.server != copy.server && one.services == copy.services;
+    });
+}
+
+TEST(Estates, TheScriptSendsNothingToAnotherTenantOrFromACopy) {
+    EXPECT_TRUE(rc::check([] {
+        auto const healthy = healthy_deployment();
+        bool const has_faults = *rc::gen::arbitrary<bool>();
+        auto const before = with_copy(has_faults ? with_faults(healthy) : healthy);
+        auto const omitted = some_omission(before);
+        // Once a fault has removed the routes to an omitted original, nothing tells its copy from it.
+        RC_PRE(!has_faults || !omits_original(before, omitted));
+        auto const plan = diagnose_exports(before, omitted).plan;
+        auto const after = updated(before, run_script(before, plan));
+        for (auto const& one : before.waiting)
+            RC_ASSERT(
+                stays_within(simulate(after, one), simulate(healthy, one).targets, simulate(before, one)));
+        for (auto const& one : before.copied)
+            for (auto const& target : simulate(after, one).targets)
+                RC_ASSERT(target.starts_with("staging/") || simulate(before, one).targets.contains(target));
+    }));
+}
+
+TEST(Estates, PartialInputGivesNoUnqualifiedWrongVerdict) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_faults(healthy_deployment());
+        auto const found = diagnose_exports(deployment, some_omission(deployment));
+        for (auto const& conversation : deployment.waiting) {
+            auto const* answer = answer_to(conversation, found);
+            if (answer == nullptr || !answer->assumptions.empty()) continue;
+            auto const trip = simulate(deployment, conversation);
+            RC_ASSERT(answer->verdict != Verdict::arrives || trip.starts);
+            RC_ASSERT(answer->verdict != Verdict::blocked || !trip.works);
+        }
+    }));
+}
+
+TEST(Estates, ASecondRunProposesNothingNew) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_faults(healthy_deployment());
+        auto const first = diagnose_exports(deployment).plan;
+        RC_PRE(changes_something(first));
+        auto const second = diagnose_import(run_script(deployment, first)).plan;
+        RC_ASSERT(!changes_something(second));
+        RC_ASSERT(claims_to_be_complete(second) == claims_to_be_complete(first));
+    }));
+}
+
+}  // namespace
+}  // namespace ssbroute::estates

@@ -1,0 +1,31 @@
+# The diagnosis and its fixes, on generated estates.
+estate_properties = executable(
+    'estate-properties',
+    files('estates/deployment.cpp', 'estates/diagnosis_test.cpp', 'estates/generator.cpp', 'estates/one_answer_test.cpp'),
+    dependencies: [api_dep, formats_dep, rapidcheck, gtest],
+    override_options: 'optimization=0',
+)
+test(
+    'estate-properties',
+    estate_properties,
+    protocol: 'gtest',
+    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
+    suite: 'property-tests',
+    timeout: 900,
+)
+
+# Doubt, from T-SQL to the verdict.
+script_properties = executable(
+    'script-properties',
+    files('scripts/branches_test.cpp', 'scripts/examples_test.cpp', 'scripts/findings_test.cpp'),
+    dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
+    override_options: 'optimization=0',
+)
+test(
+    'script properties',
+    script_properties,
+    protocol: 'gtest',
+    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
+    suite: 'property-tests',
+    timeout: 900,
+)

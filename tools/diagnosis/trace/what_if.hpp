@@ -1,0 +1,37 @@
+// Finds the conversations that each link failure would stop.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "delivery/rules/reading_over_time.hpp"
+#include "delivery/timeline/event.hpp"
+#include "delivery/timeline/timeline.hpp"
+
+namespace ssbroute::delivery {
+
+/// A conversation whose message, acknowledgement or reply no longer arrives on some permitted path.
+struct StoppedConversation {
+    std::size_t conversation = 0;
+    /// The forwarder, if any, that holds a copy in memory and would lose it in a restart. The sender keeps
+    /// its own copy until the message is acknowledged.
+    std::optional<InstanceNumber> held_by = std::nullopt;
+};
+struct LinkFailure {
+    InstanceNumber one = 0;
+    InstanceNumber other = 0;
+    std::vector<StoppedConversation> stopped = {};
+};
+
+struct LinkFailures {
+    /// One entry for each link that a working conversation uses.
+    std::vector<LinkFailure> links;
+    /// Why each of the other conversations could not be checked, by its index.
+    std::map<std::size_t, std::string> unchecked;
+};
+
+LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile);
+
+}  // namespace ssbroute::delivery

@@ -1,0 +1,47 @@
+#!/usr/bin/env bats
+# Builds the documented programs against an installation of the build folder $BUILD.
+bats_require_minimum_version 1.5.0
+
+setup_file() {
+    meson install -C "$BUILD" --no-rebuild --quiet --destdir "$BATS_FILE_TMPDIR/root"
+    libraries=$(dirname "$(find "$BATS_FILE_TMPDIR/root" -name pkgconfig)")
+    export libraries PKG_CONFIG_PATH=$libraries/pkgconfig:${PKG_CONFIG_PATH:-} LD_LIBRARY_PATH=$libraries${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
+}
+
+setup() { cd "$BATS_TEST_TMPDIR" || return; }
+
+# compile PACKAGES ARGUMENTS...
+compile() {
+    # shellcheck disable=SC2046  # the flags are words
+    $CXX -std=c++20 "${@:2}" $(pkg-config --cflags --libs "$1")
+}
+
+@test "the library works in a project whose headers have the same paths as ours" {
+    local header
+    mkdir model oracle routing
+    for header in $(cd "$(pkg-config --variable=includedir ssbroute)/ssbroute" && ls {model,oracle,routing}/*); do
+        echo '#error this is the header of the user' | tee "$header" >"${header#*/}"
+    done
+    [ -f model/route.hpp ]
+    compile ssbroute -I. "$BATS_TEST_DIRNAME/../../docs/library/decide_one.cpp"
+    [ "$(./a.out)" = 'send to TCP://host2.Adventure-Works.com:4022/' ]
+}
+
+@test "a header can be included without the ssbroute folder" {
+    printf '#include "model/route.hpp"\nint main() { return ssbroute::Address("LOCAL").is_network(); }\n' >main.cpp
+    compile ssbroute main.cpp
+    ./a.out
+}
+
+@test "the C++ adapter builds with pkg-config" {
+    compile 'ssbroute-testing nlohmann_json' "$BATS_TEST_DIRNAME/../../conformance/implementations/cpp/adapter.cpp"
+    "$BUILD/ssbroute" conform --strict --no-derived --impl ./a.out
+}
+
+@test "the example project builds with CMake and passes" {
+    cmake -G Ninja -S "$BATS_TEST_DIRNAME/../../docs/library/example" -B build -Dssbroute_DIR="$libraries/cmake/ssbroute"
+    cmake --build build
+    RC_PARAMS='seed=1 max_success=2000' run -0 build/router-test
+    [[ $output == *'OK ] Conformance.'*'SKIPPED ] Conformance.'* ]]
+    [[ $output == *'OK ] Random.AgreesWithTheOracle'* ]]
+}
