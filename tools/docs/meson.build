@@ -14,6 +14,7 @@ if get_option('b_sanitize') == 'none' and not get_option('precompile')
     )
 endif
 test('excerpts', python, args: files('check_excerpts.py', '../../README.md', '../../docs/library.md'), protocol: 'tap', suite: 'docs')
+test('tiers', python, args: files('check_tiers.py'), protocol: 'tap', suite: ['docs', 'src', 'conformance', 'tools'])
 # The manual covers the whole program.
 if not with_diagnosis
     subdir_done()
