@@ -34,7 +34,6 @@ conformance_library = static_library(
         'reports/decision_html.cpp',
         'reports/history_html.cpp',
         'reports/html.cpp',
-        'reports/printable.cpp',
         'reports/question_html.cpp',
         'reports/report_html.cpp',
         'reports/report_json.cpp',

@@ -7,10 +7,10 @@
 
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/html.hpp"
-#include "conformance/reports/printable.hpp"
 #include "conformance/reports/question_html.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
+#include "text/escape.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::conformance {

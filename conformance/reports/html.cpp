@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "conformance/reports/printable.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -52,24 +52,7 @@ dt { color: var(--faint); }
 
 }  // namespace
 
-std::string escaped(std::string_view text) {
-    std::string result;
-    for (char const c : printable(text)) {
-        if (c == '&')
-            result += "&amp;";
-        else if (c == '<')
-            result += "&lt;";
-        else if (c == '>')
-            result += "&gt;";
-        else if (c == '"')
-            result += "&quot;";
-        else if (c == '\'')
-            result += "&#39;";
-        else
-            result += c;
-    }
-    return result;
-}
+std::string escaped(std::string_view text) { return escape_markup(printable(text)); }
 
 std::string_view class_of(Verdict verdict) {
     if (verdict == Verdict::conforms) return "good";

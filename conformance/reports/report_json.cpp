@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/reports/printable.hpp"
 #include "formats/json/object_reader.hpp"
 #include "model/match.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance {
 namespace {

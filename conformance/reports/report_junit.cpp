@@ -4,7 +4,7 @@
 #include <pugixml.hpp>
 #include <utility>
 
-#include "conformance/reports/printable.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "conformance/reports/printable.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance {
 namespace {

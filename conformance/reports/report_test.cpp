@@ -239,8 +239,8 @@ TEST(Reports, NothingFromOutsideIsTakenForMarkup) {
     report.implementation.name = "\x1b[31m\xC2\x9B";
     auto const html = html_report(report, summarize(report));
     EXPECT_THAT(html, Not(HasSubstr("<script")));
-    EXPECT_THAT(html, HasSubstr("\\x1b[31m\\x9b"));
-    EXPECT_THAT(html, HasSubstr("&lt;b&gt;&amp;&#39;&quot;"));
+    EXPECT_THAT(html, HasSubstr("\\u001b[31m\\u009b"));
+    EXPECT_THAT(html, HasSubstr("&lt;b&gt;&amp;'&quot;"));
     auto const junit = junit_report(report, summarize(report));
     EXPECT_THAT(junit, Not(HasSubstr("\x01")));
     // In an attribute these three characters may stand; in an element's text they may not.

@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 
 #include "conformance/derived/derived_id.hpp"
-#include "conformance/reports/printable.hpp"
 #include "conformance/sql_server/observation.hpp"
 #include "conformance/sql_server/results.hpp"
 #include "io/files.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "conformance/fingerprint.hpp"
-#include "conformance/reports/printable.hpp"
 #include "formats/json/json_text.hpp"
 #include "io/text_encoding.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {

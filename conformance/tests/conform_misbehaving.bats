@@ -137,7 +137,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 
 @test "control characters do not reach the terminal" {
     judged 0 "$(always '{"unsupported": "\u001b[31mred\u0007"}')" --report tap=r.tap
-    shows '\\x1b\[31mred'
+    shows '\\u001b\[31mred'
     run ! grep -q $'[\x1b\x07]' r.tap
 }
 

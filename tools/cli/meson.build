@@ -78,7 +78,7 @@ cli_dep = declare_dependency(link_with: [cli_library, commit_library], dependenc
 
 cli_tests = executable(
     'cli-tests',
-    files('options/question_options_test.cpp', 'text/output_test.cpp'),
+    files('options/question_options_test.cpp'),
     dependencies: [cli_dep, gtest, gmock],
     override_options: 'optimization=0',
 )

@@ -5,6 +5,7 @@
 
 #include "formats/picture/escape.hpp"
 #include "formats/picture/typesetting.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::picture {
 namespace {
@@ -15,7 +16,7 @@ public:
     void add(std::string const& text) {
         constexpr Font font{Face::monospaced, 1};
         constexpr double most = 50;  // some 80 letters
-        auto lines = wrap(printable(text), font, most);
+        auto lines = wrap(visible(text), font, most);
         lines_.insert(lines_.end(), std::make_move_iterator(lines.begin()),
                       std::make_move_iterator(lines.end()));
     }

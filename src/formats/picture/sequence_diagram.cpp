@@ -13,6 +13,7 @@
 #include "formats/picture/escape.hpp"
 #include "formats/picture/typesetting.hpp"
 #include "model/match.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::picture {
 namespace {
@@ -101,7 +102,7 @@ public:
     explicit Sheet(std::vector<InstanceSetup> const& instances) {
         std::size_t most = 1;
         for (std::size_t i = 0; i < instances.size(); ++i) {
-            auto const name = wrap(printable(instances[i].name), heading, 2 * lead);
+            auto const name = wrap(visible(instances[i].name), heading, 2 * lead);
             label(name, x(i), first_line, "middle", "name");
             most = std::max(most, name.size());
         }
@@ -159,7 +160,7 @@ private:
     static double x(std::size_t instance) { return times + lead + static_cast<double>(instance) * column; }
 
     void add_labeled_line(Line const& line, double from, double to, std::string_view kind) {
-        auto const label_lines = wrap(printable(line.text), body, std::abs(to - from) - 2 * gap);
+        auto const label_lines = wrap(visible(line.text), body, std::abs(to - from) - 2 * gap);
         label(label_lines, (from + to) / 2, y_, "middle", "label");
         y_ += static_cast<double>(label_lines.size() - 1) * line_height + gap;
         drawn_ += fmt::format("<line class=\"{}\" x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>\n", kind, from,
@@ -184,7 +185,7 @@ private:
     }
 
     void add_note(Line const& line, double at) {
-        auto const label_lines = wrap(printable(line.text), body, column - 2 * gap);
+        auto const label_lines = wrap(visible(line.text), body, column - 2 * gap);
         add_dot(at, y_ - 4);
         label(label_lines, at + gap, y_, "start", "label");
         y_ += static_cast<double>(label_lines.size() - 1) * line_height;

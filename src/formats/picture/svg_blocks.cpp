@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "formats/picture/escape.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::picture {
 
@@ -21,7 +22,7 @@ double line_height(Font font) { return font.size * 1.42; }
 
 Block paragraph(std::string_view text, std::string_view css, Font font, double max_width) {
     Block block;
-    for (auto const& line : wrap(printable(text), font, max_width)) {
+    for (auto const& line : wrap(visible(text), font, max_width)) {
         block.svg += fmt::format(R"(<text class="{}" y="{:.1f}">{}</text>)", css,
                                  block.height + font.size * 1.06, for_xml(line));
         block.width = std::max(block.width, width(line, font));

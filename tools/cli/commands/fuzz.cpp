@@ -14,15 +14,14 @@
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
-#include "conformance/reports/printable.hpp"
 #include "io/output/output_file.hpp"
 #include "io/system/system.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
 using conformance::Disagreement;
-using conformance::printable;
 using formats::OrderedJson;
 
 constexpr double a_year = 365 * a_day;

@@ -65,22 +65,6 @@ ExitStatus Output::finish() {
     return complain({"standard output", "could not be written completely"});
 }
 
-std::string visible(std::string_view text) {
-    std::string result;
-    result.reserve(text.size());
-    for (char const c : text) {
-        auto const byte = static_cast<unsigned char>(c);
-        // In UTF-8, the C1 controls U+0080 to U+009F are C2 80 to C2 9F.
-        bool const ends_c1_control = byte >= 0x80 && byte <= 0x9F && result.ends_with('\xC2');
-        if (ends_c1_control) result.pop_back();
-        if (byte < 0x20 || byte == 0x7F || ends_c1_control)
-            result += fmt::format("\\u{:04x}", byte);
-        else
-            result += c;
-    }
-    return result;
-}
-
 ExitStatus replace_file(std::string const& name, std::string_view text) {
     if (name == "-") {
         Output output;

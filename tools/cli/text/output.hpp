@@ -7,6 +7,7 @@
 
 #include "cli/exit_status.hpp"
 #include "model/error.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::cli {
 
@@ -36,10 +37,6 @@ ExitStatus replace_file(std::string const& name, std::string_view text);
 
 /// `ssbroute: PLACE: MESSAGE` on standard error.
 ExitStatus complain(Error const& error);
-
-/// The text with control characters made visible (`\u001b`): what an input wrote neither ends a line nor
-/// speaks to the terminal.
-std::string visible(std::string_view text);
 
 enum class Style : std::uint8_t { plain, bold, dim, good, bad, open };
 

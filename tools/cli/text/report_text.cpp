@@ -14,12 +14,12 @@
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "conformance/derived/derived_id.hpp"
-#include "conformance/reports/printable.hpp"
 #include "conformance/reports/scenario_text.hpp"
 #include "conformance/results/contested_cases.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/results/likely_cause.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
+#include "text/escape.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
 
@@ -27,7 +27,6 @@ namespace ssbroute::cli {
 namespace {
 
 using conformance::CaseReport;
-using conformance::printable;
 using conformance::Report;
 using conformance::Summary;
 using conformance::Verdict;

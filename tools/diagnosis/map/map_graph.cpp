@@ -10,6 +10,7 @@
 #include "diagnosis/map/map_words.hpp"
 #include "formats/picture/escape.hpp"
 #include "formats/picture/typesetting.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::picture {
 namespace {
@@ -73,7 +74,7 @@ std::string graph_label(Caption const& caption, std::string (*escape)(std::strin
     constexpr double line_length = 30;  // about 48 characters
     std::vector<std::string> lines;
     auto const add = [&](std::string const& text) {
-        for (auto const& line : wrap(printable(text), {Face::monospaced, 1}, line_length))
+        for (auto const& line : wrap(visible(text), {Face::monospaced, 1}, line_length))
             lines.push_back(escape(line));
     };
     add(caption.title);
