@@ -15,10 +15,10 @@
 #include "conformance/results/relaxed_cases.hpp"
 #include "formats/json/own_formats.hpp"
 #include "io/files.hpp"
-#include "io/system/system.hpp"
 #include "io/text_encoding.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
+#include "text/wildcard.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -96,9 +96,7 @@ bool is_outdated(KnownFailure const& failure, KnownFailures const& known, CasesB
 std::string fault_of(KnownFailure const& failure, CaseIds const& existing, CasesById const& cases,
                      Report const& report) {
     auto const line = fmt::format("`{} {}`", id(failure.verdict), failure.cases);
-    auto const is_matched = [&](std::string const& case_id) {
-        return system::matches(failure.cases, case_id);
-    };
+    auto const is_matched = [&](std::string const& case_id) { return matches_glob(failure.cases, case_id); };
     auto const is_wrong = [&](CaseReport const& one) {
         return is_failure(one.verdict) || (report.is_strict && one.verdict == Verdict::unsupported);
     };
@@ -150,7 +148,7 @@ private:
             return true;
         return verdict == Verdict::unsupported &&
                std::any_of(unsupported_patterns_.begin(), unsupported_patterns_.end(),
-                           [&](std::string const& pattern) { return system::matches(pattern, case_id); });
+                           [&](std::string const& pattern) { return matches_glob(pattern, case_id); });
     }
 
     std::map<std::string, Verdict> verdicts_;

@@ -13,6 +13,7 @@
 #include "conformance/runner/recording.hpp"
 #include "conformance/runner/self_checks.hpp"
 #include "io/system/system.hpp"
+#include "text/wildcard.hpp"
 #include "version.hpp"
 
 namespace ssbroute::conformance {
@@ -130,9 +131,8 @@ std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<st
     std::size_t matching = 0;
     for (std::size_t i = 0; i < ids.size(); ++i) {
         bool const wanted =
-            globs.empty() || std::any_of(globs.begin(), globs.end(), [&](std::string const& glob) {
-                return system::matches(glob, ids[i]);
-            });
+            globs.empty() || std::any_of(globs.begin(), globs.end(),
+                                         [&](std::string const& glob) { return matches_glob(glob, ids[i]); });
         if (!wanted) continue;
         if (matching == 0 || !continues_sequence(ids[i])) ++matching;
         if ((matching - 1) % shard.of == shard.number - 1) places.push_back(i);

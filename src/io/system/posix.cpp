@@ -6,7 +6,6 @@
 #include <cstring>
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <fnmatch.h>
 #include <mutex>
 #include <poll.h>
 #include <spawn.h>
@@ -51,10 +50,6 @@ std::string description() {
     if (uname(&system) != 0) return "unknown";
     return fmt::format("{} {} {}", static_cast<char const*>(system.sysname),
                        static_cast<char const*>(system.release), static_cast<char const*>(system.machine));
-}
-
-bool matches(std::string const& glob, std::string const& text) {
-    return fnmatch(glob.c_str(), text.c_str(), 0) == 0;
 }
 
 // --- children ---

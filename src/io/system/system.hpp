@@ -25,7 +25,4 @@ void set_environment_variable(std::string const& name, std::string const& value)
 /// The operating system, its version and the architecture: `Linux 6.1.0 x86_64`.
 std::string description();
 
-/// Whether the text matches the glob, which may contain `*`, `?` and `[abc]`.
-bool matches(std::string const& glob, std::string const& text);
-
 }  // namespace ssbroute::system

@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 #include <io.h>
 #include <mutex>
-#include <regex>
 #include <utility>
 #include <windows.h>
 
@@ -50,25 +49,6 @@ std::size_t terminal_width() {
 std::string description() {
     char const* processor = std::getenv("PROCESSOR_ARCHITECTURE");
     return fmt::format("Windows {}", processor == nullptr ? "" : processor);
-}
-
-bool matches(std::string const& glob, std::string const& text) {
-    std::string pattern;
-    for (char const c : glob) {
-        if (c == '*' || c == '?')
-            pattern += c == '*' ? ".*" : ".";
-        else if (c == '!' && !pattern.empty() && pattern.back() == '[')
-            pattern += '^';
-        else if (std::string_view(R"(\^$.|+(){})").find(c) != std::string_view::npos)
-            (pattern += '\\') += c;
-        else
-            pattern += c;
-    }
-    try {
-        return std::regex_match(text, std::regex(pattern));
-    } catch (std::regex_error const&) {
-        return glob == text;
-    }
 }
 
 // --- children ---

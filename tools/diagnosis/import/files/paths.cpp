@@ -5,8 +5,8 @@
 #include <fmt/ranges.h>
 #include <utility>
 
-#include "diagnosis/import/wildcard.hpp"
 #include "model/ascii.hpp"
+#include "text/wildcard.hpp"
 
 namespace ssbroute::formats::paths {
 namespace {

@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "diagnosis/import/tsql/classifier.hpp"
-#include "diagnosis/import/wildcard.hpp"
 #include "model/ascii.hpp"
+#include "text/wildcard.hpp"
 
 namespace ssbroute::formats {
 namespace {

@@ -1,13 +1,14 @@
-// Wildcard matching, for paths and for LIKE.
+// Wildcard matching, for case ids, paths and LIKE.
 #pragma once
 
 #include <cstddef>
+#include <string_view>
 
-namespace ssbroute::formats {
+namespace ssbroute {
 
 /// Matches a sequence against a pattern in which `star` stands for any number of elements.
-template <typename Sequence, typename Element, typename Equal>
-bool matches_sequence(Sequence const& pattern, Sequence const& text, Element star, Equal equal) {
+template <typename Pattern, typename Sequence, typename Element, typename Equal>
+bool matches_sequence(Pattern const& pattern, Sequence const& text, Element star, Equal equal) {
     std::size_t in_pattern = 0;
     std::size_t after_star = 0;
     std::size_t star_end = 0;
@@ -29,4 +30,8 @@ bool matches_sequence(Sequence const& pattern, Sequence const& text, Element sta
     return in_pattern == pattern.size();
 }
 
-}  // namespace ssbroute::formats
+/// Matches a POSIX glob, on every system: `*`, `?`, sets such as `[a-c]` or `[!0]`, and a backslash that
+/// quotes the next character. `*` also matches `/`.
+bool matches_glob(std::string_view glob, std::string_view text);
+
+}  // namespace ssbroute
