@@ -10,6 +10,7 @@
 #include "formats/json/json_text.hpp"
 #include "io/text_encoding.hpp"
 #include "text/escape.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::conformance::sql_server {
 namespace {
@@ -24,11 +25,6 @@ struct Transcript {
 
 tl::unexpected<Error> unusable(std::string message) { return tl::unexpected(Error{"", std::move(message)}); }
 
-std::string trim_whitespace(std::string const& line) {
-    auto const first = line.find_first_not_of(" \t\r");
-    return first == std::string::npos ? "" : line.substr(first, line.find_last_not_of(" \t\r") - first + 1);
-}
-
 Expected<Transcript> read_transcript(formats::DecodedText const& decoded) {
     constexpr std::string_view chunk_mark = "ssbroute|";
     constexpr std::string_view end_mark = "ssbroute=";
@@ -38,7 +34,7 @@ Expected<Transcript> read_transcript(formats::DecodedText const& decoded) {
     std::size_t chunks = 0;
     std::size_t number = 1;
     for (std::string line, previous; std::getline(lines, line); previous = line, ++number) {
-        line = trim_whitespace(line);
+        line = std::string(trim(line));
         if (previous.starts_with("Msg ") && transcript.server_error.empty()) transcript.server_error = line;
         if (line.starts_with(chunk_mark) && line.ends_with('|')) {
             json += line.substr(chunk_mark.size(), line.size() - chunk_mark.size() - 1);

@@ -5,6 +5,7 @@
 #include "api/embedded.hpp"
 #include "formats/json/json_text.hpp"
 #include "routing/reading.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::api {
 namespace {
@@ -40,16 +41,11 @@ std::string plain(std::string_view line) {
     return result;
 }
 
-std::string_view trimmed(std::string_view text) {
-    while (!text.empty() && text.front() == '\n') text.remove_prefix(1);
-    while (!text.empty() && text.back() == '\n') text.remove_suffix(1);
-    return text;
-}
-
 CatalogueEntry entry_from(std::string id, std::string const& body) {
-    auto const text = trimmed(body);
+    auto const text = trim(body, "\n");
     auto const end = text.find("\n\n");
-    std::string const details(end == std::string_view::npos ? std::string_view() : trimmed(text.substr(end)));
+    std::string const details(end == std::string_view::npos ? std::string_view()
+                                                            : trim(text.substr(end), "\n"));
     return {std::move(id), std::string(text.substr(0, end)), details};
 }
 

@@ -8,6 +8,7 @@
 
 #include "diagnosis/import/exports/surroundings.hpp"
 #include "formats/json/json_text.hpp"
+#include "text/trim.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -47,7 +48,7 @@ std::optional<char> separator_in(std::string_view gap) {
 
 std::optional<Rule> rule_in(std::string_view line) {
     constexpr std::string_view dashes = "-=:";
-    line = line.substr(0, line.find_last_not_of(' ') + 1);
+    line = trim_end(line, " ");
     auto const first = line.find_first_not_of(' ');
     if (first == std::string_view::npos ||
         std::string_view("-=|+:").find(line[first]) == std::string_view::npos)
@@ -227,8 +228,7 @@ public:
         if (rule.separator != ' ')
             return line.find(rule.separator) == std::string_view::npos && reads_like_footer(line);
         if (!is_padded_ || splitter_.columns() == 1 || !reads_like_footer(line)) return false;
-        auto const pieces =
-            splitter_.by_position(line.substr(0, line.find_last_not_of(' ') + 1), Measure::characters);
+        auto const pieces = splitter_.by_position(trim_end(line, " "), Measure::characters);
         return !pieces || pieces->size() == 1;
     }
 

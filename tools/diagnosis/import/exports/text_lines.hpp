@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "diagnosis/import/exports/table.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::formats {
 
@@ -35,11 +36,9 @@ constexpr std::size_t width_of(std::string_view text, Measure measure = Measure:
 
 /// Without the spaces, tabs, line ends and no-break spaces around it.
 constexpr std::string_view trimmed(std::string_view text) {
-    constexpr std::string_view spaces = " \t\r\n";
     constexpr std::string_view no_break_space = "\xC2\xA0";
     for (;;) {
-        text.remove_prefix(std::min(text.find_first_not_of(spaces), text.size()));
-        text = text.substr(0, text.find_last_not_of(spaces) + 1);
+        text = trim(text);
         if (text.substr(0, 2) == no_break_space)
             text.remove_prefix(2);
         else if (text.size() >= 2 && text.substr(text.size() - 2) == no_break_space)

@@ -10,6 +10,7 @@
 
 #include "diagnosis/import/tsql/classifier.hpp"
 #include "model/ascii.hpp"
+#include "text/trim.hpp"
 #include "text/wildcard.hpp"
 
 namespace ssbroute::formats {
@@ -73,10 +74,7 @@ std::string with_replaced(std::string const& text, std::string const& pattern, s
 
 enum class Case : std::uint8_t { counts, does_not_count };
 
-std::string_view without_trailing_spaces(std::string_view text) {
-    auto const last = text.find_last_not_of(' ');
-    return text.substr(0, last == std::string_view::npos ? 0 : last + 1);
-}
+std::string_view without_trailing_spaces(std::string_view text) { return trim_end(text, " "); }
 
 bool equal_texts(std::string_view a, std::string_view b, Case letters) {
     a = without_trailing_spaces(a);

@@ -5,15 +5,14 @@
 #include <optional>
 
 #include "model/ascii.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
 constexpr std::string_view blanks = " \t\r";
 
-std::string_view without_blanks_before(std::string_view text) {
-    return text.substr(std::min(text.find_first_not_of(blanks), text.size()));
-}
+std::string_view without_blanks_before(std::string_view text) { return trim_start(text, blanks); }
 
 // A line that opens or closes a block: at least three backticks or tildes, indented at will.
 struct Fence {

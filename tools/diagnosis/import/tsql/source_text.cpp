@@ -1,6 +1,7 @@
 #include "diagnosis/import/tsql/source_text.hpp"
 
 #include "formats/sql/tsql_text.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::formats::tsql {
 namespace {
@@ -32,9 +33,7 @@ std::string without_line_continuations(std::string_view text) {
 }  // namespace
 
 std::string_view SourceText::text(Node const& node) const {
-    auto result = text_.substr(node.begin, node.end - node.begin);
-    auto const last = result.find_last_not_of(" \t\r\n");
-    return result.substr(0, last == std::string_view::npos ? 0 : last + 1);
+    return trim_end(text_.substr(node.begin, node.end - node.begin));
 }
 
 Name SourceText::name(Node const& node) const {

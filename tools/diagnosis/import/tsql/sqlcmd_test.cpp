@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "text/trim.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
@@ -37,18 +39,12 @@ struct Reading {
 
 Script script(std::string const& text) { return Reading()(text); }
 
-std::string trimmed(std::string const& text) {
-    auto const begin = text.find_first_not_of(" \r\n");
-    if (begin == std::string::npos) return "";
-    return text.substr(begin, text.find_last_not_of(" \r\n") - begin + 1);
-}
-
 // The batches and :connect lines of a script, in their order.
 std::vector<std::string> steps_of(Script const& script) {
     std::vector<std::string> result;
     for (auto const& step : script.steps) {
         if (auto const* const batch = std::get_if<Batch>(&step))
-            result.push_back(trimmed(batch->text()) +
+            result.push_back(std::string(trim(batch->text(), " \r\n")) +
                              (batch->times == 1 ? "" : " x " + std::to_string(batch->times)));
         else if (auto const* const on_error = std::get_if<OnError>(&step))
             result.emplace_back(*on_error == OnError::exit ? "exit on error" : "go on after errors");
