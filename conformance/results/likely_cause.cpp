@@ -7,14 +7,15 @@
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/mistakes/mistakes.hpp"
 #include "conformance/results/json_members.hpp"
-#include "conformance/results/usual_mistakes.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "oracle/answer.hpp"
 
 namespace ssbroute::conformance {
 namespace {
 
+using mutation::Mistake;
 using CaseList = std::vector<CaseReport const*>;
 
 // Known failures, unsupported cases and protocol mistakes say nothing new about routing.
@@ -36,14 +37,13 @@ CaseReport const& simplest(CaseList const& cases) {
 }
 
 // Whether a router with this mistake could give this reply.
-bool explains(UsualMistake const& mistake, generation::ScenarioParts parts, PartialProfile const& followed,
+bool explains(Mistake const& mistake, generation::ScenarioParts const& parts, PartialProfile const& followed,
               formats::OrderedJson const& reply) {
     std::set<std::string> actual;
     if (auto const outcome = outcome_in(object(reply, "outcome"))) actual.insert(canonical(*outcome));
     for (auto const& value : list(reply, "permitted"))
         if (auto const outcome = outcome_in(value)) actual.insert(canonical(*outcome));
-    if (mistake.see != nullptr) mistake.see(parts);
-    auto const scenario = parts.build();
+    auto const scenario = mistake.distort(parts).value_or(parts).build();
     if (!scenario || actual.empty()) return false;
 
     RoutingProcess process(*scenario);
@@ -54,21 +54,21 @@ bool explains(UsualMistake const& mistake, generation::ScenarioParts parts, Part
             all.permitted.push_back(std::move(contested.outcome));
     std::set<std::string> possible;
     for (auto& outcome : all.permitted) {
-        if (mistake.report != nullptr) mistake.report(outcome);
+        if (mistake.misreport != nullptr) mistake.misreport(outcome);
         possible.insert(canonical(outcome));
     }
     if (reply.contains("permitted") && all.permitted.size() == certain) return actual == possible;
     return std::includes(possible.begin(), possible.end(), actual.begin(), actual.end());
 }
 
-std::vector<UsualMistake const*> mistakes_explaining(CaseList const& cases, PartialProfile const& followed) {
-    std::vector<UsualMistake const*> mistakes;
-    for (auto const& mistake : usual_mistakes()) mistakes.push_back(&mistake);
+std::vector<Mistake const*> mistakes_explaining(CaseList const& cases, PartialProfile const& followed) {
+    std::vector<Mistake const*> mistakes;
+    for (auto const& mistake : mutation::usual_mistakes()) mistakes.push_back(&mistake);
     for (auto const* one : cases) {
         auto const scenario = formats::read_scenario(formats::Json(one->question));
         if (!scenario || mistakes.empty()) return {};
         for (auto const& seen : one->seen)
-            std::erase_if(mistakes, [&](UsualMistake const* mistake) {
+            std::erase_if(mistakes, [&](Mistake const* mistake) {
                 return !explains(*mistake, generation::ScenarioParts::of(*scenario), followed, seen.response);
             });
     }
@@ -110,15 +110,17 @@ std::vector<Cause> likely_causes(Report const& report, PartialProfile const& fol
     for (auto const& one : report.cases)
         if (one.verdict <= Verdict::contested) answered.push_back(&one);
     auto const mistakes = mistakes_explaining(answered, followed);
-    auto const has_other_rule = [&](UsualMistake const* one) { return one->rule != mistakes.front()->rule; };
+    auto const has_other_rule = [&](Mistake const* one) {
+        return one->symptom->rule != mistakes.front()->symptom->rule;
+    };
     if (mistakes.empty() || std::any_of(mistakes.begin(), mistakes.end(), has_other_rule)) return {};
-    auto const& mistake = *mistakes.front();
-    auto const rule = id(mistake.rule);
+    auto const& symptom = *mistakes.front()->symptom;
+    auto const rule = id(symptom.rule);
     return {{rule,
              fmt::format("It answers as if {}. That explains every failure ({}) and every pass ({}).",
-                         mistake.what, failing.size(), answered.size() - failing.size()),
+                         symptom.as_if, failing.size(), answered.size() - failing.size()),
              simplest(failing).id, count_exercising(rule, answered), count_exercising(rule, failing),
-             mistake.what}};
+             symptom.as_if}};
 }
 
 std::optional<SmallestFailure> smallest_failure(Report const& report) {

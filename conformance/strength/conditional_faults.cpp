@@ -12,8 +12,8 @@
 #include <fmt/format.h>
 #include <iterator>
 
+#include "conformance/mistakes/mistakes.hpp"
 #include "conformance/strength/case_strength.hpp"
-#include "conformance/strength/mistakes.hpp"
 #include "conformance/strength/sample_scenarios.hpp"
 #include "oracle/answer.hpp"
 
