@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <stdexcept>
 
 #include "formats/json/timelines/protocol_json.hpp"
 #include "text/utf_8.hpp"
@@ -39,7 +40,10 @@ OrFault<std::optional<Identity>> Implementation::start() {
 
 OrFault<std::optional<Identity>> Implementation::start_and_greet() {
     auto process = Process::start(command_);
-    if (!process) return tl::unexpected(Fault{Lost::crash, process.error().message, ""});
+    // The shell did not start, so this is no fault of the implementation.
+    if (!process)
+        throw std::runtime_error(process.error().message +
+                                 "; lower --jobs, or raise the system's limit (ulimit)");
     process_ = std::move(*process);
     first_id_of_process_ = last_id_ + 1;
     process_->write(fmt::format("{{\"protocol\": {}}}\n", formats::protocol_version));

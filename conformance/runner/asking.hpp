@@ -3,10 +3,9 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <functional>
+#include <future>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -42,9 +41,9 @@ private:
 ///
 /// `questions.next()` returns the next request's number, if any, and `question(number)` its text.
 /// `put(number, answer, seconds)` records the result. It is called again, with a fault, if the implementation
-/// replies twice.
+/// replies twice. `another_job_failed` ends the loop after the current request.
 template <typename Questions>
-void ask_all(Questions& questions, Implementation& implementation) {
+void ask_all(Questions& questions, Implementation& implementation, Stop const& another_job_failed = {}) {
     using Clock = std::chrono::steady_clock;
     using Seconds = std::chrono::duration<double>;
     std::optional<std::size_t> previous;
@@ -65,33 +64,34 @@ void ask_all(Questions& questions, Implementation& implementation) {
         else
             return;  // stopped
         previous = number;
+        if (another_job_failed.requested()) return;
     }
     auto fault = implementation.finish();
     if (fault && previous) questions.put(*previous, tl::unexpected(std::move(*fault)), 0);
 }
 
 /// Runs `ask_all` in `options.jobs` threads, and reports `questions.progress()` to `watch` until they end.
+/// An exception in one thread ends the others, and is rethrown.
 template <typename Questions>
 void run_jobs(Questions& questions, RunOptions const& options, Stop const& stop,
               std::function<void(Progress const&)> const& watch) {
     constexpr std::chrono::milliseconds tick{100};
-    std::mutex mutex;
-    std::condition_variable changed;
-    std::size_t running = std::min(options.jobs, questions.progress().all);
-    std::vector<std::thread> jobs;
-    for (std::size_t i = running; i > 0; --i)
-        jobs.emplace_back([&] {
+    Stop failed;
+    auto const work = [&] {
+        try {
             Implementation implementation(options.command, options.limits, stop, subject_of(options.suite));
-            ask_all(questions, implementation);
-            std::lock_guard const lock(mutex);
-            --running;
-            changed.notify_one();
-        });
-    {
-        std::unique_lock lock(mutex);
-        while (!changed.wait_for(lock, tick, [&] { return running == 0; })) watch(questions.progress());
+            ask_all(questions, implementation, failed);
+        } catch (...) {
+            failed.request();
+            throw;
+        }
+    };
+    std::vector<std::future<void>> jobs(std::min(options.jobs, questions.progress().all));
+    for (auto& job : jobs) job = std::async(std::launch::async, work);
+    for (auto& job : jobs) {
+        while (job.wait_for(tick) != std::future_status::ready) watch(questions.progress());
+        job.get();
     }
-    for (auto& job : jobs) job.join();
     watch(questions.progress());
 }
 

@@ -168,3 +168,10 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     judged 1 "$(always '{"outcome": {"outcome": "deliver", "database": "ssbroute canary: no database has this name"}}')"
     shows 'check failed canary: the suite is at fault'
 }
+
+@test "running out of file descriptors in a job is an error of the run, not a crash of the implementation" {
+    run -2 --separate-stderr bash -c 'ulimit -n 30 && exec "$@"' bash \
+        "$SSBROUTE" conform --no-derived --jobs 16 --cases "$examples" --impl "sleep 1; exec $drops"
+    [[ $stderr == "ssbroute: "*"Too many open files; lower --jobs"* ]]
+    shows_not crash
+}
