@@ -19,6 +19,7 @@ conformance_command_tests = files(
     'fuzz.bats',
     'fuzz_timelines.bats',
     'harness.bats',
+    'interrupts.bats',
     'tutorial.bats',
 )
 conformance_environment = command_environment

@@ -5,7 +5,8 @@
 
 namespace ssbroute::cli {
 
-/// From now on SIGINT, SIGTERM and SIGHUP request this stop. A second SIGINT or SIGTERM ends the program.
+/// From now on SIGINT, SIGTERM and SIGHUP request this stop. A second SIGINT ends the program and
+/// its children at once.
 conformance::Stop& stop_on_interrupt();
 
 /// Undoes `stop_on_interrupt`: these signals end the program again.

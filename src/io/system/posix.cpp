@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
@@ -150,10 +151,39 @@ std::string exit_description(int status) {
     return fmt::format("was terminated by signal {} ({})", number, strsignal(number));
 }
 
+// The process groups of the running children. A signal handler reads the list, so it has no lock, and its
+// entries are reused instead of freed.
+struct RunningChild {
+    static constexpr pid_t none = -1;
+    std::atomic<pid_t> id;
+    RunningChild* next;
+};
+
+std::atomic<RunningChild*>& running_children() {
+    static std::atomic<RunningChild*> first = nullptr;
+    return first;
+}
+
+// Only one thread at a time may call this.
+std::atomic<pid_t>& register_child(pid_t id) {
+    auto* entry = running_children().load();
+    while (entry != nullptr && entry->id != RunningChild::none) entry = entry->next;
+    if (entry == nullptr)
+        running_children() = entry = new RunningChild{RunningChild::none, running_children()};
+    entry->id = id;
+    return entry->id;
+}
+
 }  // namespace
+
+void kill_children() {
+    for (auto const* entry = running_children().load(); entry != nullptr; entry = entry->next)
+        if (pid_t const id = entry->id; id != RunningChild::none) ::kill(-id, SIGKILL);
+}
 
 struct Child::Parts {
     pid_t id;
+    std::atomic<pid_t>& registered;
     Pipe input;
     Pipe output;
     Pipe errors;
@@ -164,6 +194,7 @@ struct Child::Parts {
     int kill() {
         if (id < 0) return 0;
         ::kill(-id, SIGKILL);
+        registered = RunningChild::none;
         int status = 0;
         while (waitpid(id, &status, 0) < 0 && errno == EINTR) {
         }
@@ -173,6 +204,7 @@ struct Child::Parts {
 
     Parts(pid_t child, Pipe to_input, Pipe from_output, Pipe from_errors)
         : id(child),
+          registered(register_child(child)),
           input(std::move(to_input)),
           output(std::move(from_output)),
           errors(std::move(from_errors)) {}

@@ -10,9 +10,12 @@ namespace ssbroute::system {
 /// terminating the program.
 void prepare_standard_streams();
 
-/// Calls `handler` when the terminal goes away, unless the program was started with nohup. Unlike an
-/// interrupt, a hangup often arrives twice, so the handler stays installed.
+/// Calls `handler` when the terminal goes away, unless the program was started with nohup. The handler stays
+/// installed.
 void on_hangup(void (*handler)(int));
+
+/// Kills every running `Child` and its descendants, before the program ends. Safe in a signal handler.
+void kill_children();
 
 bool is_terminal(std::FILE* stream);
 

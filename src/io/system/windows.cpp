@@ -38,6 +38,9 @@ void set_environment_variable(std::string const& name, std::string const& value)
 // Windows has no hangup signal.
 void on_hangup(void (* /*handler*/)(int)) {}
 
+// Windows kills the children when this program ends and their job objects are closed.
+void kill_children() {}
+
 bool is_terminal(std::FILE* stream) { return _isatty(_fileno(stream)) != 0; }
 
 std::size_t terminal_width() {
@@ -71,6 +74,13 @@ std::string quoted_argument(std::string const& argument) {
         result += c;
     }
     return result.append(backslashes, '\\') + '"';
+}
+
+void kill_on_close(HANDLE job) {
+    JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+    QueryInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits, nullptr);
+    limits.BasicLimitInformation.LimitFlags |= JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+    SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
 }
 
 // An output stream of the child. While it is open, either a read is pending or its data is in the buffer.
@@ -161,6 +171,7 @@ Expected<Child> Child::Parts::launch(std::string const& command_line) {
     std::lock_guard const lock(launch_mutex);
     try {
         auto parts = std::make_unique<Parts>();
+        kill_on_close(parts->group.native_handle());
         parts->child = process::child(std::string(command_line),
                                       process::std_in<parts->input, process::std_out> parts->output.pipe,
                                       process::std_err > parts->errors.pipe, parts->group);

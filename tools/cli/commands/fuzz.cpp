@@ -15,7 +15,6 @@
 #include "cli/text/shell_word.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
 #include "io/output/output_file.hpp"
-#include "io/system/system.hpp"
 #include "text/escape.hpp"
 
 namespace ssbroute::cli {
@@ -117,7 +116,7 @@ ExitStatus Fuzz::run() const {
                                        optional_ ? "--optional " : "", shell_word(implementation_),
                                        profile_.empty() ? "" : " --profile " + shell_word(profile_));
     std::optional<Error> fault;
-    bool const is_terminal = system::is_terminal(stderr);
+    bool const is_terminal = is_interactive(stderr);
     auto const show = [&](std::size_t asked, std::size_t wrong) {
         if (is_terminal) std::fputs(fmt::format("\r{} asked, {} wrong ", asked, wrong).c_str(), stderr);
     };
@@ -142,12 +141,14 @@ ExitStatus Fuzz::run() const {
     if (!passed || is_untested)
         output.line(
             result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));
+    bool const was_interrupted = interrupt.requested();
+    if (was_interrupted) output.line(styled("failed: the run was interrupted", Style::bad));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
-    if (result->asked == 0 && interrupt.requested()) return complain({"", "interrupted"});
+    if (result->asked == 0 && was_interrupted) return complain({"", "interrupted"});
     if (result->asked == 0)
         return complain({"", fmt::format("no {} was run; increase --cases or --time", id(options.subject))});
-    return passed ? ExitStatus::done : ExitStatus::failure;
+    return passed && !was_interrupted ? ExitStatus::done : ExitStatus::failure;
 }
 
 }  // namespace ssbroute::cli

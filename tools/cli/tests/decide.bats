@@ -269,6 +269,11 @@ on_terminal() {
     [[ $output == *drop* && $output != *$'\e'* ]]
 }
 
+@test "a dumb terminal gets no color" {
+    TERM=dumb run on_terminal
+    [[ $output == *drop* && $output != *$'\e'* ]]
+}
+
 @test "there are no colours where standard output is no terminal" {
     run ssbroute decide absent.json
     [[ $output == *drop* && $output != *$'\e'* ]]

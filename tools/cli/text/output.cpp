@@ -16,7 +16,7 @@ bool use_color() {
     static bool const use = [] {
         char const* no_color = std::getenv("NO_COLOR");
         bool const refused = no_color != nullptr && *no_color != '\0';
-        return !refused && system::is_terminal(stdout);
+        return !refused && is_interactive(stdout);
     }();
     return use;
 }
@@ -38,6 +38,11 @@ void print_diagnostic(std::string_view message) {
 }
 
 }  // namespace
+
+bool is_interactive(std::FILE* stream) {
+    char const* type = std::getenv("TERM");
+    return system::is_terminal(stream) && (type == nullptr || std::string_view(type) != "dumb");
+}
 
 void Output::write(std::string_view text) {
     if (!works_) return;

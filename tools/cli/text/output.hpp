@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <cstdio>
 #include <string>
 #include <string_view>
 
@@ -10,6 +11,9 @@
 #include "text/escape.hpp"
 
 namespace ssbroute::cli {
+
+/// Whether the stream is a terminal that can show colors and redraw a line. With `TERM=dumb`, none is.
+bool is_interactive(std::FILE* stream);
 
 /// Writes to standard output. Once it cannot, because it is closed or full, it stays silent.
 class Output {

@@ -6,13 +6,12 @@
 #include <utility>
 
 #include "cli/text/output.hpp"
-#include "io/system/system.hpp"
 
 namespace ssbroute::cli {
 
 Progress::Progress(std::string activity)
     : activity_(std::move(activity)),
-      is_enabled_(system::is_terminal(stderr)),
+      is_enabled_(is_interactive(stderr)),
       next_update_(std::chrono::steady_clock::now() + std::chrono::seconds(2)) {}
 
 Progress::~Progress() {
