@@ -22,7 +22,7 @@ ssbroute_library = static_library(
     text_sources + model_sources + routing_sources + oracle_sources,
     include_directories: source_include,
     cpp_args: coverage_args,
-    dependencies: [expected, fmt, test_build_dep],
+    dependencies: [expected, fmt, utfcpp, test_build_dep],
     install: true,
 )
 shared_ssbroute_library = []
@@ -40,7 +40,7 @@ endif
 ssbroute_dep = declare_dependency(
     link_with: ssbroute_library,
     include_directories: source_include,
-    dependencies: [expected, fmt, test_build_dep],
+    dependencies: [expected, fmt, utfcpp, test_build_dep],
 )
 
 unit_tests = executable(

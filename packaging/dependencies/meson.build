@@ -13,6 +13,7 @@ if for_browsers or (for_windows and meson.is_cross_build())
     json = headers
     pegtl = headers
     cli11 = headers
+    utfcpp = headers
     compile_fmt = true
 
     pugixml = declare_dependency(
@@ -27,14 +28,20 @@ if for_browsers or (for_windows and meson.is_cross_build())
     )
 else
     headers = []
-    expected = dependency('tl-expected', method: 'cmake', modules: ['tl::expected'])
-    # utfcpp
-    cpp.check_header('utf8.h', required: true)
-    json = dependency('nlohmann_json', required: whole)
-    pegtl = dependency('pegtl', method: 'cmake', modules: ['taocpp::pegtl'], required: whole ? get_option('diagnosis') : false)
-    cli11 = dependency('CLI11', required: whole)
-    pugixml = dependency('pugixml', required: whole)
-    utf8proc = dependency('libutf8proc', required: whole ? get_option('diagnosis') : false)
+    expected = dependency('tl-expected', version: '>=1.0', method: 'cmake', modules: ['tl::expected'])
+    json = dependency('nlohmann_json', version: '>=3.11', required: whole)
+    cli11 = dependency('CLI11', version: '>=2.1', required: whole)
+    pugixml = dependency('pugixml', version: '>=1.13', required: whole)
+
+    # Upstream installs utfcpp in include/utf8cpp, where only its CMake package leads.
+    utfcpp = []
+    if not cpp.has_header('utf8.h')
+        utfcpp = dependency('utf8cpp', method: 'cmake', not_found_message: 'utf8.h was not found; install utfcpp')
+    endif
+
+    diagnosis = whole ? get_option('diagnosis') : false
+    pegtl = dependency('pegtl', version: ['>=3.2', '<4'], method: 'cmake', modules: ['taocpp::pegtl'], required: diagnosis)
+    utf8proc = dependency('libutf8proc', version: '>=2.6', required: diagnosis)
     # Debian ships fmt only as a shared library.
     compile_fmt = get_option('prefer_static') and import('fs').is_dir(unpacked / 'fmtlib')
 endif
@@ -45,18 +52,22 @@ if compile_fmt
         dependencies: headers,
     )
 else
-    fmt = dependency('fmt')
+    fmt = dependency('fmt', version: '>=9')
 endif
 
 with_diagnosis = get_option('diagnosis').allowed() and pegtl.found() and utf8proc.found()
 if whole
-    summary('Commands for DBAs (need PEGTL and utf8proc)', with_diagnosis, bool_yn: true)
+    summary('Commands for DBAs', with_diagnosis, bool_yn: true)
+    if get_option('diagnosis').auto() and not with_diagnosis
+        missing = pegtl.found() ? 'utf8proc 2.6 or later' : 'PEGTL 3.2 (version 4 is not supported)'
+        warning('Building without the commands for DBAs and the C library, which need ' + missing)
+    endif
 endif
 
 # Without tests nothing is looked for that only tests need, and every target that depends on it is left out.
 tests = get_option('tests')
 with_tests = tests.enabled()
-gtest = dependency('gtest', main: true, required: tests, disabler: true)
-gtest_without_main = dependency('gtest', required: tests, disabler: true)
+gtest = dependency('gtest', version: '>=1.12', main: true, required: tests, disabler: true)
+gtest_without_main = dependency('gtest', version: '>=1.12', required: tests, disabler: true)
 rapidcheck = dependency('rapidcheck', method: 'cmake', modules: ['rapidcheck'], required: tests, disabler: true)
 gmock = dependency('gmock', required: tests, disabler: true)
