@@ -19,9 +19,9 @@
 #include "diagnosis/question.hpp"
 #include "diagnosis/status/queue_evidence.hpp"
 #include "diagnosis/status/status_check.hpp"
+#include "diagnosis/walk/cannot_tell.hpp"
 #include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/open_questions.hpp"
-#include "diagnosis/walk/unseen.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -54,7 +54,7 @@ public:
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));
         }
-        for (auto& one : open_questions(estate_, conversation_, trip_)) report(std::move(one));
+        for (auto& one : cannot_tell_reasons(estate_, conversation_, trip_)) report(std::move(one));
         for (auto& one : others) report(std::move(one));
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
@@ -117,13 +117,14 @@ private:
         if (hop.link && hop.link->to) shown.next_server = estate_.server(hop.link->to->server).name;
         shown.database = hop.database;
         shown.result = hop.ending == Ending::delivered ? HopResult::delivered : HopResult::passed_on;
-        if (auto why = hop.is_blocked() ? cause_of(at) : open_question(at)) {
+        if (auto why = hop.is_blocked() ? cause_of(at) : cannot_tell_reason(at)) {
             shown.result = hop.is_blocked() ? HopResult::blocked : HopResult::unknown;
             shown.diagnostic = report(std::move(*why));
         }
-        if (auto fix = hop.ending == Ending::leaves && shown.diagnostic ? follow_move(at) : std::nullopt)
+        if (auto fix =
+                hop.ending == Ending::unknown_server && shown.diagnostic ? follow_move(at) : std::nullopt)
             offer(estate_, answer_.diagnostics[*shown.diagnostic], std::move(*fix));
-        for (auto& one : assumptions_about_unseen(estate_, at.walk, hop))
+        for (auto& one : assumptions_about_omitted_input(estate_, at.walk, hop))
             add_once(answer_.assumptions, std::move(one));
         for (auto& one : assumptions_of(estate_, hop)) add_once(answer_.assumptions, std::move(one));
         answer_.path.push_back(std::move(shown));

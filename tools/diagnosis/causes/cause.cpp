@@ -15,7 +15,7 @@
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/unseen.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -68,10 +68,10 @@ Diagnostic wrong_address(TripHop const& at) {
     if (may_reach_other_instance(at.hop))
         fix.question = fmt::format("Is {} a mistake, rather than another instance or a port mapping?",
                                    link.address.text());
-    auto found =
-        blame(at, Kind::route_with_wrong_address, &*at.lookup.route,
-              fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
-              std::move(fix));
+    auto found = error_at(
+        at, Kind::route_with_wrong_address, &*at.lookup.route,
+        fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
+        std::move(fix));
     if (auto const used = host_and_port(link.address.text()); used.port && may_reach_other_instance(at.hop))
         found.advice = fmt::format("For a port mapping, add --alias {}:{}={}.", used.host, *used.port,
                                    at.estate.server(link.to->server).name);
@@ -102,10 +102,10 @@ Diagnostic forwarding_loop(TripHop const& at) {
 
     bool const is_for_any_service = at.service().text().empty();
     auto found =
-        blame(culprit, Kind::forwarding_loop, &*culprit.lookup.route,
-              fmt::format("Messages for {} are forwarded in a loop: {} to {}.",
-                          is_for_any_service ? "an unknown service" : "'" + at.service().text() + "'",
-                          fmt::join(names, " to "), names.front()));
+        error_at(culprit, Kind::forwarding_loop, &*culprit.lookup.route,
+                 fmt::format("Messages for {} are forwarded in a loop: {} to {}.",
+                             is_for_any_service ? "an unknown service" : "'" + at.service().text() + "'",
+                             fmt::join(names, " to "), names.front()));
     if (is_for_any_service) return found;
     found.advice =
         fmt::format("Route {} in msdb should lead to the service instead.", culprit.lookup.route->name);
@@ -113,12 +113,12 @@ Diagnostic forwarding_loop(TripHop const& at) {
     return found;
 }
 
-Diagnostic stray_delivery(TripHop const& at) {
-    auto found =
-        blame(at, Kind::duplicate_broker_identifier, nullptr,
-              fmt::format(
-                  "Database {} receives messages meant for {}, because both have the same broker identifier.",
-                  at.hop.database, site_in_words(at, *at.walk.intended)));
+Diagnostic delivery_to_wrong_database(TripHop const& at) {
+    auto found = error_at(
+        at, Kind::duplicate_broker_identifier, nullptr,
+        fmt::format(
+            "Database {} receives messages meant for {}, because both have the same broker identifier.",
+            at.hop.database, describe_site(at, *at.walk.intended)));
     found.database = at.hop.database;
     found.place = at.server().place_of(found.database);
     found.advice = entry(found.kind).remedy;
@@ -143,11 +143,12 @@ Diagnostic stale_mirrored_route(TripHop const& at) {
     auto const& principal = intended_principal(at, at.estate.server(partner));
     auto corrected = route;
     corrected.broker_instance = principal.service_broker_guid;
-    return blame(at, Kind::route_for_another_identifier, &route,
-                 fmt::format("Mirrored route {} names broker identifier {}, but the principal, {}, has {}.",
-                             route.name, route.broker_instance->text(),
-                             site_in_words(at, {partner, principal.name}), corrected.broker_instance->text()),
-                 sql::Fix{sql::AlterRoute{at.table().database, route, corrected}});
+    return error_at(
+        at, Kind::route_for_another_identifier, &route,
+        fmt::format("Mirrored route {} names broker identifier {}, but the principal, {}, has {}.",
+                    route.name, route.broker_instance->text(), describe_site(at, {partner, principal.name}),
+                    corrected.broker_instance->text()),
+        sql::Fix{sql::AlterRoute{at.table().database, route, corrected}});
 }
 
 Diagnostic missing_primary(TripHop const& at) {
@@ -180,7 +181,7 @@ void mention_live_routes(TripHop const& at, Diagnostic& cause) {
         routes.push_back(fmt::format("{} to {}", route.name, route.address.text()));
         if (auto const named = destinations_of(at.estate, {at.service(), route.broker_instance});
             route.broker_instance && !named.is_guess && !named.sites.empty())
-            routes.back() += fmt::format(" (for {})", site_in_words(at, named.sites.front()));
+            routes.back() += fmt::format(" (for {})", describe_site(at, named.sites.front()));
     }
     if (!routes.empty())
         cause.notes.push_back(fmt::format("The service has {} in {}: {}.",
@@ -197,7 +198,7 @@ Diagnostic cause_by_ending(TripHop const& at) {
         case Ending::no_principal: return stale_mirrored_route(at);
         case Ending::no_primary: return missing_primary(at);
         case Ending::loop: return forwarding_loop(at);
-        case Ending::stray: return stray_delivery(at);
+        case Ending::wrong_database: return delivery_to_wrong_database(at);
         default: return routing_cause(at);
     }
 }
@@ -224,8 +225,8 @@ void mention_loop(TripHop const& at, TableLookup const& looped, Diagnostic& caus
 
 }  // namespace
 
-Diagnostic blame(TripHop const& at, Kind kind, Route const* route, std::string message,
-                 std::optional<sql::Fix> fix) {
+Diagnostic error_at(TripHop const& at, Kind kind, Route const* route, std::string message,
+                    std::optional<sql::Fix> fix) {
     Diagnostic found{kind, Severity::error, at.server().name, at.table().database, {}, std::move(message)};
     if (route != nullptr) found.routes.push_back(route->name);
     found.place = at.server().place_of(found.database, route != nullptr ? route->name : "");
@@ -243,12 +244,12 @@ std::optional<Site> standby_of_destination(TripHop const& at, ServerId server) {
 
 Diagnostic route_to_standby(TripHop const& at, Site const& standby) {
     auto const& route = *at.lookup.route;
-    auto found = blame(at, Kind::route_with_wrong_address, &route,
-                       fmt::format("Route {} leads to {}, but {} is {}. {}", route.name,
-                                   (at.hop.link ? at.hop.link->address : route.address).text(),
-                                   site_name(at.estate, standby), standby_role(at.estate, standby),
-                                   active_copy_sentence(at.estate, standby)),
-                       redirect(at));
+    auto found = error_at(at, Kind::route_with_wrong_address, &route,
+                          fmt::format("Route {} leads to {}, but {} is {}. {}", route.name,
+                                      (at.hop.link ? at.hop.link->address : route.address).text(),
+                                      site_name(at.estate, standby), standby_role(at.estate, standby),
+                                      active_copy_sentence(at.estate, standby)),
+                          redirect(at));
     if (at.estate.server(standby.server).standby_copies.contains(standby.database))
         found.advice =
             "If there was no failover, make the standby writable instead. Only one of the copies may have "
@@ -256,7 +257,7 @@ Diagnostic route_to_standby(TripHop const& at, Site const& standby) {
     return found;
 }
 
-std::string site_in_words(TripHop const& at, Site const& site) {
+std::string describe_site(TripHop const& at, Site const& site) {
     auto text = "database " + site.database;
     if (site.server != at.hop.server) text += " on " + at.estate.server(site.server).name;
     return text;
@@ -272,10 +273,10 @@ Diagnostic cause_of(TripHop const& at) {
     if (found.place.file.empty()) found.place = at.conversation.place;
     for (auto const* hop = &at.hop; hop != nullptr; hop = at.walk.before(*hop))
         for (auto& one : assumptions_of(at.estate, *hop)) add_once(found.assumptions, std::move(one));
-    if (auto sender = sender_assumption(at.estate, at.conversation); sender && at.walk.answers)
+    if (auto sender = sender_assumption(at.estate, at.conversation); sender && at.walk.is_return())
         found.assumptions.push_back(std::move(*sender));
     if (auto note = removal_note(at.estate, at.walk, at.hop)) found.notes.push_back(std::move(*note));
-    for (auto& one : assumptions_about_unseen(at.estate, at.walk, at.hop))
+    for (auto& one : assumptions_about_omitted_input(at.estate, at.walk, at.hop))
         add_once(found.assumptions, std::move(one));
     if (auto const& looped = at.hop.decision.looped; looped && looped->route)
         mention_loop(at, *looped, found);

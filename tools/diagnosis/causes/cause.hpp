@@ -18,8 +18,8 @@ Diagnostic cause_of(TripHop const& at);
 Diagnostic routing_cause(TripHop const& at);
 
 /// An error in the hop's table, or in one of its routes.
-Diagnostic blame(TripHop const& at, Kind kind, Route const* route, std::string message,
-                 std::optional<sql::Fix> fix = {});
+Diagnostic error_at(TripHop const& at, Kind kind, Route const* route, std::string message,
+                    std::optional<sql::Fix> fix = {});
 
 /// The standby of the message's likely destination, if the server has it.
 std::optional<Site> standby_of_destination(TripHop const& at, ServerId server);
@@ -28,6 +28,6 @@ std::optional<Site> standby_of_destination(TripHop const& at, ServerId server);
 Diagnostic route_to_standby(TripHop const& at, Site const& standby);
 
 /// "database Parts on sql02"; without the server if it is the hop's own.
-std::string site_in_words(TripHop const& at, Site const& site);
+std::string describe_site(TripHop const& at, Site const& site);
 
 }  // namespace ssbroute::diagnosis

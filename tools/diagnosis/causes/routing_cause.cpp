@@ -8,8 +8,8 @@
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/fixes/grading.hpp"
-#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
@@ -27,7 +27,7 @@ std::optional<Site> local_destination(TripHop const& at) {
 
 bool can_pass_on(TripHop const& at) { return !at.is_incoming() || acts_as_forwarder(at, at.hop.server); }
 
-bool is_ownerless(TripHop const& at, std::optional<BrokerIdentifier> const& identifier) {
+bool belongs_to_no_database(TripHop const& at, std::optional<BrokerIdentifier> const& identifier) {
     return identifier && at.estate.sites_with(*identifier).empty();
 }
 
@@ -53,11 +53,11 @@ std::string why_names_differ(std::string_view a, std::string_view b) {
 
 Diagnostic disabled(TripHop const& at, Site const& site) {
     auto message = fmt::format("Service Broker is disabled in database {}.", site.database);
-    if (auto const* twin = twin_of(at.estate, site); twin != nullptr)
+    if (auto const* duplicate = duplicate_of(at.estate, site); duplicate != nullptr)
         message += fmt::format(" It has the same broker identifier as {}, as after a restore.",
-                               site_in_words(at, *twin));
+                               describe_site(at, *duplicate));
     auto found =
-        blame(at, Kind::broker_disabled, nullptr, std::move(message), enable_broker(at.estate, site));
+        error_at(at, Kind::broker_disabled, nullptr, std::move(message), enable_broker(at.estate, site));
     auto const& facts = at.server().facts(site.database);
     found.database = site.database;
     found.place = facts.broker ? facts.broker->place : facts.place;
@@ -89,7 +89,7 @@ MaybeCause disabled_broker(TripHop const& at) {
     auto found = disabled(at, *copy);
     if (auto const other = at.destinations().sites; !other.empty())
         found.advice = fmt::format("If the service has moved to {}, change the route instead.",
-                                   site_in_words(at, other.front()));
+                                   describe_site(at, other.front()));
     return found;
 }
 
@@ -105,12 +105,12 @@ MaybeCause moved_database(TripHop const& at) {
             if (!is_offline && at.estate.database(old).broker == Broker::enabled) continue;
             auto const& route = *upstream->lookup.route;
             auto found =
-                blame(*upstream, Kind::route_with_wrong_address, &route,
-                      fmt::format("Route {} leads to {}, which {}. Its broker identifier is in use in {}.",
-                                  route.name, site_in_words(*upstream, old),
-                                  is_offline ? "is not online" : "has Service Broker disabled",
-                                  site_in_words(*upstream, site)),
-                      redirect(*upstream));
+                error_at(*upstream, Kind::route_with_wrong_address, &route,
+                         fmt::format("Route {} leads to {}, which {}. Its broker identifier is in use in {}.",
+                                     route.name, describe_site(*upstream, old),
+                                     is_offline ? "is not online" : "has Service Broker disabled",
+                                     describe_site(*upstream, site)),
+                         redirect(*upstream));
             found.advice =
                 fmt::format("If the database has not moved, and the one on {} is a copy, {} instead.",
                             at.estate.server(site.server).name,
@@ -132,7 +132,7 @@ MaybeCause offline_database(TripHop const& at) {
             continue;
         bool const is_named = addressee.identifier && at.server().knows_identifier(name) && elsewhere.empty();
         if (!is_named && can_pass_on(at)) continue;
-        auto found = blame(
+        auto found = error_at(
             at, Kind::database_unavailable, nullptr,
             is_named
                 ? fmt::format("Database {} has the message's broker identifier, but is not online.", name)
@@ -147,7 +147,7 @@ MaybeCause offline_database(TripHop const& at) {
                              "that leads here.";
         if (!elsewhere.empty())
             found.notes.push_back(
-                fmt::format("A service of that name is in {}.", site_in_words(at, elsewhere.front())));
+                fmt::format("A service of that name is in {}.", describe_site(at, elsewhere.front())));
         return found;
     }
     return std::nullopt;
@@ -163,10 +163,10 @@ MaybeCause forwarding_off(TripHop const& at) {
         add_note(fix,
                  "msdb has a catch-all network route, so the server then forwards messages for any service.");
 
-    auto found = blame(at, Kind::forwarding_disabled, &route,
-                       fmt::format("Route {} in msdb leads to {}, but message forwarding is disabled.",
-                                   route.name, route.address.text()),
-                       std::move(fix));
+    auto found = error_at(at, Kind::forwarding_disabled, &route,
+                          fmt::format("Route {} in msdb leads to {}, but message forwarding is disabled.",
+                                      route.name, route.address.text()),
+                          std::move(fix));
     if (endpoint.forwarding) found.place = endpoint.forwarding->place;
     return found;
 }
@@ -188,10 +188,10 @@ Diagnostic misnamed(TripHop const& at, Route const& route, sql::Fix fix) {
         fix.question = fmt::format("Is the service at {} named '{}' or '{}'?", route.address.text(),
                                    at.service().text(), name);
     }
-    return blame(at, Kind::route_for_another_service, &route,
-                 fmt::format("Route {} is for '{}', but the message is for '{}'.{}", route.name, name,
-                             at.service().text(), why_names_differ(name, at.service().text())),
-                 std::move(fix));
+    return error_at(at, Kind::route_for_another_service, &route,
+                    fmt::format("Route {} is for '{}', but the message is for '{}'.{}", route.name, name,
+                                at.service().text(), why_names_differ(name, at.service().text())),
+                    std::move(fix));
 }
 
 // NAME-1.
@@ -241,11 +241,11 @@ MaybeCause expired_route(TripHop const& at) {
         if (auto live = at.destinations().sites.size() > 1 ? misspelled_route(at) : std::nullopt) return live;
         auto fix = add_route(at, last);
         add_note(fix, "The new route does not expire.");
-        return blame(at, Kind::route_expired, last,
-                     fmt::format("{} {} in {} expired at {}.",
-                                 last->remote_service_name ? "Route" : "The catch-all route", last->name,
-                                 at.table().database, last->lifetime->text()),
-                     std::move(fix));
+        return error_at(at, Kind::route_expired, last,
+                        fmt::format("{} {} in {} expired at {}.",
+                                    last->remote_service_name ? "Route" : "The catch-all route", last->name,
+                                    at.table().database, last->lifetime->text()),
+                        std::move(fix));
     }
     return std::nullopt;
 }
@@ -256,11 +256,11 @@ Diagnostic stale(TripHop const& at, Route const& route, Site const& site, sql::F
     auto const named = identifiers.is_given(*route.broker_instance)
                            ? "broker identifier " + route.broker_instance->text()
                            : "a former broker identifier";
-    return blame(at, Kind::route_for_another_identifier, &route,
-                 fmt::format("Route {} names {}, but service '{}' is in {}, which has {}.", route.name, named,
-                             at.service().text(), site_in_words(at, site),
-                             identifiers.is_given(current) ? current.text() : "another one"),
-                 std::move(fix));
+    return error_at(at, Kind::route_for_another_identifier, &route,
+                    fmt::format("Route {} names {}, but service '{}' is in {}, which has {}.", route.name,
+                                named, at.service().text(), describe_site(at, site),
+                                identifiers.is_given(current) ? current.text() : "another one"),
+                    std::move(fix));
 }
 
 // LOCATE-1. A LOCAL route names a database that has moved, and a local one has the service too.
@@ -273,10 +273,10 @@ MaybeCause local_route_to_moved_database(TripHop const& at) {
     if (destinations.is_guess || destinations.sites.empty() || local_destination(at)) return std::nullopt;
     auto const site = *likely_destination(at, destinations);
     if (!has_service(at.estate.database(site), at.service())) return std::nullopt;
-    return blame(at, Kind::route_with_wrong_address, &*route,
-                 fmt::format("Route {} leads to LOCAL, but its broker identifier belongs to {}.", route->name,
-                             site_in_words(at, site)),
-                 redirect(at));
+    return error_at(at, Kind::route_with_wrong_address, &*route,
+                    fmt::format("Route {} leads to LOCAL, but its broker identifier belongs to {}.",
+                                route->name, describe_site(at, site)),
+                    redirect(at));
 }
 
 sql::Fix update_identifier(TripHop const& at, Route const& route, Site const& site) {
@@ -290,7 +290,7 @@ std::vector<Site> reachable_with_other_identifier(TripHop const& at) {
     std::vector<Site> sites;
     for (auto const* database : at.estate.targets(at.hop.server).databases_with_service(at.service()))
         sites.push_back({at.hop.server, database->name});
-    if (!sites.empty() || !is_ownerless(at, at.identifier())) return sites;
+    if (!sites.empty() || !belongs_to_no_database(at, at.identifier())) return sites;
     for (auto const& route : at.routes().named(at.service().text()).all())
         if (auto const named = destinations_of(at.estate, {at.service(), route.broker_instance});
             route.broker_instance && !named.is_guess)
@@ -352,15 +352,15 @@ MaybeCause stale_conversation(TripHop const& at) {
     auto const origin = at.at(at.walk.hops.front());
     std::string named = "a broker identifier that was replaced by NEW_BROKER";
     if (!owners.empty())
-        named = "the broker identifier of " + site_in_words(origin, owners.front());
+        named = "the broker identifier of " + describe_site(origin, owners.front());
     else if (state == IdentifierState::unclaimed)
         named = fmt::format("broker identifier {}, which no given database has", identifier.text());
-    auto found = blame(
+    auto found = error_at(
         origin, Kind::message_to_another_identifier, nullptr,
         fmt::format("{} names {}. Service '{}' is in {}.",
                     notification.empty() ? "The conversation" : "Event notification " + notification, named,
                     at.service().text(),
-                    sites.size() == 1 ? site_in_words(origin, sites.front())
+                    sites.size() == 1 ? describe_site(origin, sites.front())
                                       : fmt::format("{} databases with other identifiers", sites.size())));
     found.place = at.conversation.place;
     found.advice =
@@ -376,12 +376,12 @@ MaybeCause shadowed_by_dynamic_routing(TripHop const& at) {
     auto const site = local_destination(at);
     if (at.hop.decision.last_rule != Rule::match_4 || !site) return std::nullopt;
     auto const& route = at.routes().named(dynamic_routing_service).all().front();
-    return blame(
+    return error_at(
         at, Kind::hidden_by_dynamic_routing, &route,
         fmt::format(
             "Route {} to the dynamic routing service shadows the catch-all route, so messages for '{}' "
             "wait even though the service is in {}.",
-            route.name, at.service().text(), site_in_words(at, *site)),
+            route.name, at.service().text(), describe_site(at, *site)),
         add_route(at));
 }
 
@@ -392,9 +392,9 @@ MaybeCause no_route_to_local_service(TripHop const& at) {
     auto const problem = route != nullptr
                              ? fmt::format("route {} in {} leads elsewhere", route->name, at.table().database)
                              : fmt::format("{} has no route to it", at.table().database);
-    auto found = blame(
+    auto found = error_at(
         at, Kind::route_missing, route,
-        fmt::format("Service '{}' is in {}, but {}.", at.service().text(), site_in_words(at, *site), problem),
+        fmt::format("Service '{}' is in {}, but {}.", at.service().text(), describe_site(at, *site), problem),
         add_route(at));
     if (at.lookup.is_unnamed)
         found.possible_faults = {{Kind::auto_created_local_missing, found.server, found.database}};
@@ -402,7 +402,7 @@ MaybeCause no_route_to_local_service(TripHop const& at) {
 }
 
 Diagnostic wrong_service_name(TripHop const& at, std::string message, std::string_view name) {
-    auto found = blame(at, Kind::message_to_another_service, nullptr, std::move(message));
+    auto found = error_at(at, Kind::message_to_another_service, nullptr, std::move(message));
     found.place = at.conversation.place;
     found.advice = fmt::format("If you meant '{}', begin a new dialog with that name.", name);
     return found;
@@ -411,7 +411,7 @@ Diagnostic wrong_service_name(TripHop const& at, std::string message, std::strin
 // NAME-1. No service has the message's name, but one has almost that name.
 MaybeCause look_alike_service(TripHop const& at) {
     auto const& wanted = at.service().text();
-    if (at.walk.answers || !at.estate.sites_with(at.service()).empty()) return std::nullopt;
+    if (at.walk.is_return() || !at.estate.sites_with(at.service()).empty()) return std::nullopt;
     auto names = at.estate.service_names().look_alikes(wanted);
     for (auto const name : at.estate.misspellings(at.service()))
         if (!at.estate.routing(at.hop.server).databases_with_service(ServiceName(std::string(name))).empty())
@@ -442,8 +442,8 @@ MaybeCause missing_local_service(TripHop const& at) {
         meant = at.estate.sites_with(*at.identifier()).front();
     if (meant && meant->server == own.server) {
         auto found =
-            blame(at, Kind::service_missing, nullptr,
-                  fmt::format("Database {} has no service '{}'.", meant->database, at.service().text()));
+            error_at(at, Kind::service_missing, nullptr,
+                     fmt::format("Database {} has no service '{}'.", meant->database, at.service().text()));
         found.database = meant->database;
         found.advice = "The message names that database's broker identifier, so create the service there.";
         return found;
@@ -457,8 +457,9 @@ MaybeCause missing_local_service(TripHop const& at) {
     if (at.conversation.dialog.source != MessageSource::dialog || at.identifier() || has_network_route ||
         endpoint.state || at.server().port() || at.estate.size() > 1)
         return std::nullopt;
-    auto found = blame(at, Kind::service_missing, nullptr,
-                       fmt::format("No database on this server has the service '{}'.", at.service().text()));
+    auto found =
+        error_at(at, Kind::service_missing, nullptr,
+                 fmt::format("No database on this server has the service '{}'.", at.service().text()));
     found.advice =
         "Create the service. If it runs on another server, this server needs an endpoint and a route to it.";
     return found;
@@ -477,7 +478,7 @@ MaybeCause route_for_another_identifier(TripHop const& at) {
             continue;
         if (!destinations.sites.empty() && !destinations.is_guess) {
             auto const& site = destinations.sites.front();
-            if (lead_of(at.estate, {at.table(), site, at.service(), true}, route) == Leads::elsewhere)
+            if (reach_of(at.estate, {at.table(), site, at.service(), true}, route) == Reach::elsewhere)
                 continue;
             return stale(
                 at, route, site,
@@ -488,10 +489,10 @@ MaybeCause route_for_another_identifier(TripHop const& at) {
             fix,
             "This is right only if the database at that address has the message's identifier. Check there: "
             "SELECT name, service_broker_guid FROM sys.databases;");
-        return blame(at, Kind::route_for_another_identifier, &route,
-                     fmt::format("Route {} is for broker identifier {}, but the message is for {}.",
-                                 route.name, route.broker_instance->text(), at.identifier()->text()),
-                     std::move(fix));
+        return error_at(at, Kind::route_for_another_identifier, &route,
+                        fmt::format("Route {} is for broker identifier {}, but the message is for {}.",
+                                    route.name, route.broker_instance->text(), at.identifier()->text()),
+                        std::move(fix));
     }
     return std::nullopt;
 }
@@ -503,7 +504,7 @@ MaybeCause dead_end(TripHop const& at) {
     auto const upstream = at.upstream();
     auto const destinations = at.destinations();
     if (local || !upstream || (destinations.sites.empty() && !at.hop.decision.looped)) {
-        auto found = blame(
+        auto found = error_at(
             at, Kind::service_missing, nullptr,
             local ? fmt::format("Database {} has no service '{}'.", local->database, at.service().text())
                   : fmt::format("No database on this server has the service '{}'.", at.service().text()));
@@ -522,25 +523,26 @@ MaybeCause dead_end(TripHop const& at) {
         return route_to_standby(*upstream, *standby);
     auto fix = redirect(*upstream);
     if (destinations.sites.empty())
-        return blame(*upstream, Kind::service_missing, &route,
-                     fmt::format("Route {} leads to {}, which is this server's own address, and the server "
-                                 "has no service '{}'.",
-                                 route.name, route.address.text(), at.service().text()),
-                     std::move(fix));
+        return error_at(
+            *upstream, Kind::service_missing, &route,
+            fmt::format("Route {} leads to {}, which is this server's own address, and the server "
+                        "has no service '{}'.",
+                        route.name, route.address.text(), at.service().text()),
+            std::move(fix));
     auto const reached = at.hop.decision.looped
                              ? fmt::format("{}, which is this server's own address", route.address.text())
                              : at.server().name;
     auto const namesakes = at.estate.targets(at.hop.server).databases_with_service(at.service());
     bool const is_split = route.broker_instance && !namesakes.empty();
-    auto found = blame(*upstream, Kind::route_with_wrong_address, &route,
-                       fmt::format("Route {} leads to {}, but {} {}.", route.name, reached,
-                                   is_split ? "its broker identifier belongs to"
-                                            : fmt::format("service '{}' is in", at.service().text()),
-                                   site_in_words(*upstream, *likely_destination(at, destinations))),
-                       std::move(fix));
-    if (is_split && !at.walk.answers)
+    auto found = error_at(*upstream, Kind::route_with_wrong_address, &route,
+                          fmt::format("Route {} leads to {}, but {} {}.", route.name, reached,
+                                      is_split ? "its broker identifier belongs to"
+                                               : fmt::format("service '{}' is in", at.service().text()),
+                                      describe_site(*upstream, *likely_destination(at, destinations))),
+                          std::move(fix));
+    if (is_split && !at.walk.is_return())
         found.advice = fmt::format("If the address is right, set BROKER_INSTANCE to that of {} instead.",
-                                   site_in_words(*upstream, {at.hop.server, namesakes.front()->name}));
+                                   describe_site(*upstream, {at.hop.server, namesakes.front()->name}));
     return found;
 }
 
@@ -554,27 +556,27 @@ MaybeCause route_in_another_database(TripHop const& at) {
         for (auto const& route :
              matching_routes(at, at.estate.database(table).routes.named(at.service().text())))
             if (route.address.is_network() && at.estate.is_live(route))
-                return blame(at, Kind::route_in_another_database, nullptr,
-                             fmt::format("Database {} has no route for '{}'. Route {} is in {}, and each "
-                                         "database uses only its own routes.",
-                                         own.database, at.service().text(), route.name, table.database),
-                             add_route(at, is_shared ? nullptr : &route));
+                return error_at(at, Kind::route_in_another_database, nullptr,
+                                fmt::format("Database {} has no route for '{}'. Route {} is in {}, and each "
+                                            "database uses only its own routes.",
+                                            own.database, at.service().text(), route.name, table.database),
+                                add_route(at, is_shared ? nullptr : &route));
     }
     return std::nullopt;
 }
 
 // Event notifications keep sending after their target database is dropped.
 MaybeCause orphaned_notification(TripHop const& at) {
-    if (at.is_incoming() || at.walk.answers ||
+    if (at.is_incoming() || at.walk.is_return() ||
         at.conversation.dialog.source != MessageSource::transmission_queue ||
         at.conversation.from_service != ServiceName(std::string(built_in_services.front())) ||
-        !is_ownerless(at, at.identifier()) || !at.destinations().sites.empty())
+        !belongs_to_no_database(at, at.identifier()) || !at.destinations().sites.empty())
         return std::nullopt;
     auto found =
-        blame(at, Kind::message_to_another_identifier, nullptr,
-              fmt::format("An event notification sends to service '{}' and broker identifier {}. No given "
-                          "database has either, and {} has no route to them.",
-                          at.service().text(), at.identifier()->text(), at.table().database));
+        error_at(at, Kind::message_to_another_identifier, nullptr,
+                 fmt::format("An event notification sends to service '{}' and broker identifier {}. No given "
+                             "database has either, and {} has no route to them.",
+                             at.service().text(), at.identifier()->text(), at.table().database));
     found.place = at.conversation.place;
     found.advice =
         "If the target is gone, find the notification in sys.server_event_notifications or "
@@ -586,7 +588,7 @@ MaybeCause orphaned_notification(TripHop const& at) {
 }
 
 // A route with several faults at once matches no single explanation, but is still worth a mention.
-std::string near_miss(TripHop const& at) {
+std::string similar_route_advice(TripHop const& at) {
     auto names = at.estate.service_names().look_alikes(at.service().text());
     auto const& typos = at.estate.misspellings(at.service());
     names.insert(names.end(), typos.begin(), typos.end());
@@ -599,7 +601,7 @@ std::string near_miss(TripHop const& at) {
                 continue;
             for (auto const& route : at.estate.database(table).routes.named(name).all())
                 if (!at.identifier() || !route.broker_instance || route.broker_instance == at.identifier() ||
-                    is_ownerless(at, route.broker_instance))
+                    belongs_to_no_database(at, route.broker_instance))
                     return fmt::format(
                         "Check whether route {} in {}, which is for '{}', was meant for these messages.",
                         route.name, table.database, name);
@@ -612,24 +614,24 @@ Diagnostic missing_route(TripHop const& at) {
     auto const destinations = at.destinations();
     std::string whereabouts = "no given database has that service";
     if (auto const site = likely_destination(at, destinations))
-        whereabouts = "the service is in " + site_in_words(at, *site);
+        whereabouts = "the service is in " + describe_site(at, *site);
     else if (!at.estate.sites_with(at.service()).empty())
         whereabouts = "the given databases with that service are standbys or have other broker identifiers";
     for (auto const& route : matching_routes(at, at.routes().named(at.service().text())))
         if (route.address.is_local() && at.estate.is_live(route))
-            return blame(at, Kind::service_missing, &route,
-                         fmt::format("Route {} looks for '{}' on this server, but {}.", route.name,
-                                     at.service().text(), whereabouts),
-                         add_route(at, &route));
-    auto found = blame(at, Kind::route_missing, nullptr,
-                       fmt::format("Database {} has no {}route for '{}'{}; {}.", at.table().database,
-                                   at.walk.answers ? "return " : "", at.service().text(),
-                                   at.identifier() && !at.routes().named(at.service().text()).empty()
-                                       ? " with the message's broker identifier"
-                                       : "",
-                                   whereabouts),
-                       add_route(at));
-    found.advice = near_miss(at);
+            return error_at(at, Kind::service_missing, &route,
+                            fmt::format("Route {} looks for '{}' on this server, but {}.", route.name,
+                                        at.service().text(), whereabouts),
+                            add_route(at, &route));
+    auto found = error_at(at, Kind::route_missing, nullptr,
+                          fmt::format("Database {} has no {}route for '{}'{}; {}.", at.table().database,
+                                      at.walk.is_return() ? "return " : "", at.service().text(),
+                                      at.identifier() && !at.routes().named(at.service().text()).empty()
+                                          ? " with the message's broker identifier"
+                                          : "",
+                                      whereabouts),
+                          add_route(at));
+    found.advice = similar_route_advice(at);
     if (at.lookup.route && at.lookup.route->address.is_transport())
         found.notes.push_back(fmt::format(
             "The TRANSPORT route {} works only for service names that begin with TCP://host:port.",

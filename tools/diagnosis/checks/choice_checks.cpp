@@ -9,7 +9,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/estate/destinations.hpp"
-#include "diagnosis/fixes/leads.hpp"
+#include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/model/built_in_services.hpp"
 #include "diagnosis/topics.hpp"
 
@@ -139,7 +139,7 @@ std::vector<std::string_view> unrouted_neighbors(Estate const& estate, Table con
     Site const from{estate.index().servers.at(table.owner.name), table.database.name};
     auto const targets = destinations_of(estate, {*route.remote_service_name, route.broker_instance});
     for (auto const& site : targets.sites) {
-        if (lead_of(estate, {from, site, *route.remote_service_name}, route) < Leads::there) continue;
+        if (reach_of(estate, {from, site, *route.remote_service_name}, route) < Reach::destination) continue;
         for (auto const* service : user_services(estate.database(site)))
             if (table.live.named(service->text()).empty() && !ships_with_msdb(*service))
                 names.emplace_back(service->text());

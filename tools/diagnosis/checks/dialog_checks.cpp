@@ -459,7 +459,8 @@ private:
             one.notes.emplace_back(
                 "This affects a dialog's later messages, which carry the target's broker identifier.");
             if (one.fix)
-                grade(*one.fix, Objection{Condition::no_choice, "The first message arrives without it."});
+                grade(*one.fix,
+                      Objection{Condition::needs_no_decision, "The first message arrives without it."});
             return;
         }
     }

@@ -196,7 +196,7 @@ std::vector<Diagnostic> failover_risks(Estate const& estate, RoundTrip const& tr
                 for (auto& one : check_secondaries(estate, {hop.server, hop.database}))
                     found.push_back(std::move(one));
             auto const& lookup = hop.decision.lookup;
-            if (hop.ending != Ending::none || !lookup.route) continue;
+            if (hop.ending != Ending::passed_on || !lookup.route) continue;
             if (auto one = mirror_on_other_port(estate, {hop.server, lookup.table}, *lookup.route))
                 found.push_back(std::move(*one));
         }

@@ -9,8 +9,8 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/destinations.hpp"
 #include "diagnosis/fixes/change_check.hpp"
-#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/fixes/proposals.hpp"
+#include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/topics.hpp"
 
@@ -132,10 +132,11 @@ void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
             finding.notes.emplace_back("Its services were not given. If it has none, this is harmless.");
         }
         if (auto const& setting = server.facts(database.name).broker) finding.place = setting->place;
-        if (auto const* twin = twin_of(estate, {id, database.name}); twin != nullptr)
-            finding.notes.push_back(fmt::format(
-                "It has the same broker identifier as database {}{}, as after a restore.", twin->database,
-                twin->server == id ? "" : " on " + estate.server(twin->server).name));
+        if (auto const* duplicate = duplicate_of(estate, {id, database.name}); duplicate != nullptr)
+            finding.notes.push_back(
+                fmt::format("It has the same broker identifier as database {}{}, as after a restore.",
+                            duplicate->database,
+                            duplicate->server == id ? "" : " on " + estate.server(duplicate->server).name));
         offer(estate, finding, enable_broker(estate, {id, database.name}));
     }
 }
@@ -206,8 +207,8 @@ bool is_answered_in_msdb(Estate const& estate, Table const& msdb, Route const& r
     return any_of(destinations_of(estate, {*route.remote_service_name, route.broker_instance}).sites,
                   [&](Site const& target) {
                       return any_of(senders, [&](ServiceName const* sender) {
-                          auto const back = lead_of(estate, {target, own, *sender});
-                          return back.leads >= Leads::there && back.route->remote_service_name;
+                          auto const back = reach_of(estate, {target, own, *sender});
+                          return back.reach >= Reach::destination && back.route->remote_service_name;
                       });
                   });
 }

@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "diagnosis/fixes/leads.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
+#include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/walk.hpp"
 
@@ -88,7 +88,7 @@ std::set<std::size_t> broken_both_ways(Estate const& estate, std::vector<Probe> 
         auto const destinations = destinations_of(estate, {service, message.to_broker_instance});
         for (auto const& to : destinations.sites)
             if (to != from && (destinations.sites.size() == 1 || any_of(routes, [&](Route const& route) {
-                                   return lead_of(estate, {from, to, service}, route) >= Leads::nearly;
+                                   return reach_of(estate, {from, to, service}, route) >= Reach::near_miss;
                                })))
                 broken[{from, to}].push_back(index);
     }

@@ -30,7 +30,7 @@ bool is_dormant_copy(Estate const& estate, Site const& site) {
            });
 }
 
-Site const* twin_of(Estate const& estate, Site const& site) {
+Site const* duplicate_of(Estate const& estate, Site const& site) {
     // Servers that were installed from one image share the identifier of msdb.
     if (site.database == "msdb") return nullptr;
     Site const* twin = nullptr;

@@ -17,7 +17,7 @@ bool is_dormant_copy(Estate const& estate, Site const& site);
 
 /// Another database that has this one's identifier, as after a restore; nullptr if there is none. An enabled
 /// one is preferred, and a dormant copy does not count.
-Site const* twin_of(Estate const& estate, Site const& site);
+Site const* duplicate_of(Estate const& estate, Site const& site);
 
 /// Whether an export lists the database but not its services, so that it may have any service. A standby
 /// does not count if its active replica was given.

@@ -14,7 +14,7 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/unseen.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 #include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {
@@ -42,7 +42,8 @@ bool is_named_instance(Server const& server) {
 
 std::optional<Objection> opens_port(Proposal const& proposal) {
     if (!std::holds_alternative<sql::CreateEndpoint>(proposal.change())) return std::nullopt;
-    return Objection{Condition::known, "The input does not show how the servers authenticate each other.",
+    return Objection{Condition::verifiable,
+                     "The input does not show how the servers authenticate each other.",
                      "Which authentication do the other endpoints use?"};
 }
 
@@ -85,9 +86,9 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     auto const& server = proposal.server();
     auto const& database = proposal.site.database;
     if (auto const doubt = doubt_on(proposal.at.estate, proposal.cause))
-        return Objection{Condition::known, fmt::format("This depends on {}.", describe(*doubt))};
+        return Objection{Condition::verifiable, fmt::format("This depends on {}.", describe(*doubt))};
     if (proposal.changes_route() && lacks_exported_routes(server, *server.instance.database(database)))
-        return Objection{Condition::known, routes_gap(database).sentence};
+        return Objection{Condition::verifiable, routes_gap(database).sentence};
     return std::nullopt;
 }
 
@@ -97,14 +98,14 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
 std::optional<Objection> depends_on_missing_view(Proposal const& proposal) {
     auto const& server = proposal.server();
     if (proposal.changes_route() &&
-        (proposal.at.walk.answers || resulting_route(proposal.change())->address.is_local()))
+        (proposal.at.walk.is_return() || resulting_route(proposal.change())->address.is_local()))
         return std::nullopt;
     for (auto const& database : server.instance.databases()) {
         if (database.name == "msdb" || server.facts(database.name).is_unreadable) continue;
         if (proposal.changes_route()
                 ? has_unknown_services(proposal.at.estate, {proposal.site.server, database.name})
                 : !user_services(database).empty() && lacks_exported_routes(server, database))
-            return Objection{Condition::known,
+            return Objection{Condition::verifiable,
                              fmt::format("This may affect database {}, whose {} were not given.",
                                          database.name, proposal.changes_route() ? "services" : "routes")};
     }
@@ -113,13 +114,13 @@ std::optional<Objection> depends_on_missing_view(Proposal const& proposal) {
 
 std::optional<Objection> depends_on_unknown_sender(Proposal const& proposal) {
     auto const& at = proposal.at;
-    if (!at.walk.answers || !proposal.changes_route()) return std::nullopt;
+    if (!at.walk.is_return() || !proposal.changes_route()) return std::nullopt;
     if (at.trip.is_sender_unknown)
         return Objection{
-            Condition::known,
+            Condition::verifiable,
             fmt::format("The sending service was not given; this assumes '{}'.", at.service().text())};
     if (likely_sender(at.estate, at.conversation))
-        return Objection{Condition::known, "This is wrong if the dialog misspells its sending service."};
+        return Objection{Condition::verifiable, "This is wrong if the dialog misspells its sending service."};
     return std::nullopt;
 }
 
@@ -143,7 +144,7 @@ std::optional<Objection> guesses_port(Proposal const& proposal) {
         if (match.has_port && !server.port() && !estate.index().addresses.contains(match.server) &&
             (is_named_instance(server) || is_unlike_routes || uses_unusual_port(estate)))
             return Objection{
-                Condition::known,
+                Condition::verifiable,
                 fmt::format("Neither an endpoint nor a route shows the port of {}.", server.name)};
     }
     return std::nullopt;
@@ -155,7 +156,7 @@ std::optional<Objection> breaks_after_failover(Proposal const& proposal) {
         !any_of(proposal.at.estate.index().hosts.resolve(proposal.site.server, route->address),
                 [](HostMatch const& match) { return match.is_alias && !match.has_port; }))
         return std::nullopt;
-    return Objection{Condition::cures,
+    return Objection{Condition::effective,
                      "The replicas listen on different ports, so this breaks again after a failover."};
 }
 
@@ -167,11 +168,11 @@ std::optional<Objection> has_no_known_use(Proposal const& proposal) {
     if (!at.conversation.is_implied ||
         (proposal.changes_route() && proposal.cause.kind != Kind::route_expired && !extends_set))
         return std::nullopt;
-    return Objection{Condition::known, "No known message needs this.", "Is this link still in use?"};
+    return Objection{Condition::verifiable, "No known message needs this.", "Is this link still in use?"};
 }
 
-// A start exposes a database to senders that were not given too, so the rule for twins applies even if no
-// known link uses it.
+// A start exposes a database to senders that were not given too, so the rule for duplicates applies even if
+// no known link uses it.
 std::optional<Objection> may_start_copy(Proposal const& proposal) {
     auto const& estate = proposal.at.estate;
     bool const starts_endpoint = std::holds_alternative<sql::StartEndpoint>(proposal.change());
@@ -179,11 +180,12 @@ std::optional<Objection> may_start_copy(Proposal const& proposal) {
         bool const is_exposed =
             starts_endpoint ? database.broker == Broker::enabled && !user_services(database).empty()
                             : enables_broker(proposal.change()) && database.name == proposal.site.database;
-        if (auto const* twin = is_exposed ? twin_of(estate, {proposal.site.server, database.name}) : nullptr)
+        if (auto const* duplicate =
+                is_exposed ? duplicate_of(estate, {proposal.site.server, database.name}) : nullptr)
             return Objection{Condition::unambiguous,
                              fmt::format("Database {} has the broker identifier of {}, so it may be a copy "
                                          "that was cut off on purpose.",
-                                         database.name, site_name(estate, *twin))};
+                                         database.name, site_name(estate, *duplicate))};
     }
     return std::nullopt;
 }

@@ -7,10 +7,10 @@ namespace {
 
 std::string_view usual_question(Condition condition) {
     switch (condition) {
-        case Condition::cures: return "Do you want this change before the remaining problem is solved?";
+        case Condition::effective: return "Do you want this change before the remaining problem is solved?";
         case Condition::harmless: return "Is the effect on those other messages acceptable?";
         case Condition::runnable: return "Can the server run this statement?";
-        case Condition::known: return "Is the statement still right, given what the input leaves open?";
+        case Condition::verifiable: return "Is the statement still right, given what the input leaves open?";
         default: return "Should these messages be delivered there?";
     }
 }

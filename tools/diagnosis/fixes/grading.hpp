@@ -19,18 +19,18 @@ namespace ssbroute::diagnosis {
 
 /// The parts of the policy, each with its sentence and the file that checks it.
 enum class Condition : std::uint8_t {
-    established,  ///< 1: link_rule.cpp
-    no_choice,    ///< 2: choice.cpp
-    unambiguous,  ///< 2: link_rule.cpp
-    cures,        ///< 3: planner.cpp
-    harmless,     ///< 3: harm.cpp
-    runnable,     ///< 3: change_check.cpp
-    known,        ///< the input suffices to check the others: change_check.cpp
+    established,        ///< 1: link_rule.cpp
+    needs_no_decision,  ///< 2: dba_decisions.cpp
+    unambiguous,        ///< 2: link_rule.cpp
+    effective,          ///< 3: planner/trip_check.cpp
+    harmless,           ///< 3: harm.cpp
+    runnable,           ///< 3: change_check.cpp
+    verifiable,         ///< the input suffices to check the others: change_check.cpp
 };
 
 /// A condition that a fix fails, and why.
 struct Objection {
-    Condition condition = Condition::cures;
+    Condition condition = Condition::effective;
     std::string sentence;
     /// Empty if the condition's usual question applies.
     std::string question = {};

@@ -11,8 +11,8 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 #include "diagnosis/walk/round_trip.hpp"
-#include "diagnosis/walk/unseen.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -20,19 +20,20 @@ namespace {
 // A message that waits for dynamic routing is expected to arrive too.
 bool arrives(Walk const& walk) {
     return !walk.is_blocked() && any_of(walk.hops, [](Hop const& hop) {
-        return hop.ending == Ending::delivered || hop.ending == Ending::leaves ||
+        return hop.ending == Ending::delivered || hop.ending == Ending::unknown_server ||
                hop.decision.last_rule == Rule::match_4;
     });
 }
 
 bool may_arrive_on_some_path(Walk const& walk) {
-    return any_of(walk.hops, [](Hop const& hop) { return !hop.is_blocked() && hop.ending != Ending::none; });
+    return any_of(walk.hops,
+                  [](Hop const& hop) { return !hop.is_blocked() && hop.ending != Ending::passed_on; });
 }
 
 // Whether the second walk has a path whose end cannot be determined, and the first does not have that path.
 bool gains_unknown_end(Walk const& was, Walk const& is) {
     return any_of(is.hops, [&](Hop const& hop) {
-        return (hop.ending == Ending::undecided || hop.ending == Ending::leaves) &&
+        return (hop.ending == Ending::undecided || hop.ending == Ending::unknown_server) &&
                !any_of(was.hops, [&](Hop const& old) {
                    return old.ending == hop.ending && old.server == hop.server &&
                           old.decision.outcome == hop.decision.outcome;
@@ -50,7 +51,7 @@ bool loses_possible_receiver(Estate const& before, Walk const& was, Walk const& 
 
 // A message without an identifier may gain a destination only if a route names that database for the service:
 // such routes declare their databases interchangeable (MATCH-3). This says which routes count.
-enum class Witness : std::uint8_t {
+enum class RouteScope : std::uint8_t {
     given_on_path,  // given routes in the tables that the message passes
     any_on_path,    // the routes of the fixes too
     given,
@@ -76,7 +77,7 @@ public:
                 !affected_.contains(*one.from_service))
                 continue;
             if (auto harm = new_destination_of(one)) return harm;
-            if (auto harm = harm_to(one, Witness::given_on_path)) return harm;
+            if (auto harm = harm_to(one, RouteScope::given_on_path)) return harm;
         }
         for (auto const& [service, tables] : affected_)
             if (auto harm = harm_to(service, tables)) return harm;
@@ -129,7 +130,7 @@ private:
                 auto const was = walk_from(before_, table.server, {message});
                 auto const is = walk_from(after_, table.server, {message});
                 Conversation const probe{table.server, message};
-                if (diverts(was, is, witness_for(table, service))) return Harm{describe(probe)};
+                if (diverts(was, is, scope_for(table, service))) return Harm{describe(probe)};
                 if (arrives(was) && is.is_blocked()) return Harm{describe(probe), probe};
                 if (!was.is_blocked() && Arrivals(is).sites != Arrivals(was).sites) gains_destination = true;
             }
@@ -138,15 +139,15 @@ private:
 
     // Routes with identifiers are usually return routes, and then another one takes no dialogs away from
     // them. That cannot be assumed if the service is a known target, or if the database has it too.
-    [[nodiscard]] Witness witness_for(Site const& table, ServiceName const& service) const {
+    [[nodiscard]] RouteScope scope_for(Site const& table, ServiceName const& service) const {
         auto const& index = before_.index();
         bool const may_carry_dialogs =
             has_service(before_.database(table), service) ||
             any_of(values_of(index.conversations_to, service.text()),
                    [&](std::size_t one) { return !index.conversations[one].message.to_broker_instance; });
-        if (!may_carry_dialogs) return Witness::any;
+        if (!may_carry_dialogs) return RouteScope::any;
         // A probe that starts in msdb has not passed the table of its sender.
-        return table.database == "msdb" ? Witness::given : Witness::given_on_path;
+        return table.database == "msdb" ? RouteScope::given : RouteScope::given_on_path;
     }
 
     // A running database whose services were not exported, so that its conversations cannot be checked.
@@ -181,16 +182,16 @@ private:
         for (auto const& sender : possible_sending_services(service))
             for (auto const& site : before_.sites_with(sender))
                 if (auto harm = harm_to({site.server, {site.database, SentBy::initiator, service}, sender},
-                                        Witness::any_on_path))
+                                        RouteScope::any_on_path))
                     return harm;
         return std::nullopt;
     }
 
-    [[nodiscard]] std::optional<Harm> harm_to(Conversation const& conversation, Witness witness) const {
+    [[nodiscard]] std::optional<Harm> harm_to(Conversation const& conversation, RouteScope scope) const {
         auto const was = round_trip(before_, conversation);
         if (was.is_blocked() || !arrives(was.outward())) return std::nullopt;
         auto const is = round_trip(after_, conversation);
-        if (diverts(was.outward(), is.outward(), witness)) return Harm{describe(conversation)};
+        if (diverts(was.outward(), is.outward(), scope)) return Harm{describe(conversation)};
         if (is.is_blocked()) return Harm{describe(conversation), conversation};
         Arrivals const old_ends(was.outward());
         for (auto const& site : Arrivals(is.outward()).sites) {
@@ -203,7 +204,7 @@ private:
         return std::nullopt;
     }
 
-    [[nodiscard]] bool diverts(Walk const& was, Walk const& is, Witness witness) const {
+    [[nodiscard]] bool diverts(Walk const& was, Walk const& is, RouteScope scope) const {
         Arrivals const old_ends(was);
         Arrivals const new_ends(is);
         if (!std::includes(new_ends.sites.begin(), new_ends.sites.end(), old_ends.sites.begin(),
@@ -214,20 +215,20 @@ private:
         if (arrives(was) && gains_unknown_end(was, is)) return true;
         if (loses_possible_receiver(before_, was, is)) return true;
         if (!may_arrive_on_some_path(was)) return false;
-        auto const& path = witness == Witness::any_on_path ? is : was;
+        auto const& path = scope == RouteScope::any_on_path ? is : was;
         return any_of(new_ends.sites, [&](Site const& site) {
-            return !old_ends.sites.contains(site) && !is_named_by_route(path, site, witness);
+            return !old_ends.sites.contains(site) && !is_named_by_route(path, site, scope);
         });
     }
 
-    [[nodiscard]] bool is_named_by_route(Walk const& walk, Site const& site, Witness witness) const {
-        auto const& estate = witness == Witness::any || witness == Witness::any_on_path ? after_ : before_;
+    [[nodiscard]] bool is_named_by_route(Walk const& walk, Site const& site, RouteScope scope) const {
+        auto const& estate = scope == RouteScope::any || scope == RouteScope::any_on_path ? after_ : before_;
         auto const& service = walk.message.to_service_name;
         auto const& identifier = *estate.database(site).service_broker_guid;
         auto const names_it = [&](Site const& table) {
             return !estate.database(table).routes.named(service.text()).with_identifier(identifier).empty();
         };
-        if (witness == Witness::given_on_path || witness == Witness::any_on_path)
+        if (scope == RouteScope::given_on_path || scope == RouteScope::any_on_path)
             return any_of(walk.hops, [&](Hop const& hop) {
                 auto const& looped = hop.decision.looped;
                 auto const& table = hop.decision.lookup.table;
@@ -258,7 +259,7 @@ private:
 Arrivals::Arrivals(Walk const& walk) {
     for (auto const& hop : walk.hops) {
         if (hop.ending == Ending::delivered) sites.insert({hop.server, hop.database});
-        if (hop.ending == Ending::leaves) exits.insert(hop.link->address);
+        if (hop.ending == Ending::unknown_server) exits.insert(hop.link->address);
     }
 }
 

@@ -30,7 +30,7 @@ struct Harm {
 
 /// Finds a message that arrived before the fixes and no longer arrives in the same database. Covers the
 /// known conversations, and messages from any database to any service and broker identifier of the estate.
-/// The fixes must have passed check_choice, so each of their routes has a service name.
+/// The fixes must have passed check_dba_decision, so each of their routes has a service name.
 /// A known conversation that arrives on every path in `given` must not gain a destination either.
 std::optional<Harm> find_harm(Estate const& given, Estate const& before, Estate const& after,
                               std::vector<PlannedFix> const& fixes);

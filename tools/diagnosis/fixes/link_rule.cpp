@@ -11,7 +11,7 @@
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
-#include "diagnosis/walk/unseen.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -23,7 +23,7 @@ std::map<Site, Walk const*> return_walks(RoundTrip const& trip) {
     std::map<Site, Walk const*> walks;
     for (auto const& site : Arrivals(trip.outward()).sites) walks[site] = nullptr;
     for (auto const& walk : trip.walks)
-        if (walk.answers) walks[{walk.hops.front().server, *walk.message.origin_database}] = &walk;
+        if (walk.is_return()) walks[{walk.hops.front().server, *walk.message.origin_database}] = &walk;
     return walks;
 }
 
@@ -32,15 +32,15 @@ public:
     LinkRule(Estate const& given, Conversation const& conversation, RoundTrip const& trip)
         : given_(given), conversation_(conversation), trip_(trip), returns_(return_walks(trip)) {}
 
-    [[nodiscard]] MaybeObjection check(Hop const& delivery, Proof proof) const {
-        Pairing const link(given_, conversation_, origin_of(conversation_),
-                           {delivery.server, delivery.database});
+    [[nodiscard]] MaybeObjection check(Hop const& delivery, Requirement requirement) const {
+        CandidateLink const link(given_, conversation_, origin_of(conversation_),
+                                 {delivery.server, delivery.database});
         if (auto found = leads_elsewhere(link.back, link.target, link.sender)) return found;
         if (auto found = leads_elsewhere(link.out, link.sender, link.target)) return found;
         for (auto const& end : {link.target, link.sender})
-            if (auto const* twin = twin_of(given_, end)) return two_qualify(end, *twin);
-        if (auto found = is_cut_off(link)) return found;
-        if (proof == Proof::uncontradicted) return std::nullopt;
+            if (auto const* duplicate = duplicate_of(given_, end)) return ambiguity(end, *duplicate);
+        if (auto found = sender_may_be_a_copy(link)) return found;
+        if (requirement == Requirement::no_contradiction) return std::nullopt;
         if (auto found = has_no_route(link, delivery)) return found;
         if (auto found = lacks_several_routes(link, delivery)) return found;
         if (auto found = another_target_qualifies(link)) return found;
@@ -51,29 +51,30 @@ private:
     [[nodiscard]] std::string name(Site const& site) const { return site_name(given_, site); }
 
     // One end's route establishes a link. Databases on one server need none.
-    [[nodiscard]] MaybeObjection has_no_route(Pairing const& link, Hop const& delivery) const {
-        if (delivery.gap && link.out.leads < Leads::there)
-            return Objection{Condition::known, delivery.gap->sentence};
+    [[nodiscard]] MaybeObjection has_no_route(CandidateLink const& link, Hop const& delivery) const {
+        if (delivery.gap && link.out.reach < Reach::destination)
+            return Objection{Condition::verifiable, delivery.gap->sentence};
         if (link.support() > 0) return std::nullopt;
         return Objection{Condition::established,
                          fmt::format("No route connects {} with {}.", name(link.sender), name(link.target))};
     }
 
     // It does not if the other end's route for that service leads elsewhere.
-    [[nodiscard]] MaybeObjection leads_elsewhere(Lead const& lead, Site const& from, Site const& to) const {
-        if (lead.leads != Leads::elsewhere && lead.leads != Leads::nearly) return std::nullopt;
+    [[nodiscard]] MaybeObjection leads_elsewhere(RouteReach const& found, Site const& from,
+                                                 Site const& to) const {
+        if (found.reach != Reach::elsewhere && found.reach != Reach::near_miss) return std::nullopt;
         return Objection{
             Condition::established,
-            lead.route
-                ? fmt::format("Route {} in {} does not lead to {}.", lead.route->name, name(from), name(to))
+            found.route
+                ? fmt::format("Route {} in {} does not lead to {}.", found.route->name, name(from), name(to))
                 : fmt::format(
                       "Other messages of {} for this service name a broker identifier that {} does not have.",
                       name(from), name(to))};
     }
 
     // Nor does the route of a sender whose endpoint is off: a restored copy has the routes of its original.
-    [[nodiscard]] MaybeObjection is_cut_off(Pairing const& link) const {
-        if (link.sender.server == link.target.server || link.back.leads >= Leads::there ||
+    [[nodiscard]] MaybeObjection sender_may_be_a_copy(CandidateLink const& link) const {
+        if (link.sender.server == link.target.server || link.back.reach >= Reach::destination ||
             !given_.server(link.sender.server).is_endpoint_down())
             return std::nullopt;
         return Objection{
@@ -83,7 +84,7 @@ private:
     }
 
     // A fix adds the one missing route.
-    [[nodiscard]] MaybeObjection lacks_several_routes(Pairing const& link, Hop const& delivery) const {
+    [[nodiscard]] MaybeObjection lacks_several_routes(CandidateLink const& link, Hop const& delivery) const {
         std::set<std::pair<Site, std::string>> missing;
         auto const count = [&](Hop const& hop) {
             for (auto const& lookup : {hop.decision.lookup, hop.decision.looped.value_or(TableLookup())})
@@ -114,29 +115,29 @@ private:
     }
 
     // A fix for which two databases qualify is the DBA's decision. A named database is a link of its own.
-    [[nodiscard]] MaybeObjection another_target_qualifies(Pairing const& link) const {
+    [[nodiscard]] MaybeObjection another_target_qualifies(CandidateLink const& link) const {
         if (link.is_target_named) return std::nullopt;
         for (auto const& other : namesakes(link.target, conversation_.message.to_service_name))
-            if (Pairing(given_, conversation_, link.sender, other).support() > 0)
-                return two_qualify(link.target, other);
+            if (CandidateLink(given_, conversation_, link.sender, other).support() > 0)
+                return ambiguity(link.target, other);
         return std::nullopt;
     }
 
     // Sharing a server with an end of the link is not enough to compete with a sender that has a route.
-    [[nodiscard]] MaybeObjection another_sender_qualifies(Pairing const& link) const {
+    [[nodiscard]] MaybeObjection another_sender_qualifies(CandidateLink const& link) const {
         auto const* back = returns_.at(link.target);
         if (link.is_sender_named || back == nullptr || link.target == link.sender ||
             is_built_in(back->message.to_service_name))
             return std::nullopt;
         for (auto const& site : namesakes(link.sender, back->message.to_service_name))
-            if (Pairing const other(given_, conversation_, site, link.target);
+            if (CandidateLink const other(given_, conversation_, site, link.target);
                 other.support() > 0 &&
-                (other.out.leads >= Leads::nearly || other.support() >= link.support()))
-                return two_qualify(link.sender, site);
+                (other.out.reach >= Reach::near_miss || other.support() >= link.support()))
+                return ambiguity(link.sender, site);
         return std::nullopt;
     }
 
-    [[nodiscard]] Objection two_qualify(Site const& end, Site const& other) const {
+    [[nodiscard]] Objection ambiguity(Site const& end, Site const& other) const {
         return {Condition::unambiguous,
                 fmt::format("The input does not show whether {} or {} is meant.", name(end), name(other))};
     }
@@ -163,7 +164,8 @@ private:
 
 }  // namespace
 
-Pairing::Pairing(Estate const& estate, Conversation const& conversation, Site const& from, Site const& to)
+CandidateLink::CandidateLink(Estate const& estate, Conversation const& conversation, Site const& from,
+                             Site const& to)
     : sender(from), target(to) {
     auto const& message = conversation.message;
     auto const& addressed = estate.index().addressed;
@@ -174,28 +176,28 @@ Pairing::Pairing(Estate const& estate, Conversation const& conversation, Site co
     bool const has_identifier = from == origin_of(conversation) && message.to_broker_instance == identifier;
     bool const is_pinned = has_identifier && message.sent_by == SentBy::initiator;
     bool const is_addressed = is_pinned || others.contains(identifier);
-    out = lead_of(estate, {from, to, message.to_service_name, is_addressed});
+    out = reach_of(estate, {from, to, message.to_service_name, is_addressed});
     // Without a route, the sender's messages still show where it led.
-    if (out.leads == Leads::nowhere && !is_addressed && !has_identifier && !echoed.contains(identifier) &&
+    if (out.reach == Reach::dead_end && !is_addressed && !has_identifier && !echoed.contains(identifier) &&
         !(others.empty() && echoed.empty()) && estate.server(to.server).knows_identifier(to.database))
-        out = {Leads::elsewhere};
-    is_target_named = is_pinned || out.leads == Leads::by_name;
+        out = {Reach::elsewhere};
+    is_target_named = is_pinned || out.reach == Reach::destination_by_identifier;
 
     if (from == to || !message.origin_database) return;
     auto const& database = estate.database(from);
     for (auto const* service :
          conversation.from_service ? std::vector{&*conversation.from_service} : user_services(database)) {
         bool const is_named = values_of(addressed, {to, *service}).contains(*database.service_broker_guid);
-        auto lead = lead_of(estate, {to, from, *service, is_named});
-        is_sender_named |= is_named || lead.leads == Leads::by_name;
-        if (!back.route || (lead.route && lead.leads > back.leads)) back = std::move(lead);
-        if (back.leads >= Leads::there) break;
+        auto found = reach_of(estate, {to, from, *service, is_named});
+        is_sender_named |= is_named || found.reach == Reach::destination_by_identifier;
+        if (!back.route || (found.route && found.reach > back.reach)) back = std::move(found);
+        if (back.reach >= Reach::destination) break;
     }
 }
 
-int Pairing::support() const {
-    if (out.leads == Leads::elsewhere || back.leads == Leads::elsewhere) return 0;
-    return (out.leads >= Leads::nearly ? 2 : 0) + (back.leads >= Leads::nearly ? 2 : 0) +
+int CandidateLink::support() const {
+    if (out.reach == Reach::elsewhere || back.reach == Reach::elsewhere) return 0;
+    return (out.reach >= Reach::near_miss ? 2 : 0) + (back.reach >= Reach::near_miss ? 2 : 0) +
            (sender.server == target.server ? 1 : 0);
 }
 
@@ -204,16 +206,16 @@ Site origin_of(Conversation const& conversation) {
 }
 
 std::optional<Objection> check_links(Estate const& given, Conversation const& conversation,
-                                     RoundTrip const& trip, Proof proof) {
+                                     RoundTrip const& trip, Requirement requirement) {
     // A link is between two given databases.
-    if (proof == Proof::established && !conversation.message.origin_database)
+    if (requirement == Requirement::established_link && !conversation.message.origin_database)
         return Objection{Condition::established, "The database that sends these messages was not given."};
     auto const before = round_trip(given, conversation);
     auto const exits = Arrivals(before.outward()).exits;
     auto const reached = return_walks(before);
     LinkRule const rule(given, conversation, trip);
     for (auto const& hop : trip.outward().hops) {
-        if ((hop.ending == Ending::leaves || may_reach_other_instance(hop)) &&
+        if ((hop.ending == Ending::unknown_server || may_reach_other_instance(hop)) &&
             !exits.contains(hop.link->address))
             return Objection{
                 Condition::established,
@@ -222,7 +224,7 @@ std::optional<Objection> check_links(Estate const& given, Conversation const& co
         auto const old = reached.find({hop.server, hop.database});
         bool const works = old != reached.end() && (old->second == nullptr || !old->second->is_blocked());
         if (hop.ending != Ending::delivered || works) continue;
-        if (auto found = rule.check(hop, proof)) return found;
+        if (auto found = rule.check(hop, requirement)) return found;
     }
     return std::nullopt;
 }

@@ -1,27 +1,27 @@
 // Whether the input establishes a link between two databases, and no third one qualifies (grading.hpp). The
-// evidence comes from the estate as it was given, so that one fix never vouches for another.
+// evidence comes from the estate as it was given, so that one fix is never evidence for another.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 
 #include "diagnosis/fixes/grading.hpp"
-#include "diagnosis/fixes/leads.hpp"
+#include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
 
 /// Two databases that may be the ends of a conversation, and the route of each to the other.
-struct Pairing {
-    Pairing(Estate const& estate, Conversation const& conversation, Site const& from, Site const& to);
+struct CandidateLink {
+    CandidateLink(Estate const& estate, Conversation const& conversation, Site const& from, Site const& to);
 
     /// Ranks the possible ends of a conversation. Positive if the pair qualifies.
     [[nodiscard]] int support() const;
 
     Site sender;
     Site target;
-    Lead out = {};
-    Lead back = {};
+    RouteReach out = {};
+    RouteReach back = {};
     /// A route or a dialog of the other end has this end's broker identifier.
     bool is_target_named = false;
     bool is_sender_named = false;
@@ -30,14 +30,16 @@ struct Pairing {
 /// The sending database; msdb for a message from outside.
 Site origin_of(Conversation const& conversation);
 
-enum class Proof : std::uint8_t {
+/// The evidence that a link needs.
+enum class Requirement : std::uint8_t {
     /// No route leads elsewhere, and no end is a copy. Used for a conversation that may not exist.
-    uncontradicted,
-    established,
+    no_contradiction,
+    /// A route of one end leads to the other, and no third database qualifies.
+    established_link,
 };
 
 /// Checks each link that `trip` uses after the fixes, unless that link works already.
 std::optional<Objection> check_links(Estate const& given, Conversation const& conversation,
-                                     RoundTrip const& trip, Proof proof);
+                                     RoundTrip const& trip, Requirement requirement);
 
 }  // namespace ssbroute::diagnosis

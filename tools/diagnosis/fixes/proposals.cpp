@@ -9,7 +9,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/fixes/apply.hpp"
-#include "diagnosis/fixes/choice.hpp"
+#include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/fixes/topology.hpp"
@@ -98,7 +98,7 @@ void choose_identifier(TripHop const& at, Route& route, sql::Fix& fix) {
                                        "service_broker_guid FROM sys.databases;",
                                        sites.front().database, at.estate.server(sites.front().server).name));
     }
-    if (identifier && !at.walk.answers && existing.without_identifier().empty() && !existing.empty() &&
+    if (identifier && !at.walk.is_return() && existing.without_identifier().empty() && !existing.empty() &&
         existing.with_identifier(*identifier).empty())
         add_note(fix, "Dialogs to this service that name no broker identifier can then use this route too.");
 }
@@ -187,12 +187,12 @@ std::optional<sql::Fix> follow_move(TripHop const& at) {
         at.lookup.route->mirror_address || !at.estate.index().hosts.resolve(at.hop.server, address).empty())
         return std::nullopt;
     auto const& site = destinations.sites.front();
-    Pairing const link(at.estate, conversation, origin_of(conversation), *likely_target(at));
+    CandidateLink const link(at.estate, conversation, origin_of(conversation), *likely_target(at));
     bool const has_moved =
-        at.walk.answers
+        at.walk.is_return()
             ? at.estate.sites_with(at.service()).size() == 1
-            : link.back.leads >= (at.walk.addressee(at.hop).identifier ? Leads::nowhere : Leads::nearly);
-    if (!has_moved || twin_of(at.estate, site) != nullptr) return std::nullopt;
+            : link.back.reach >= (at.walk.addressee(at.hop).identifier ? Reach::dead_end : Reach::near_miss);
+    if (!has_moved || duplicate_of(at.estate, site) != nullptr) return std::nullopt;
     auto fix = redirect(at);
     fix.question = fmt::format("Has the service moved from {} to {}?", host_and_port(address.text()).host,
                                site_name(at.estate, site));
@@ -221,15 +221,15 @@ sql::Fix correct_address(TripHop const& at) {
 }
 
 sql::Fix enable_broker(Estate const& estate, Site const& site) {
-    auto const* twin = twin_of(estate, site);
-    if (twin != nullptr && estate.database(*twin).broker == Broker::enabled)
+    auto const* duplicate = duplicate_of(estate, site);
+    if (duplicate != nullptr && estate.database(*duplicate).broker == Broker::enabled)
         return {
             .change = sql::NewBroker{site.database},
             .note =
                 "Warning: this discards all conversations and waiting messages of the database, and lets it "
                 "receive messages meant for the original. Routes to it need its new identifier.",
             .question = fmt::format("Should {} run as a separate broker from {}?", site_name(estate, site),
-                                    site_name(estate, *twin))};
+                                    site_name(estate, *duplicate))};
     return {
         .change = sql::EnableBroker{site.database},
         .note = site.database == "msdb"
@@ -246,16 +246,16 @@ std::optional<Site> likely_destination(TripHop const& at, Destinations const& de
         if (site.server == at.hop.server) return site;
     if (!at.conversation.message.origin_database) return sites.front();
     auto const rank = [&](Site const& site) {
-        Pairing const link(at.estate, at.conversation, origin_of(at.conversation), site);
-        return std::pair(link.support(), link.back.leads);
+        CandidateLink const link(at.estate, at.conversation, origin_of(at.conversation), site);
+        return std::pair(link.support(), link.back.reach);
     };
     return *std::max_element(sites.begin(), sites.end(),
                              [&](Site const& a, Site const& b) { return rank(a) < rank(b); });
 }
 
 std::optional<Site> likely_target(TripHop const& at) {
-    if (!at.walk.answers) return likely_destination(at, at.destinations());
-    auto const& delivery = at.trip.outward().hops[*at.walk.answers];
+    if (!at.walk.is_return()) return likely_destination(at, at.destinations());
+    auto const& delivery = at.trip.outward().hops[*at.walk.answered_hop];
     return Site{delivery.server, delivery.database};
 }
 

@@ -30,9 +30,9 @@ bool forwards_service(Estate const& estate, ServerId server, ServiceName const& 
 
 // The server from which this one received the message that is now being acknowledged.
 std::optional<ServerId> reverse_hop(TripHop const& at) {
-    if (!at.walk.answers) return std::nullopt;
+    if (!at.walk.is_return()) return std::nullopt;
     auto const& outward = at.trip.outward();
-    for (auto const* hop = &outward.hops[*at.walk.answers]; hop->previous; hop = outward.before(*hop))
+    for (auto const* hop = &outward.hops[*at.walk.answered_hop]; hop->previous; hop = outward.before(*hop))
         if (hop->server == at.hop.server) return outward.before(*hop)->server;
     return std::nullopt;
 }
@@ -40,7 +40,7 @@ std::optional<ServerId> reverse_hop(TripHop const& at) {
 // The path that the destination's acknowledgement would take.
 std::optional<Walk> opposite_walk(TripHop const& at, Site const& destination) {
     auto const& origin = at.conversation.message.origin_database;
-    if (at.walk.answers || !origin) return std::nullopt;
+    if (at.walk.is_return() || !origin) return std::nullopt;
     Site const sender{at.conversation.server, *origin};
     auto const& database = at.estate.database(sender);
     auto service = at.conversation.from_service;

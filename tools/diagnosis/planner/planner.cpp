@@ -11,12 +11,12 @@
 
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/fixes/change_check.hpp"
-#include "diagnosis/fixes/choice.hpp"
+#include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/fixes/proposals.hpp"
-#include "diagnosis/fixes/released.hpp"
+#include "diagnosis/fixes/unblocked_conversations.hpp"
 #include "diagnosis/lookup.hpp"
 
 namespace ssbroute::diagnosis {
@@ -62,7 +62,7 @@ bool add_same_route(sql::Change const& a, sql::Change const& b) {
 // it shows what else has to change.
 std::optional<Conversation> replacing_dialog(TripHop const& at, Diagnostic const& cause) {
     auto const& stale = at.conversation.message.to_broker_instance;
-    if (cause.kind != Kind::route_for_another_identifier || !cause.fix || at.walk.answers ||
+    if (cause.kind != Kind::route_for_another_identifier || !cause.fix || at.walk.is_return() ||
         at.conversation.is_implied || !stale || !at.estate.sites_with(*stale).empty())
         return std::nullopt;
     auto dialog = at.conversation;
@@ -96,7 +96,7 @@ std::vector<Conversation> blocked_later_messages(Estate const& estate, Conversat
 // The target of the conversation once the cause is fixed.
 std::optional<Site> target_of(TripHop const& at, Diagnostic const& cause) {
     if (auto const* route = resulting_route(cause.fix->change);
-        route != nullptr && route->broker_instance && !at.walk.answers)
+        route != nullptr && route->broker_instance && !at.walk.is_return())
         return likely_destination(at, destinations_of(at.estate, {at.service(), route->broker_instance}));
     return likely_target(at);
 }
@@ -155,7 +155,7 @@ private:
         std::vector<Record> records = {};
         std::map<std::string, std::size_t> positions = {};  // of the records, by problem
         std::map<std::string, Companion> companions = {};
-        Objection objection = {Condition::cures, leaves_trip_blocked};
+        Objection objection = {Condition::effective, leaves_trip_blocked};
 
         void record(Record one) {
             auto const [known, is_new] = positions.try_emplace(problem_key(one.cause), records.size());
@@ -282,15 +282,15 @@ private:
 
     [[nodiscard]] std::optional<Objection> check_trip(std::size_t index, Trial const& trial) const {
         if (auto const choice = trial.choices.find(index); choice != trial.choices.end())
-            return Objection{Condition::no_choice,
+            return Objection{Condition::needs_no_decision,
                              "This depends on another decision: " + sql::statement(choice->second, now()),
                              "Will you make that change?"};
         auto const& conversation = tasks_[index].conversation;
         auto const trip = round_trip(trial.estate, conversation, options_.limits);
-        if (trip.is_blocked()) return Objection{Condition::cures, leaves_trip_blocked};
+        if (trip.is_blocked()) return Objection{Condition::effective, leaves_trip_blocked};
         if (auto found = confirm_trip(given_, trial.estate, conversation, trip)) return found;
         if (!blocked_later_messages(trial.estate, conversation, trip).empty())
-            return Objection{Condition::cures,
+            return Objection{Condition::effective,
                              "Only the first message would arrive. Later ones carry the target's broker "
                              "identifier, and take a route that is blocked."};
         if (trial.still_blocked.contains(index))
@@ -299,7 +299,7 @@ private:
         for (auto const& [key, other] : tasks_[index].companions)
             if (auto found = check_links(given_, other.conversation,
                                          round_trip(trial.estate, other.conversation, options_.limits),
-                                         Proof::uncontradicted))
+                                         Requirement::no_contradiction))
                 return found;
         return std::nullopt;
     }
@@ -365,7 +365,7 @@ private:
                 bool const is_candidate = is_complete && !objection;
                 if (is_candidate) add_note(*cause.fix, unread_databases_note(at));
                 // The DBA's choices are tried too, but only to find the causes behind them.
-                if (auto choice = is_complete ? check_choice(at, cause) : std::nullopt) {
+                if (auto choice = is_complete ? check_dba_decision(at, cause) : std::nullopt) {
                     trial.choices.emplace(index, cause.fix->change);
                     if (objection) choice->sentence += " " + objection->sentence;
                     objection = std::move(choice);
@@ -442,7 +442,7 @@ private:
     Estate const& given_;
     PlanOptions const& options_;
     Plan plan_;
-    ReleasedMessages released_;
+    UnblockedConversations released_;
     std::size_t asked_;  // the number of the caller's conversations, which are the first tasks
     std::vector<Task> tasks_;
     std::set<std::string> accepted_;  // effects

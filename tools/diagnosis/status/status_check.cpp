@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "diagnosis/lookup.hpp"
-#include "diagnosis/walk/open_questions.hpp"
+#include "diagnosis/walk/cannot_tell.hpp"
 #include "formats/status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
@@ -34,7 +34,7 @@ std::string status_advice(WaitingMessage const& waiting, std::string usual) {
             any_of(trip.outward().hops, [](Hop const& hop) { return !hop.previous && hop.is_blocked(); });
         return cannot_connect ? std::string() : std::move(usual);
     }
-    if (trip.walks.size() == 1 || !open_questions(waiting.estate, waiting.conversation, trip).empty())
+    if (trip.walks.size() == 1 || !cannot_tell_reasons(waiting.estate, waiting.conversation, trip).empty())
         return usual;
     if (!waiting.problems.empty()) return "";
     return "The routes work in both directions. If it keeps waiting, check the SEND permission on "

@@ -177,8 +177,8 @@ void apply_doubts(Estate const& estate, Conversation const& conversation, RoundT
     auto const origin = doubt_on_origin(estate, conversation);
     for (auto& walk : trip.walks)
         for (auto& hop : walk.hops)
-            set_doubt(estate, hop, walk.answers ? trip.outward().hops[*walk.answers].doubt : origin,
-                      walk.answers || hop.previous);
+            set_doubt(estate, hop, walk.is_return() ? trip.outward().hops[*walk.answered_hop].doubt : origin,
+                      walk.is_return() || hop.previous);
 }
 
 RoundTrip disregarding_doubts(RoundTrip trip) {
@@ -211,7 +211,7 @@ std::vector<Doubt> doubts_on_dialog(Estate const& estate, Conversation const& co
             if (hop.ending != Ending::delivered) continue;
             add_availability(server.facts(hop.database));
             auto const& service = server.facts(hop.database, walk.message.to_service_name);
-            bool const needs_contract = !walk.answers && walk.message.sent_by == SentBy::initiator;
+            bool const needs_contract = !walk.is_return() && walk.message.sent_by == SentBy::initiator;
             add({service.is_queue_enabled.doubt(), needs_contract ? service.contracts.doubt() : nullptr,
                  server.facts(hop.database).has_valid_owner.doubt()});
         }

@@ -91,7 +91,7 @@ Database const* presumed_database(Estate const& estate, Walk const& walk, Hop co
     if (!identifier || !identifier->is_guid() ||
         estate.identifiers().state_of(*identifier) != IdentifierState::unclaimed)
         return nullptr;
-    auto const& instance = walk.answers ? estate.routing(hop.server) : estate.targets(hop.server);
+    auto const& instance = walk.is_return() ? estate.routing(hop.server) : estate.targets(hop.server);
     for (auto const* database : instance.databases_with_service(walk.message.to_service_name))
         if (!estate.server(hop.server).knows_identifier(database->name) &&
             (!walk.intended || *walk.intended == Site{hop.server, database->name}))
@@ -144,11 +144,11 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
                         hop.decision.lookup.table, addressee.service.text()),
             "If it keeps waiting, check that service or create a static route.",
             Kind::waiting_for_dynamic_routing};
-    if (walk.answers && !hop.previous && is_undescribed(server, *origin)) return routes_gap(*origin);
+    if (walk.is_return() && !hop.previous && is_undescribed(server, *origin)) return routes_gap(*origin);
     if (!hop.decision.misses_service) return std::nullopt;
     if (hop.previous || hop.decision.looped || destinations.sites.empty())
         for (auto const& [site, service] : estate.index().assumed_services)
-            if (site.server == hop.server && service == addressee.service && !walk.answers)
+            if (site.server == hop.server && service == addressee.service && !walk.is_return())
                 return Gap{
                     fmt::format(
                         "A dialog in database {} is from service '{}', but the input does not define it.",
@@ -219,7 +219,7 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
 
     auto const& next = estate.server(hop.link->to->server);
     auto const used = host_and_port(hop.link->address.text());
-    if (!next.port() && used.port && hop.ending == Ending::none)
+    if (!next.port() && used.port && hop.ending == Ending::passed_on)
         found.push_back(
             {id(Unknown::port), next.name, "",
              fmt::format("the Service Broker endpoint listens on port {} (its port was not given)",

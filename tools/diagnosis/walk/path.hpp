@@ -16,14 +16,15 @@
 
 namespace ssbroute::diagnosis {
 
+/// How a hop ends.
 enum class Ending : std::uint8_t {
-    none,  ///< the next server takes over
+    passed_on,  ///< the next server takes over
     delivered,
-    leaves,     ///< for a server that was not given
-    undecided,  ///< the outcome depends on something that was not given
+    unknown_server,  ///< sent to a server that was not given
+    undecided,       ///< the outcome depends on something that was not given
     // The message is blocked:
-    not_routed,  ///< delayed or dropped
-    stray,       ///< delivered to another copy of the database
+    not_routed,      ///< delayed or dropped
+    wrong_database,  ///< delivered to another copy of the database
     loop,
     bad_address,
     wrong_port,
@@ -40,12 +41,13 @@ struct Gap {
     Kind kind = Kind::not_given;
 };
 
+/// One permitted outcome of one routing decision.
 struct Hop {
     ServerId server = 0;
     /// The hop by which the message first reached this server.
     std::optional<std::size_t> previous = {};
     Decision decision = {};
-    Ending ending = Ending::none;
+    Ending ending = Ending::passed_on;
     std::optional<Link> link = {};
     /// The database that receives the message.
     std::string database = {};
@@ -62,19 +64,21 @@ struct Hop {
     [[nodiscard]] bool is_blocked() const { return ending >= Ending::not_routed; }
 };
 
+/// Every path that one message can take.
 struct Walk {
     Message message;
     /// The one database that must receive the message, if that is known.
     std::optional<Site> intended = {};
     Leg leg = Leg::message;
     /// For a return leg: the hop of the outward walk at which it starts.
-    std::optional<std::size_t> answers = {};
+    std::optional<std::size_t> answered_hop = {};
     /// Each server decides once for each identifier that arrives, however many paths lead to it.
     std::vector<Hop> hops = {};
 
     [[nodiscard]] bool is_blocked() const {
         return any_of(hops, [](Hop const& hop) { return hop.is_blocked(); });
     }
+    [[nodiscard]] bool is_return() const { return answered_hop.has_value(); }
     [[nodiscard]] Hop const* before(Hop const& hop) const {
         return hop.previous ? &hops[*hop.previous] : nullptr;
     }

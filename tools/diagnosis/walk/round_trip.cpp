@@ -14,7 +14,7 @@ namespace ssbroute::diagnosis {
 namespace {
 
 // A queue export or a question alone says nothing about routes, so their absence is not a finding.
-void excuse_missing_routes(Estate const& estate, Conversation const& conversation, Walk& outward) {
+void mark_routes_not_given(Estate const& estate, Conversation const& conversation, Walk& outward) {
     auto const source = conversation.dialog.source;
     auto const& origin = estate.database({conversation.server, *conversation.message.origin_database});
     auto const is_local = [&](Site const& site) { return site.server == conversation.server; };
@@ -132,7 +132,7 @@ RoundTrip round_trip(Estate const& estate, Conversation const& conversation, Lim
     RoundTrip trip;
     trip.walks.push_back(walk_from(estate, conversation.server, {conversation.message}, limits));
     if (!conversation.message.origin_database) return trip;
-    excuse_missing_routes(estate, conversation, trip.walks.front());
+    mark_routes_not_given(estate, conversation, trip.walks.front());
 
     Site const sender{conversation.server, *conversation.message.origin_database};
     std::set<Site> receivers;

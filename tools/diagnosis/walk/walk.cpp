@@ -70,7 +70,7 @@ public:
             }
             auto const index = visit.next_hop++;
             auto& hop = walk_.hops[index];
-            if (hop.ending != Ending::none) continue;
+            if (hop.ending != Ending::passed_on) continue;
             auto const next = hop.link->to->server;
             if (on_path_.contains(next))
                 hop.ending = Ending::loop;
@@ -97,7 +97,7 @@ private:
             on_path_.insert(server);
         }
         auto const first = walk_.hops.size();
-        auto const& instance = walk_.answers ? estate_.routing(server) : estate_.targets(server);
+        auto const& instance = walk_.is_return() ? estate_.routing(server) : estate_.targets(server);
         auto const scenario = Scenario::create(instance, std::move(message), estate_.now());
         auto decisions =
             scenario.and_then([&](Scenario const& one) { return permitted_decisions(one, limits_); });
@@ -119,13 +119,13 @@ private:
             hop.gap.reset();
             hop.ending = connect(hop);
             if (hop.ending == Ending::undecided) hop.gap = principal_gap(*hop.decision.lookup.route);
-            if (hop.ending == Ending::none && addresses.size() > 1 &&
+            if (hop.ending == Ending::passed_on && addresses.size() > 1 &&
                 only_forwards(estate_, hop.link->to->server, walk_.addressee(hop))) {
                 hop.ending = Ending::undecided;
                 hop.gap = forwarder_gap(*hop.decision.lookup.route, estate_.server(hop.link->to->server));
             }
-            if (hop.ending == Ending::leaves) hop.link->to.reset();
-            if (hop.ending == Ending::leaves && hop.link->given_replicas != ListenerRole::none) {
+            if (hop.ending == Ending::unknown_server) hop.link->to.reset();
+            if (hop.ending == Ending::unknown_server && hop.link->given_replicas != ListenerRole::none) {
                 end_at_listener(hop);
             }
             walk_.hops.push_back(hop);
@@ -173,8 +173,8 @@ private:
             hop.ending = Ending::no_endpoint_here;
         } else if (auto const* deliver = std::get_if<Deliver>(&hop.decision.outcome)) {
             hop.database = deliver->database;
-            bool const strays = walk_.intended && *walk_.intended != Site{hop.server, hop.database};
-            hop.ending = strays ? Ending::stray : Ending::delivered;
+            bool const is_wrong = walk_.intended && *walk_.intended != Site{hop.server, hop.database};
+            hop.ending = is_wrong ? Ending::wrong_database : Ending::delivered;
         } else if (auto const* presumed = presumed_database(estate_, walk_, hop)) {
             hop.database = presumed->name;
             hop.ending = Ending::delivered;
@@ -223,13 +223,14 @@ private:
         if (to && to->has_port && has_only_namesakes(hop))
             return is_mirrored_route_stale(hop) ? Ending::no_principal : Ending::undecided;
         if (to && to->has_port)
-            return estate_.server(to->server).is_endpoint_down() ? Ending::no_endpoint_there : Ending::none;
+            return estate_.server(to->server).is_endpoint_down() ? Ending::no_endpoint_there
+                                                                 : Ending::passed_on;
         if (host_and_port(address.text()).port == database_engine_port) return Ending::wrong_port;
         // Another port of a given computer can belong to an instance that was not given.
         bool const is_for_given_server =
             to && (is_one_of(to->server, estate_.index().forwarders) ||
                    !destinations_of(estate_, walk_.addressee(hop)).sites.empty());
-        return is_for_given_server ? Ending::wrong_port : Ending::leaves;
+        return is_for_given_server ? Ending::wrong_port : Ending::unknown_server;
     }
 
     Estate const& estate_;

@@ -1,5 +1,5 @@
 // The fixes that are always the DBA's decision, and what they tell the DBA.
-#include "diagnosis/fixes/choice.hpp"
+#include "diagnosis/fixes/dba_decisions.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "diagnosis/walk/open_questions.hpp"
+#include "diagnosis/walk/cannot_tell.hpp"
 
 #include <fmt/format.h>
 #include <utility>
@@ -11,7 +11,7 @@
 namespace ssbroute::diagnosis {
 namespace {
 
-Diagnostic unanswered(Server const& server, Gap gap) {
+Diagnostic note_of(Server const& server, Gap gap) {
     return {gap.kind, Severity::note, server.name, {}, {}, std::move(gap.sentence), std::move(gap.advice)};
 }
 
@@ -34,7 +34,7 @@ Gap server_not_given(TripHop const& at) {
 
 // Scripts that name no server are read into one, which makes every service look local.
 std::optional<Gap> merged_scripts(TripHop const& at) {
-    if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.answers) return std::nullopt;
+    if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.is_return()) return std::nullopt;
     auto const& origin = *at.walk.message.origin_database;
     auto const& unnamed = at.server().background.facts.unnamed_scripts;
     auto const& from = at.server().facts(origin).place.file;
@@ -47,24 +47,24 @@ std::optional<Gap> merged_scripts(TripHop const& at) {
 
 }  // namespace
 
-std::optional<Diagnostic> open_question(TripHop const& at) {
-    bool const leaves = at.hop.ending == Ending::leaves;
+std::optional<Diagnostic> cannot_tell_reason(TripHop const& at) {
+    bool const leaves = at.hop.ending == Ending::unknown_server;
     auto gap = leaves ? server_not_given(at) : at.hop.gap;
     if (!gap) gap = merged_scripts(at);
     if (!gap) return std::nullopt;
-    auto found = unanswered(at.server(), std::move(*gap));
+    auto found = note_of(at.server(), std::move(*gap));
     found.leg = at.walk.leg;
     if (leaves) found.unknown_address = at.hop.link->address.text();
     return found;
 }
 
-std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const& conversation,
-                                       RoundTrip const& trip) {
+std::vector<Diagnostic> cannot_tell_reasons(Estate const& estate, Conversation const& conversation,
+                                            RoundTrip const& trip) {
     std::vector<Diagnostic> found;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops)
-            if (auto question = open_question({estate, conversation, trip, walk, hop}))
-                found.push_back(std::move(*question));
+            if (auto reason = cannot_tell_reason({estate, conversation, trip, walk, hop}))
+                found.push_back(std::move(*reason));
     if (trip.is_blocked()) return found;
 
     auto doubts = doubts_on_dialog(estate, conversation, trip);
@@ -76,24 +76,21 @@ std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const&
     if (on_path && !any_of(found, names_it)) doubts.insert(doubts.begin(), *on_path);
     auto const& sender = estate.server(conversation.server);
     for (auto const& doubt : doubts) {
-        auto& question = found.emplace_back(unanswered(sender, gap_of(estate, doubt)));
-        if (doubt != on_path) question.assumptions.push_back(assumed_about(sender, "", doubt));
+        auto& reason = found.emplace_back(note_of(sender, gap_of(estate, doubt)));
+        if (doubt != on_path) reason.assumptions.push_back(assumed_about(sender, "", doubt));
     }
 
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
             auto const& server = estate.server(hop.server);
-            if ((hop.previous || hop.ending == Ending::none) && !server.endpoint().state && !hop.doubt)
-                found.push_back(
-                    unanswered(server, {"The state of the Service Broker endpoint was not given."}));
+            if ((hop.previous || hop.ending == Ending::passed_on) && !server.endpoint().state && !hop.doubt)
+                found.push_back(note_of(server, {"The state of the Service Broker endpoint was not given."}));
             if (!hop.gap && is_known_to_be(server.background.facts.login_sees_everything, false))
-                found.push_back(
-                    unanswered(server, {"The export may lack routes that its login cannot see."}));
+                found.push_back(note_of(server, {"The export may lack routes that its login cannot see."}));
         }
     if (trip.is_sender_unknown)
-        found.push_back(
-            unanswered(estate.server(conversation.server),
-                       {"The sending service was not given, so its return route was not checked."}));
+        found.push_back(note_of(estate.server(conversation.server),
+                                {"The sending service was not given, so its return route was not checked."}));
     return found;
 }
 

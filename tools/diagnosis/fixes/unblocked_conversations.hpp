@@ -1,4 +1,5 @@
-// A fix can release more messages than those that it was proposed for. Their links must be meant too.
+// A fix can unblock other conversations than its own. Checks that each of them also reaches its intended
+// database.
 #pragma once
 
 #include <optional>
@@ -15,10 +16,10 @@ namespace ssbroute::diagnosis {
 std::optional<Objection> confirm_trip(Estate const& given, Estate const& fixed,
                                       Conversation const& conversation, RoundTrip const& trip);
 
-class ReleasedMessages {
+class UnblockedConversations {
 public:
     /// The estate must outlive this object.
-    explicit ReleasedMessages(Estate const& given) : given_(given) {}
+    explicit UnblockedConversations(Estate const& given) : given_(given) {}
 
     /// Checks every blocked conversation that gets further in `after` than in `before`. That includes those
     /// that only a route implies.

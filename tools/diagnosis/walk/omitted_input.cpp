@@ -1,4 +1,4 @@
-#include "diagnosis/walk/unseen.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 
 #include <fmt/format.h>
 #include <string_view>
@@ -49,7 +49,7 @@ bool may_reach_other_instance(Hop const& hop) {
            host_and_port(hop.link->address.text()).port != database_engine_port;
 }
 
-std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& walk, Hop const& hop) {
+std::vector<Assumed> assumptions_about_omitted_input(Estate const& estate, Walk const& walk, Hop const& hop) {
     std::vector<Assumed> found;
     auto const& server = estate.server(hop.server);
     auto const& table = hop.decision.lookup.table;
@@ -69,7 +69,7 @@ std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& 
                      fmt::format("'{}' is not the target (it is not online, so its services are unknown)",
                                  site.database)});
     if (auto const& sender = walk.intended;
-        walk.answers && hop.is_blocked() &&
+        walk.is_return() && hop.is_blocked() &&
         !estate.server(sender->server).knows_identifier(sender->database) &&
         estate.identifiers().is_given(*walk.message.to_broker_instance))
         found.push_back({"databases-not-given", estate.server(sender->server).name, sender->database,

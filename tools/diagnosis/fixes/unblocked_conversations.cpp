@@ -1,4 +1,4 @@
-#include "diagnosis/fixes/released.hpp"
+#include "diagnosis/fixes/unblocked_conversations.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -10,7 +10,7 @@
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/walk/doubts.hpp"
-#include "diagnosis/walk/unseen.hpp"
+#include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -43,15 +43,15 @@ bool gets_further(RoundTrip const& was, RoundTrip const& is) {
 std::optional<Objection> confirm_trip(Estate const& given, Estate const& fixed,
                                       Conversation const& conversation, RoundTrip const& trip) {
     if (auto const doubt = doubt_on(fixed, conversation, trip))
-        return Objection{Condition::known, fmt::format("This depends on {}.", describe(*doubt))};
+        return Objection{Condition::verifiable, fmt::format("This depends on {}.", describe(*doubt))};
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops)
-            if (hop.ending == Ending::undecided) return Objection{Condition::known, hop.gap->sentence};
-    return check_links(given, conversation, trip, Proof::established);
+            if (hop.ending == Ending::undecided) return Objection{Condition::verifiable, hop.gap->sentence};
+    return check_links(given, conversation, trip, Requirement::established_link);
 }
 
-std::optional<Objection> ReleasedMessages::check(Estate const& before, Estate const& after,
-                                                 std::vector<PlannedFix> const& fixes) {
+std::optional<Objection> UnblockedConversations::check(Estate const& before, Estate const& after,
+                                                       std::vector<PlannedFix> const& fixes) {
     std::set<ServiceName> services;
     bool affects_all = false;
     for (auto const& one : fixes) {
@@ -67,7 +67,7 @@ std::optional<Objection> ReleasedMessages::check(Estate const& before, Estate co
             continue;
         auto const trip = round_trip(after, one);
         if (!gets_further(round_trip(before, one), trip)) continue;
-        auto found = one.is_implied ? check_links(given_, one, trip, Proof::uncontradicted)
+        auto found = one.is_implied ? check_links(given_, one, trip, Requirement::no_contradiction)
                                     : confirm_trip(given_, after, one, trip);
         if (!found) continue;
         auto const& service = one.message.to_service_name.text();
@@ -81,7 +81,7 @@ std::optional<Objection> ReleasedMessages::check(Estate const& before, Estate co
     return std::nullopt;
 }
 
-std::vector<Conversation> const& ReleasedMessages::blocked_conversations() {
+std::vector<Conversation> const& UnblockedConversations::blocked_conversations() {
     if (blocked_) return *blocked_;
     auto all = given_.index().conversations;
     for (ServerId id = 0; id < given_.size(); ++id)

@@ -9,7 +9,7 @@
 namespace ssbroute::diagnosis {
 
 /// Objects if the fix changes or outranks a route's address or identifier, or enables a broker.
-std::optional<Objection> check_choice(TripHop const& at, Diagnostic const& cause);
+std::optional<Objection> check_dba_decision(TripHop const& at, Diagnostic const& cause);
 
 /// Lists the databases that may be the ends of the conversation, with the evidence for each. The fix would
 /// connect the sender with `target`, and asks whether that is right unless it has a question already.

@@ -10,10 +10,10 @@
 namespace ssbroute::diagnosis {
 
 /// Why the outcome of a hop is not known; empty if it is.
-std::optional<Diagnostic> open_question(TripHop const& at);
+std::optional<Diagnostic> cannot_tell_reason(TripHop const& at);
 
-/// The open questions of all hops and of the trip as a whole.
-std::vector<Diagnostic> open_questions(Estate const& estate, Conversation const& conversation,
-                                       RoundTrip const& trip);
+/// The reasons of all hops and of the trip as a whole.
+std::vector<Diagnostic> cannot_tell_reasons(Estate const& estate, Conversation const& conversation,
+                                            RoundTrip const& trip);
 
 }  // namespace ssbroute::diagnosis

@@ -25,6 +25,6 @@ Site const* possible_receiver(Estate const& estate, Walk const& walk, Hop const&
 bool may_reach_other_instance(Hop const& hop);
 
 /// The assumptions about missing servers and views that the outcome of the hop depends on.
-std::vector<Assumed> assumptions_about_unseen(Estate const& estate, Walk const& walk, Hop const& hop);
+std::vector<Assumed> assumptions_about_omitted_input(Estate const& estate, Walk const& walk, Hop const& hop);
 
 }  // namespace ssbroute::diagnosis

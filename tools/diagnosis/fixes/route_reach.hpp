@@ -20,23 +20,24 @@ struct Direction {
     bool is_named = false;
 };
 
-enum class Leads : std::uint8_t {
+/// Where a route leads, from the worst fit to the best.
+enum class Reach : std::uint8_t {
     elsewhere,  ///< to another database or server
-    nowhere,    ///< there is no route, or it ends at a forwarder
-    nearly,     ///< there, but its address or its broker identifier would have to change
-    there,
-    by_name,  ///< there, with the database's broker identifier
+    dead_end,   ///< there is no route, or it ends at a forwarder
+    near_miss,  ///< its address or its broker identifier would have to change
+    destination,
+    destination_by_identifier,  ///< the route also names the destination's broker identifier
 };
 
-struct Lead {
-    Leads leads = Leads::nowhere;
+struct RouteReach {
+    Reach reach = Reach::dead_end;
     /// The route of `from`.
     std::optional<Route> route = {};
 };
 
 /// Follows the routes of `from` for the service, through any forwarders.
-Lead lead_of(Estate const& estate, Direction const& direction);
-Leads lead_of(Estate const& estate, Direction const& direction, Route const& route);
+RouteReach reach_of(Estate const& estate, Direction const& direction);
+Reach reach_of(Estate const& estate, Direction const& direction, Route const& route);
 
 /// The name of a service, then the names that look the same and belong to no other service.
 std::vector<ServiceName> spellings_of(Estate const& estate, ServiceName const& service);
