@@ -21,6 +21,7 @@ void grade(sql::Fix& fix, std::optional<Objection> const& objection) {
     if (fix.grade == sql::Grade::needs_value) return;
     fix.grade = objection ? sql::Grade::your_decision : sql::Grade::verified;
     if (!objection) return;
+    fix.failed_condition = objection->condition;
     add_note(fix, std::exchange(fix.note, objection->sentence));
     if (fix.question.empty())
         fix.question =

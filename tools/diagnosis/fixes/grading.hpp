@@ -8,25 +8,14 @@
 // 3. An executable fix must work, harm no other message, and be able to run.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "diagnosis/model/fix_condition.hpp"
 #include "diagnosis/model/fix_script.hpp"
 
 namespace ssbroute::diagnosis {
-
-/// The parts of the policy, each with its sentence and the file that checks it.
-enum class Condition : std::uint8_t {
-    established,        ///< 1: link_rule.cpp
-    needs_no_decision,  ///< 2: dba_decisions.cpp
-    unambiguous,        ///< 2: link_rule.cpp
-    effective,          ///< 3: planner/trip_check.cpp
-    harmless,           ///< 3: harm.cpp
-    runnable,           ///< 3: change_check.cpp
-    verifiable,         ///< the input suffices to check the others: change_check.cpp
-};
 
 /// A condition that a fix fails, and why.
 struct Objection {

@@ -4,9 +4,11 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "diagnosis/model/fix_condition.hpp"
 #include "formats/sql/change.hpp"
 #include "formats/sql/script.hpp"
 #include "model/utc_time.hpp"
@@ -29,6 +31,8 @@ struct Fix {
     std::string question = {};
     /// The only candidate repeats the cause and the fix, so the terminal output omits it.
     bool is_candidate_obvious = false;
+    /// Why the planner left the fix to the DBA.
+    std::optional<diagnosis::Condition> failed_condition = {};
 };
 
 struct FixStep {

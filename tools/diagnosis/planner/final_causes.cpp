@@ -1,0 +1,51 @@
+#include "diagnosis/planner/final_causes.hpp"
+
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "diagnosis/fixes/dba_decisions.hpp"
+#include "diagnosis/fixes/grading.hpp"
+#include "diagnosis/planner/change_keys.hpp"
+#include "diagnosis/walk/round_trip.hpp"
+
+namespace ssbroute::diagnosis {
+namespace {
+
+PlannedFix const* verified_version_of(Plan const& plan, Diagnostic const& cause) {
+    auto const server = plan.fixed.index().servers.at(cause.fix_server);
+    for (auto const& one : plan.verified)
+        if (one.server == server && add_same_route(one.fix.change, cause.fix->change)) return &one;
+    return nullptr;
+}
+
+}  // namespace
+
+std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
+                                     std::set<std::string> const& accepted, Task task, Limits const& limits) {
+    std::vector<Diagnostic> causes;
+    bool const is_blocked =
+        !task.causes.empty() &&
+        (accepted.empty() || round_trip(plan.fixed, task.conversation, limits).is_blocked());
+    for (auto& found : task.causes) {
+        auto& cause = causes.emplace_back(std::move(found.cause));
+        if (!cause.fix) continue;
+        if (accepted.contains(effect_key(cause.fix_server, cause.fix->change, given.now()))) {
+            grade(*cause.fix, std::nullopt);
+        } else if (is_blocked) {
+            auto const objection = found.objection.value_or(task.objection);
+            if (found.target && objection.condition <= Condition::unambiguous && objection.question.empty())
+                add_candidates(*cause.fix, given, task.conversation, *found.target, cause.leg);
+            grade(*cause.fix, objection);
+        } else if (auto const* same = verified_version_of(plan, cause)) {
+            cause.fix = same->fix;
+            grade(*cause.fix, std::nullopt);
+        } else {
+            cause.fix.reset();
+            cause.advice = solved_by_another_fix;
+        }
+    }
+    return causes;
+}
+
+}  // namespace ssbroute::diagnosis

@@ -1,0 +1,19 @@
+// Gives each fix its grade, once the plan is complete.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "diagnosis/planner/task.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// The advice of a cause whose own fix is no longer needed.
+inline constexpr auto solved_by_another_fix = "The verified fix for another problem solves this one too.";
+
+/// The task's causes with graded fixes. `accepted` has the effect_key of each verified fix of the plan.
+std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
+                                     std::set<std::string> const& accepted, Task task, Limits const& limits);
+
+}  // namespace ssbroute::diagnosis
