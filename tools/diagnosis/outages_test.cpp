@@ -189,7 +189,8 @@ TEST_F(Outage, RenewalMustNotDivertADialogThatArrives) {
     EXPECT_THAT(cause().notes, Contains(HasSubstr("Successor")));
     EXPECT_THAT(finding().notes, Contains(HasSubstr("Successor")));
     other_conversations = {unpinned};
-    EXPECT_THAT(objection(), HasSubstr("could then reach database Parts on depot"));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
+    EXPECT_THAT(note(), HasSubstr("Parts on depot"));
 }
 
 TEST_F(Outage, AWaitingReplyDoesNotEstablishALink) {
@@ -208,7 +209,7 @@ TEST_F(Outage, TheUsualPortIsAGuessIfNoRouteUsesIt) {
     parts.routes.clear();
     EXPECT_THAT(fixes(), HasSubstr("TCP://shop:4022"));
     sales.routes.front().address = Address("TCP://depot:4500");
-    EXPECT_THAT(objection(), HasSubstr("shows the port of shop"));
+    EXPECT_EQ(failed_condition(), Condition::verifiable);
 }
 
 TEST_F(Outage, AnEventCollectorNeedsNoForwarding) {

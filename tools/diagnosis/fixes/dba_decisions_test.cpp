@@ -14,50 +14,50 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-class Choices : public GradeTest {
+class DbaDecisions : public GradeTest {
 public:
     [[nodiscard]] sql::Fix fix(std::size_t index = 0) const {
         return answered().diagnostics.at(index).fix.value();
     }
 };
 
-TEST_F(Choices, AnAddressOrIdentifierIsNeverChanged) {
+TEST_F(DbaDecisions, AnAddressOrIdentifierIsNeverChanged) {
     hosts["former"] = {};
     for (auto const& faulty :
          std::vector<Route>{route_via("Stock", "former"), route_via("Stock", "depot").with(guid_3),
                             route_via("Stock", "").at("TCP://depot:1433")}) {
         sales.routes = {faulty};
-        EXPECT_THAT(objection(), HasSubstr("changes where route ToStock leads"));
+        EXPECT_EQ(failed_condition(), Condition::needs_no_decision);
         EXPECT_THAT(decisions(), StartsWith("shop: ALTER ROUTE ToStock"));
     }
 }
 
-TEST_F(Choices, AStaleRouteIsBlamedEvenIfItsForwarderLacksARoute) {
+TEST_F(DbaDecisions, AStaleRouteIsBlamedEvenIfItsForwarderLacksARoute) {
     add_hub().pop_back();
     parts.routes = {route_via("Orders", "hub").with(guid_3)};
     EXPECT_EQ(result(), "blocked; route-for-another-identifier depot ToOrders; route-missing hub");
     EXPECT_EQ(fixes(), "");
 }
 
-TEST_F(Choices, OutrankingARouteCountsAsChangingIt) {
+TEST_F(DbaDecisions, OutrankingARouteCountsAsChangingIt) {
     hosts["former"] = {};
     for (auto const& used :
          std::vector<Route>{route("Any").at("TCP://former:4022"), route("Here").to("Stock")}) {
         sales.routes = {used};
-        EXPECT_THAT(objection(), HasSubstr("overrides an existing route"));
+        EXPECT_EQ(failed_condition(), Condition::needs_no_decision);
         EXPECT_THAT(decisions(), AllOf(StartsWith("shop: CREATE ROUTE"), HasSubstr("TCP://depot:4022")));
     }
 }
 
-TEST_F(Choices, AFixBehindADecisionIsOfferedButNotExecutable) {
+TEST_F(DbaDecisions, AFixBehindADecisionIsOfferedButNotExecutable) {
     parts.is_enabled = false;
     parts.routes.clear();
     EXPECT_EQ(fixes(), "");
-    EXPECT_THAT(fix(1).note,
-                HasSubstr("depends on another decision: ALTER DATABASE Parts SET ENABLE_BROKER"));
+    EXPECT_EQ(fix(1).failed_condition, Condition::needs_no_decision);
+    EXPECT_THAT(fix(1).note, HasSubstr("ALTER DATABASE Parts SET ENABLE_BROKER"));
 }
 
-TEST_F(Choices, ADecisionAboutOneLoadBalancedTargetDoesNotHoldUpAnother) {
+TEST_F(DbaDecisions, ADecisionAboutOneLoadBalancedTargetDoesNotHoldUpAnother) {
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes, false};
     sales.routes = {route_via("Stock", "depot").with(guid_2),
                     route("ToWest").to("Stock").with(guid_3).at("TCP://west:4022")};
@@ -66,7 +66,7 @@ TEST_F(Choices, ADecisionAboutOneLoadBalancedTargetDoesNotHoldUpAnother) {
     EXPECT_THAT(decisions(), StartsWith("west: ALTER DATABASE"));
 }
 
-TEST_F(Choices, EachCandidateIsListedWithItsEvidence) {
+TEST_F(DbaDecisions, EachCandidateIsListedWithItsEvidence) {
     hosts["dev"].databases["Parts"] = {guid_3, {"Stock"}};
     sales.routes = {route_via("Stock", "depot").with(guid_3)};
     EXPECT_THAT(
@@ -77,17 +77,17 @@ TEST_F(Choices, EachCandidateIsListedWithItsEvidence) {
     EXPECT_THAT(fix().question, HasSubstr("database Parts on dev?"));
 }
 
-TEST_F(Choices, AnotherPortMayBelongToAnotherInstance) {
+TEST_F(DbaDecisions, AnotherPortMayBelongToAnotherInstance) {
     sales.routes = {route_via("Stock", "").at("TCP://depot:4023")};
     EXPECT_THAT(fix().question, HasSubstr("another instance"));
 }
 
-TEST_F(Choices, EitherSpellingCanBeWrongWithoutTheTarget) {
+TEST_F(DbaDecisions, EitherSpellingCanBeWrongWithoutTheTarget) {
     sales.routes = {route_via("stock", "depot")};
     EXPECT_EQ(fixes(), "shop: ALTER ROUTE Tostock WITH SERVICE_NAME = 'Stock';");
     EXPECT_EQ(fix().question, "");
     hosts.erase("depot");
-    EXPECT_THAT(objection(), HasSubstr("Either spelling can be wrong"));
+    EXPECT_THAT(note(), HasSubstr("Either spelling can be wrong"));
     EXPECT_THAT(fix().question, HasSubstr("'Stock' or 'stock'?"));
 }
 

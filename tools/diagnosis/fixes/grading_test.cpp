@@ -1,4 +1,4 @@
-// The conditions on a fix other than the link rule: it cures, harms nothing, is needed and can run.
+// The conditions on a fix other than the link rule: it works, harms nothing, is needed and can run.
 #include "diagnosis/fixes/grading.hpp"
 
 #include <gmock/gmock.h>
@@ -19,9 +19,10 @@ class Grading : public GradeTest {};
 TEST_F(Grading, AnEndpointIsNotStartedForADatabaseWhoseRoutesWereNotExported) {
     hosts["shop"].databases["Billing"] = {guid_3, {"Invoices"}};
     stop_endpoint("shop");
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["shop"].background.assumptions = {{Unknown::routes, "Billing", ""}};
-    EXPECT_THAT(objection(), HasSubstr("database Billing, whose routes were not given"));
+    EXPECT_EQ(failed_condition(), Condition::verifiable);
+    EXPECT_THAT(note(), HasSubstr("Billing"));
 }
 
 TEST_F(Grading, AFixMustAlsoCarryTheLaterMessagesOfADialog) {
@@ -30,7 +31,7 @@ TEST_F(Grading, AFixMustAlsoCarryTheLaterMessagesOfADialog) {
                     route("Old").to("Stock").with(guid_2).at("TCP://former:4022")};
     parts.routes.clear();
     EXPECT_THAT(decisions(), AllOf(HasSubstr("depot: CREATE ROUTE"), HasSubstr("shop: ALTER ROUTE Old")));
-    EXPECT_THAT(objection(), HasSubstr("depends on another decision"));
+    EXPECT_EQ(failed_condition(), Condition::needs_no_decision);
 }
 
 TEST_F(Grading, ALoadBalancedSetIsNotWidenedWhileItsSendersAreUnknown) {
@@ -38,9 +39,9 @@ TEST_F(Grading, ALoadBalancedSetIsNotWidenedWhileItsSendersAreUnknown) {
     sales.routes = {route_via("Stock", "depot").with(guid_2)};
     order.message.to_broker_instance.emplace(guid_3);
     hosts["office"].databases["Billing"] = {guid_4};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["office"].background.assumptions = {{Unknown::services, "", ""}};
-    EXPECT_THAT(objection(), HasSubstr("whose services are unknown"));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
 }
 
 // Without an identifier, the dialogs of Billing would reach west too (MATCH-3), which cannot answer them.
@@ -62,19 +63,19 @@ TEST_F(Grading, MessagesThatArriveGetNoPathWithAnUnknownEnd) {
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     add_hub() = {route_via("Stock", "depot").with(guid_2), route_via("Orders", "shop")};
     order.message.to_broker_instance.emplace(guid_3);
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["west"].forwards = true;
     hosts["west"].databases["msdb"].routes = {route_via("Stock", "absent").with(guid_4),
                                               route("Here").to("Stock").with(guid_3)};
-    EXPECT_THAT(objection(), HasSubstr("could divert"));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
 }
 
-TEST_F(Grading, AnEndpointThatMayFenceOffACopyIsNotStarted) {
+TEST_F(Grading, AnEndpointThatMayIsolateACopyIsNotStarted) {
     hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}};
     stop_endpoint("depot");
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["live"].databases["Ledger"] = {guid_3, {"Invoices"}, {}, false};
-    EXPECT_THAT(objection(), HasSubstr("may be a copy"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
 }
 
 TEST_F(Grading, AFixThatDependsOnADoubtIsNotExecutable) {
@@ -82,25 +83,26 @@ TEST_F(Grading, AFixThatDependsOnADoubtIsNotExecutable) {
     facts("depot", "Parts")
         .services["Stock"]
         .is_queue_enabled.put_in_doubt({{"depot.sql", 7}, "IF RAND() > 0.5"});
-    EXPECT_THAT(objection(), HasSubstr("This depends on depot.sql:7"));
+    EXPECT_EQ(failed_condition(), Condition::verifiable);
+    EXPECT_THAT(note(), HasSubstr("depot.sql:7"));
 }
 
 TEST_F(Grading, ARouteOfAManagedInstanceMustLeadToAnother) {
     parts.routes.clear();
     hosts["depot"].background.facts.is_managed_instance = Known<bool>{true};
-    EXPECT_THAT(objection(), HasSubstr("only with other managed instances"));
+    EXPECT_EQ(failed_condition(), Condition::runnable);
     hosts["shop"].background.facts.is_managed_instance = Known<bool>{true};
-    EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
 }
 
 TEST_F(Grading, TheUsualPortIsNotAssumedWhereOthersAreInUse) {
     hosts["shop"].port.reset();
     parts.routes.clear();
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["other"].port = 5022;
-    EXPECT_THAT(objection(), HasSubstr("Neither an endpoint nor a route shows the port of shop"));
+    EXPECT_EQ(failed_condition(), Condition::verifiable);
     parts.routes = {route_via("Audit", "shop")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
 }
 
 TEST_F(Grading, ALocalRouteToADisabledDatabaseIsNotRedirected) {
@@ -115,9 +117,9 @@ TEST_F(Grading, AReturnRouteDoesNotWidenASetThatDialogsMayUse) {
     hosts["west"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
     parts.routes = {route_via("orders", "shop").with(guid_1),
                     route("ToWest").to("Orders").with(guid_3).at("TCP://west:4022")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     other_conversations = {{0, {"Sales", SentBy::initiator, ServiceName("Orders")}, ServiceName("Orders")}};
-    EXPECT_THAT(objection(), HasSubstr("could divert"));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
 }
 
 TEST_F(Grading, OneSendersRoutesDoNotMakeTargetsInterchangeableForAnother) {
@@ -129,36 +131,39 @@ TEST_F(Grading, OneSendersRoutesDoNotMakeTargetsInterchangeableForAnother) {
                     route("ToWest").to("Stock").with(guid_3).at("TCP://hub:4022")};
     order.message.to_broker_instance.emplace(guid_3);
     hosts["shop"].databases["Billing"] = {guid_4, {"Invoices"}, {route_via("Stock", "hub")}};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     other_conversations = {
         {0, {"Billing", SentBy::initiator, ServiceName("Stock")}, ServiceName("Invoices")}};
-    EXPECT_THAT(objection(), HasSubstr("messages for 'Stock' from Billing"));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
+    EXPECT_THAT(note(), HasSubstr("Billing"));
 }
 
 TEST_F(Grading, ARouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
     sales.routes.clear();
     facts("shop", "Sales").services["Orders"] = {};
     hosts["shop"].databases["Unlisted"] = {guid_3};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
-    EXPECT_THAT(objection(), HasSubstr("database Unlisted, whose services were not given"));
+    EXPECT_EQ(failed_condition(), Condition::verifiable);
+    EXPECT_THAT(note(), HasSubstr("Unlisted"));
 }
 
 TEST_F(Grading, AStartDoesNotReleaseMessagesToAnInstanceThatWasNotGiven) {
     hosts["depot"].databases["Ledger"] = {guid_3, {"Invoices"}};
     stop_endpoint("shop");
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     sales.routes.push_back(route_via("Invoices", "").at("TCP://depot:4023"));
-    EXPECT_THAT(objection(), HasSubstr("also releases messages for 'Invoices'"));
+    EXPECT_EQ(failed_condition(), Condition::established);
+    EXPECT_THAT(note(), HasSubstr("Invoices"));
 }
 
 TEST_F(Grading, DialogsDoNotGainADatabaseWhoseIdentifierWasNotGiven) {
     add_hub() = {route_via("Stock", "depot").with(guid_2), route_via("Orders", "shop")};
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     order.message.to_broker_instance.emplace(guid_3);
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["west"].databases["Other"] = {"", {"Stock"}, parts.routes};
-    EXPECT_THAT(objection(), HasSubstr("could divert"));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
 }
 
 // Without a message, nothing shows that the dialogs which name no identifier are meant for west too.
@@ -188,7 +193,8 @@ TEST_F(Grading, LintAddsTheReturnRouteForAnotherSenderWithAKnownSendingService) 
 TEST_F(Grading, AReturnRouteComesWithALocalRouteForANamesakeOfTheSender) {
     hosts["depot"].databases["Sales"] = {guid_3, {"Orders"}};
     parts.routes.clear();
-    EXPECT_THAT(objection(), AllOf(HasSubstr("could divert"), HasSubstr("CREATE ROUTE Local_Orders")));
+    EXPECT_EQ(failed_condition(), Condition::harmless);
+    EXPECT_THAT(note(), HasSubstr("CREATE ROUTE Local_Orders"));
     parts.routes = {route("Local_Orders").to("Orders"), route_via("Orders", "shop").with(guid_1)};
     EXPECT_EQ(result(), "arrives");
 }
@@ -209,7 +215,7 @@ TEST_F(Grading, AReturnRouteThatNeedsAValueIsOfferedWithItsLocalRoute) {
     sales.identifier.clear();
     EXPECT_EQ(fixes(), "");
     EXPECT_THAT(fixes(sql::Grade::needs_value), HasSubstr("<service_broker_guid>"));
-    EXPECT_THAT(objection(), HasSubstr("ADDRESS = 'LOCAL'"));
+    EXPECT_THAT(note(), HasSubstr("ADDRESS = 'LOCAL'"));
 }
 
 TEST_F(Grading, AMisspelledReturnRouteIsCopiedIfRenamingItWouldDivertLocalDialogs) {
@@ -229,9 +235,9 @@ TEST_F(Grading, ADatabaseThatMayBeASecondaryReplicaIsNotChanged) {
     parts = {"", {"Stock"}, {route_via("orders", "shop")}};
     facts("depot", "Parts").routes["Toorders"] = {"routes.csv", 2};
     hosts["west"].databases["Parts"] = {guid_2, {"Stock"}};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     facts("west", "Parts").role = Known<ReplicaRole>{ReplicaRole::primary};
-    EXPECT_THAT(objection(), HasSubstr("may be a secondary replica"));
+    EXPECT_EQ(failed_condition(), Condition::runnable);
 }
 
 TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {
@@ -239,16 +245,16 @@ TEST_F(Grading, AMoveFromAHostThatIsGoneIsOffered) {
     sales.routes = {route_via("Stock", "retired")};
     EXPECT_EQ(decisions(), "shop: ALTER ROUTE ToStock WITH ADDRESS = 'TCP://depot:4022';");
     parts.routes = {route_via("Orders", "production")};
-    EXPECT_EQ(objection(), "no fix");
+    EXPECT_FALSE(offers_fix());
 }
 
 TEST_F(Grading, AStatementThatTheServerWouldRejectIsNotOffered) {
     sales.is_enabled = false;
     facts("shop", "Sales").role = Known<ReplicaRole>{ReplicaRole::primary};
-    EXPECT_EQ(objection(), "no fix");
+    EXPECT_FALSE(offers_fix());
     facts("shop", "Sales").role.reset();
     hosts["shop"].background.facts.is_managed_instance = Known<bool>{true};
-    EXPECT_EQ(objection(), "no fix");
+    EXPECT_FALSE(offers_fix());
 }
 
 TEST_F(Grading, ARouteNamesAListenerOnlyIfItsGroupIsKnown) {
@@ -265,7 +271,7 @@ TEST_F(Grading, AMirroredRouteOnThePrincipalItselfMustBecomeLocal) {
     hosts["depot"].databases["msdb"].routes = {
         route_via("Stock", "shop").with(guid_2).mirrored_at("TCP://depot:4022")};
     order.message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(objection(), HasSubstr("breaks again after a failover"));
+    EXPECT_THAT(note(), HasSubstr("breaks again after a failover"));
     EXPECT_EQ(decisions(),
               std::string("depot: DROP ROUTE ToStock; CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', "
                           "BROKER_INSTANCE = '") +

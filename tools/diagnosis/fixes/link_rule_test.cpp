@@ -9,7 +9,6 @@
 namespace ssbroute::test {
 namespace {
 
-using testing::AllOf;
 using testing::HasSubstr;
 using testing::StartsWith;
 
@@ -31,14 +30,14 @@ TEST_F(LinkRule, AnIdentifierDoesNotTellACopyFromItsOriginal) {
     hosts["other"].databases["Parts"] = {guid_2, {"Stock"}, parts.routes, false};
     sales.routes.clear();
     order.message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
 }
 
 TEST_F(LinkRule, ADisabledCopyBesideItsOriginalDoesNotQualify) {
     parts.routes.clear();
     hosts["depot"].databases["Restored"] = {guid_2, {"Stock"}, {}, false};
     hosts["shop"].databases["Restored"] = {guid_1, {"Orders"}, sales.routes, false};
-    EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
 }
 
 TEST_F(LinkRule, AnExpiredRouteIsNotRevivedBesideALaterOne) {
@@ -57,7 +56,7 @@ TEST_F(LinkRule, AnExpiredRouteIsNotRevivedBesideALaterOne) {
 TEST_F(LinkRule, AServiceNameAloneConnectsNothing) {
     sales.routes.clear();
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("No route connects"));
+    EXPECT_EQ(failed_condition(), Condition::established);
 }
 
 // A test copy of the sender, with its routes removed, still names the production database.
@@ -65,72 +64,74 @@ TEST_F(LinkRule, AnIdentifierAloneConnectsNothing) {
     order.message.to_broker_instance.emplace(guid_2);
     sales.routes.clear();
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("No route connects"));
+    EXPECT_EQ(failed_condition(), Condition::established);
     parts.routes = {route_via("Orders", "shop")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     parts.routes.clear();
     sales.routes = {route_via("Stock", "depot")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
 }
 
-TEST_F(LinkRule, OnlyTheOtherSideCanVouchForAFencedSender) {
+TEST_F(LinkRule, StartingTheSendersEndpointRequiresAReturnRoute) {
     stop_endpoint("shop");
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("may be a copy"));
+    EXPECT_EQ(failed_condition(), Condition::established);
     hosts.erase("depot");
-    EXPECT_THAT(objection(), HasSubstr("was not given"));
+    EXPECT_EQ(failed_condition(), Condition::established);
 }
 
 TEST_F(LinkRule, ASeparateStagingPairDoesNotBlockFixesThatChooseNoDestination) {
     hosts["test-shop"].databases["Sales"] = {guid_3, {"Orders"}, {route_via("Stock", "test-depot")}};
     hosts["test-depot"].databases["Parts"] = {guid_4, {"Stock"}, {route_via("Orders", "test-shop")}};
     stop_endpoint("depot");
-    EXPECT_THAT(objection(), StartsWith("executable: depot: ALTER ENDPOINT"));
+    EXPECT_THAT(fixes(), StartsWith("depot: ALTER ENDPOINT"));
     hosts["depot"].background = {};
     parts.routes.clear();
-    EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
 }
 
 TEST_F(LinkRule, ANeighborsRouteToAnUnknownServerIsNotCopied) {
     hosts.erase("depot");
     hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, sales.routes};
     sales.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("was not given"));
+    EXPECT_EQ(failed_condition(), Condition::established);
 }
 
 TEST_F(LinkRule, AnExpiredRouteIsRenewedOnlyToItsOwnGivenDatabase) {
     hosts["former"] = {};
     sales.routes = {route_via("Stock", "former").until("2025-01-01T00:00:00Z")};
-    EXPECT_THAT(objection(), HasSubstr("does not lead to database Parts"));
+    EXPECT_EQ(failed_condition(), Condition::established);
     hosts.erase("former");
-    EXPECT_THAT(objection(), HasSubstr("was not given"));
+    EXPECT_EQ(failed_condition(), Condition::established);
 }
 
 TEST_F(LinkRule, AStartIsCheckedForEveryConversationThatItReleases) {
     hosts["production"].databases["Billing"] = {guid_3, {"Invoices"}, {route_via("Payments", "live")}};
     hosts["shop"].databases["Copy"] = {guid_4, {"Payments"}, {route_via("Invoices", "production")}};
     stop_endpoint("shop");
-    EXPECT_THAT(objection(), HasSubstr("also releases messages for 'Invoices' from database Copy"));
+    EXPECT_EQ(failed_condition(), Condition::established);
+    EXPECT_THAT(note(), HasSubstr("Copy"));
     hosts["production"].databases["Billing"].routes = {route_via("Payments", "shop")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
 }
 
-TEST_F(LinkRule, AWaitingMessageForAnotherIdentifierSpeaksAgainstACopy) {
+TEST_F(LinkRule, AWaitingMessageForAnotherIdentifierIsEvidenceAgainstACopy) {
     parts.services.clear();
     sales.routes.clear();
     hosts["dev"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
-    EXPECT_THAT(objection(), StartsWith("executable: shop: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("shop: CREATE ROUTE"));
     other_conversations = {order};
     other_conversations[0].message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(objection(), HasSubstr("that database Parts on dev does not have"));
+    EXPECT_EQ(failed_condition(), Condition::established);
+    EXPECT_THAT(note(), HasSubstr("Parts on dev"));
 }
 
 TEST_F(LinkRule, AnOldMessageDoesNotOutweighTheSendersRoute) {
     parts.routes.clear();
     other_conversations = {order};
     other_conversations[0].message.to_broker_instance.emplace(guid_3);
-    EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
 }
 
 TEST_F(LinkRule, AForwardersRouteForAnotherDatabaseDoesNotContradictTheSendersIdentifier) {
@@ -138,44 +139,46 @@ TEST_F(LinkRule, AForwardersRouteForAnotherDatabaseDoesNotContradictTheSendersId
     hosts["west"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
     sales.routes = {route("ToDepot").to("Stock").with(guid_2).at("TCP://hub:4022"),
                     route("ToWest").to("Stock").with(guid_3).at("TCP://hub:4022")};
-    EXPECT_THAT(objection(), StartsWith("executable: hub: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("hub: CREATE ROUTE"));
 }
 
 TEST_F(LinkRule, OnlyOneTargetMayQualify) {
     sales.routes.clear();
     auto& rival = hosts["east"].databases["Parts"] = {guid_3, {"Stock"}};
-    EXPECT_THAT(objection(), AllOf(StartsWith("executable"), HasSubstr("TCP://depot:4022")));
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
     rival.routes = parts.routes;
-    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
     rival.is_enabled = false;
-    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
     order.message.to_broker_instance.emplace(guid_2);
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
 }
 
 TEST_F(LinkRule, ACatchAllRouteEstablishesALink) {
     sales.routes.clear();
     parts.routes = {route("Any").at("TCP://shop:4022")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     hosts["east"].databases["Parts"] = {guid_3, {"Stock"}, parts.routes};
-    EXPECT_THAT(objection(), HasSubstr("does not show whether"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
 }
 
 TEST_F(LinkRule, OnlyOneSenderMayQualify) {
     hosts["production"].databases["Sales"] = {guid_3, {"Orders"}, sales.routes};
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("whether database Sales on shop or database Sales on production"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
+    EXPECT_THAT(note(), HasSubstr("Sales on production"));
     parts.routes = {route_via("Orders", "shop").until("2025-01-01T00:00:00Z")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
 }
 
 TEST_F(LinkRule, ATenantIsConnectedToItsOwnTarget) {
     hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, sales.routes};
     sales.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("database Neighbor"));
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
+    EXPECT_THAT(note(), HasSubstr("Neighbor"));
     parts.routes = {route_via("Orders", "shop").with(guid_3)};
     hosts["west"].databases["Parts"] = {guid_4, {"Stock"}, {route_via("Orders", "shop").with(guid_1)}};
-    EXPECT_THAT(objection(), AllOf(StartsWith("executable"), HasSubstr("TCP://west:4022")));
+    EXPECT_THAT(fixes(), HasSubstr("TCP://west:4022"));
 }
 
 TEST_F(LinkRule, AnUnreadDatabaseThatNothingNamesIsOnlyAnAssumption) {
@@ -183,10 +186,10 @@ TEST_F(LinkRule, AnUnreadDatabaseThatNothingNamesIsOnlyAnAssumption) {
     hosts["shop"].databases["Archive"] = {guid_3};
     hosts["depot"].databases["Archive"] = {guid_4};
     stop_endpoint("shop");
-    EXPECT_THAT(objection(), StartsWith("executable: shop: ALTER ENDPOINT"));
+    EXPECT_THAT(fixes(), StartsWith("shop: ALTER ENDPOINT"));
     hosts["shop"].background.facts.endpoint.state = Known<EndpointState>{EndpointState::started};
     parts.routes.clear();
-    EXPECT_THAT(objection(), StartsWith("executable: depot: CREATE ROUTE"));
+    EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
     EXPECT_THAT(answered().diagnostics.at(0).fix.value().note,
                 HasSubstr("database Archive on shop or 1 more, which could not be read"));
 }
@@ -194,11 +197,11 @@ TEST_F(LinkRule, AnUnreadDatabaseThatNothingNamesIsOnlyAnAssumption) {
 TEST_F(LinkRule, ALinkThatLacksTwoRoutesWasNeverSetUp) {
     auto& in_hub = add_hub();
     in_hub.pop_back();
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
     parts.routes.clear();
-    EXPECT_THAT(objection(), HasSubstr("lacks 2 routes"));
+    EXPECT_EQ(failed_condition(), Condition::established);
     parts.routes = {route_via("Orders", "hub").until("2025-01-01T00:00:00Z")};
-    EXPECT_THAT(objection(), StartsWith("executable"));
+    EXPECT_TRUE(has_executable_fix());
 }
 
 }  // namespace

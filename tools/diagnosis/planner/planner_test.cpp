@@ -59,7 +59,7 @@ TEST_F(Fixes, AHarmfulFixIsWithheldAndTheOthersAreKept) {
     order.message.to_broker_instance.emplace(guid_2);
     EXPECT_EQ(fixes(),
               "shop: CREATE ROUTE To_Prices WITH SERVICE_NAME = 'Prices', ADDRESS = 'TCP://depot:4022';");
-    EXPECT_THAT(answered().diagnostics.at(0).fix.value().note, HasSubstr("divert"));
+    EXPECT_EQ(answered().diagnostics.at(0).fix.value().failed_condition, diagnosis::Condition::harmless);
 }
 
 // The new route lets Billing's dialogs reach west too (MATCH-3).
