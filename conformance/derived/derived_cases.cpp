@@ -5,6 +5,9 @@
 // 3. The probe is applied to that host twice: after some of the neutral changes, and after all the others.
 //
 // The value probes (value_probes.hpp) follow. Each names the sites that it needs, and uses their best hosts.
+//
+// The hosts are always chosen from the whole corpus. Applying the probes takes most of the time, and is done
+// only for the cases that are requested.
 #include "conformance/derived/derived_cases.hpp"
 
 #include <bitset>
@@ -13,6 +16,7 @@
 #include <iterator>
 #include <map>
 #include <tuple>
+#include <unordered_map>
 #include <utility>
 
 #include "conformance/derived/contexts.hpp"
@@ -271,43 +275,71 @@ std::vector<Probe> const& probes() {
     return all;
 }
 
-// The number of a grouping, and the values of its features.
-using Group = std::pair<std::size_t, Features>;
+// A host that a probe uses.
+struct ChosenHost {
+    Probe const* probe;
+    Host const* host;
+    // Whether it is used only because the best host of its group is optional.
+    bool is_stand_in;
+};
 
-std::vector<Group> groups_of(Features const& features, Probe const& probe) {
-    std::vector<Group> groups;
-    for (auto const& grouping : probe.groupings) {
-        Group group(groups.size(), {});
-        for (auto const feature : grouping) group.second[feature] = features[feature];
-        groups.push_back(group);
+class HostChooser {
+public:
+    HostChooser(std::span<Host const> hosts, std::span<GoldenCase const> originals)
+        : hosts_(hosts), is_required_(hosts.size()) {
+        for (auto const& host : hosts) features_.push_back(features_of(host, originals));
     }
-    return groups;
-}
 
-// The best host of each group. If that host is optional, the best required one is added as a stand-in.
-std::vector<Host> hosts_for(Probe const& probe, std::span<Host const> hosts,
-                            std::span<Features const> features) {
-    // Stand-ins are newer than their golden cases, and an edition is read from the id.
-    static Transformation const stand_in{"stand-in", "it stands in for an optional case", {}, {}, {}};
-    std::vector<Host> chosen;
-    std::set<Group> covered;
-    std::set<Group> required;
-    for (std::size_t i = 0; i < hosts.size(); ++i) {
-        auto const groups = groups_of(features[i], probe);
-        if (std::ranges::all_of(groups, [&](Group const& group) { return required.contains(group); }))
-            continue;
-        if (!probe.variants.empty() && !probe.variants.front().applies(hosts[i].draft)) continue;
-        auto const covered_before = covered.size();
-        covered.insert(groups.begin(), groups.end());
-        bool const is_required = generation::convention_of(hosts[i].draft.scenario).empty();
-        if (is_required) required.insert(groups.begin(), groups.end());
-        if (covered.size() > covered_before)
-            chosen.push_back(hosts[i]);
-        else if (is_required)
-            chosen.emplace_back(hosts[i]).history.push_back(&stand_in);
+    // The best host of each group. If that host is optional, the best required one is added as a stand-in.
+    void choose(Probe const& probe, std::vector<ChosenHost>& chosen) {
+        std::map<std::size_t, bool> is_stand_in;
+        for (auto const& grouping : probe.groupings)
+            for (auto const& group : groups(grouping)) {
+                auto const applies = [&](std::size_t i) {
+                    return probe.variants.empty() || probe.variants.front().applies(hosts_[i].draft);
+                };
+                auto const best = std::find_if(group.begin(), group.end(), applies);
+                if (best == group.end()) continue;
+                is_stand_in[*best] = false;
+                if (is_required(*best)) continue;
+                auto const required = std::find_if(
+                    best + 1, group.end(), [&](std::size_t i) { return applies(i) && is_required(i); });
+                if (required != group.end()) is_stand_in.emplace(*required, true);
+            }
+        for (auto const& [i, stands_in] : is_stand_in) chosen.push_back({&probe, &hosts_[i], stands_in});
     }
-    return chosen;
-}
+
+private:
+    // The indexes of the hosts that have the same features, best first.
+    using Group = std::vector<std::size_t>;
+
+    // Many probes share a grouping.
+    std::vector<Group> const& groups(Grouping const& grouping) {
+        auto const [entry, is_new] = groups_.try_emplace(grouping);
+        auto& all = entry->second;
+        if (!is_new) return all;
+        std::unordered_map<std::string, std::size_t> numbers;
+        for (std::size_t i = 0; i < hosts_.size(); ++i) {
+            std::string key;
+            for (auto const feature : grouping) key += std::to_string(features_[i][feature]) + ' ';
+            auto const number = numbers.try_emplace(std::move(key), all.size()).first->second;
+            if (number == all.size()) all.emplace_back();
+            all[number].push_back(i);
+        }
+        return all;
+    }
+
+    bool is_required(std::size_t i) {
+        auto& known = is_required_[i];
+        if (!known) known = generation::convention_of(hosts_[i].draft.scenario).empty();
+        return *known;
+    }
+
+    std::span<Host const> hosts_;
+    std::vector<Features> features_;
+    std::vector<std::optional<bool>> is_required_;
+    std::map<Grouping, std::vector<Group>> groups_;
+};
 
 // ---- Cases
 
@@ -321,7 +353,21 @@ formats::OrderedJson compact_json(Scenario const& scenario) {
     return json;
 }
 
-GoldenCase case_of(Host host) {
+// A case whose id is known. Its last transformation, which can be expensive, is in the history but has not
+// been applied.
+struct PendingCase {
+    Host host;
+    Transformation const* last = nullptr;
+
+    void end_with(Transformation const& transformation) {
+        last = &transformation;
+        host.history.push_back(last);
+    }
+};
+
+GoldenCase case_of(PendingCase pending) {
+    auto& host = pending.host;
+    if (pending.last != nullptr) pending.last->apply(host.draft);
     std::vector<std::string_view> changes;
     for (auto const* one : host.history) {
         changes.emplace_back(one->description);
@@ -336,12 +382,18 @@ GoldenCase case_of(Host host) {
 
 // Returns the two cases of a host. Each neutral dimension is changed in exactly one of them. A hash of the
 // ids splits the dimensions, so that their combinations vary from host to host but not from run to run.
-std::vector<Host> probed(Host const& host, Probe const& probe) {
+std::vector<PendingCase> probed(ChosenHost const& chosen) {
+    // Stand-ins are newer than their golden cases, and an edition is read from the id.
+    static Transformation const stand_in{"stand-in", "it stands in for an optional case", {}, {}, {}};
+    auto const& probe = *chosen.probe;
+    auto host = *chosen.host;
+    if (chosen.is_stand_in) host.history.push_back(&stand_in);
     auto const hash = fingerprint_of(host.id() + (probe.variants.empty() ? "" : probe.variants.front().id));
     std::bitset<32> const split(std::stoul(hash.substr(4, 8), nullptr, 16));
-    std::vector<Host> results;
+    std::vector<PendingCase> results;
     for (bool const is_first : {true, false}) {
-        auto result = host;
+        PendingCase pending{host};
+        auto& result = pending.host;
         for (std::size_t i = 0; i < probe.neutral_count; ++i) {
             if (split[i] != is_first) continue;
             auto const& dimension = neutral_dimensions()[i];
@@ -353,9 +405,9 @@ std::vector<Host> probed(Host const& host, Probe const& probe) {
         if (!probe.variants.empty()) {
             auto const& variant = is_first ? probe.variants.front() : probe.variants.back();
             if (!variant.applies(result.draft)) continue;
-            result.apply(variant);
+            pending.end_with(variant);
         }
-        if (!result.history.empty()) results.push_back(std::move(result));
+        if (!result.history.empty()) results.push_back(std::move(pending));
     }
     return results;
 }
@@ -373,18 +425,19 @@ std::vector<Host const*> hosts_at(Site const& site, std::span<Host const> hosts)
     return best;
 }
 
+struct ValueCase {
+    Host const* host;
+    Transformation const* transformation;
+};
+
 // With `Contexts::one`, a hash of the id spreads the values over the contexts.
 void add_value_cases(ValueProbe const& probe, std::span<Host const* const> hosts,
-                     std::vector<GoldenCase>& cases) {
+                     std::vector<ValueCase>& cases) {
     for (std::size_t i = 0; i < hosts.size(); ++i)
-        for (auto const& transformation : probe.transformations) {
-            if (probe.contexts == Contexts::one &&
-                fnv_1a<std::uint32_t>(transformation.id) % hosts.size() != i)
-                continue;
-            auto host = *hosts[i];
-            host.apply(transformation);
-            cases.push_back(case_of(std::move(host)));
-        }
+        for (auto const& transformation : probe.transformations)
+            if (probe.contexts == Contexts::all ||
+                fnv_1a<std::uint32_t>(transformation.id) % hosts.size() == i)
+                cases.push_back({hosts[i], &transformation});
 }
 
 }  // namespace
@@ -414,28 +467,71 @@ GoldenCase finished(Draft draft) {
             std::move(draft.contested)};
 }
 
+// The hosts, and what is derived from each.
+class Plan {
+public:
+    explicit Plan(std::span<GoldenCase const> originals)
+        : originals_(originals), hosts_(hosts_of(originals)) {
+        HostChooser chooser(hosts_, originals);
+        for (auto const& probe : probes()) chooser.choose(probe, chosen_);
+        std::map<Site const*, std::vector<Host const*>> hosts_by_site;
+        for (auto const& probe : value_probes())
+            for (auto const* site : probe.sites) {
+                if (!hosts_by_site.contains(site)) hosts_by_site[site] = hosts_at(*site, hosts_);
+                add_value_cases(probe, hosts_by_site[site], value_cases_);
+            }
+    }
+
+    // Calls `visit(id, pending_case)` for each case that the filter selects.
+    template <typename Visit>
+    void for_each_case(CaseFilter const& filter, Visit const& visit) const {
+        std::set<GoldenCase const*> families;
+        for (auto const& original : originals_)
+            if (filter.may_select_under(fmt::format("{}{}/", derived_prefix, original.id)))
+                families.insert(&original);
+        // Two probes can lead to the same case.
+        std::set<std::string> ids;
+        auto const offer = [&](PendingCase pending) {
+            auto const [case_id, is_new] = ids.insert(pending.host.id());
+            if (is_new && filter.selects(*case_id)) visit(*case_id, std::move(pending));
+        };
+        for (auto const& chosen : chosen_)
+            if (families.contains(chosen.host->original))
+                for (auto& pending : probed(chosen)) offer(std::move(pending));
+        for (auto const& [host, transformation] : value_cases_) {
+            if (!families.contains(host->original)) continue;
+            PendingCase pending{*host};
+            pending.end_with(*transformation);
+            offer(std::move(pending));
+        }
+    }
+
+private:
+    std::span<GoldenCase const> originals_;
+    std::vector<Host> hosts_;
+    std::vector<ChosenHost> chosen_;
+    std::vector<ValueCase> value_cases_;
+};
+
 }  // namespace ssbroute::conformance::derivation
 
 namespace ssbroute::conformance {
 
-std::vector<formats::GoldenCase> derive_cases(std::span<formats::GoldenCase const> originals) {
-    using namespace derivation;
-    auto const hosts = hosts_of(originals);
-    std::vector<Features> features;
-    for (auto const& host : hosts) features.push_back(features_of(host, originals));
+DerivedCases::DerivedCases(std::span<formats::GoldenCase const> originals)
+    : plan_(std::make_shared<derivation::Plan>(originals)) {}
 
-    std::vector<GoldenCase> cases;
-    std::set<std::string> ids;
-    for (auto const& probe : probes())
-        for (auto const& host : hosts_for(probe, hosts, features))
-            for (auto& result : probed(host, probe))
-                if (ids.insert(result.id()).second) cases.push_back(case_of(std::move(result)));
-    std::map<Site const*, std::vector<Host const*>> hosts_by_site;
-    for (auto const& probe : value_probes())
-        for (auto const* site : probe.sites) {
-            if (!hosts_by_site.contains(site)) hosts_by_site[site] = hosts_at(*site, hosts);
-            add_value_cases(probe, hosts_by_site[site], cases);
-        }
+std::vector<std::string> DerivedCases::ids() const {
+    std::vector<std::string> all;
+    plan_->for_each_case(
+        {}, [&](std::string const& case_id, auto const& /*pending*/) { all.push_back(case_id); });
+    return all;
+}
+
+std::vector<formats::GoldenCase> DerivedCases::build(CaseFilter const& filter) const {
+    std::vector<formats::GoldenCase> cases;
+    plan_->for_each_case(filter, [&](std::string const& /*case_id*/, derivation::PendingCase pending) {
+        cases.push_back(derivation::case_of(std::move(pending)));
+    });
     return cases;
 }
 

@@ -1,17 +1,34 @@
 // Cases derived from golden cases, so that each rule is tested on each of an implementation's code paths.
 #pragma once
 
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/derived/case_filter.hpp"
 #include "conformance/derived/draft.hpp"
 
 namespace ssbroute::conformance {
+namespace derivation {
+class Plan;
+}
 
-/// The result depends only on `originals`, whose `rules` must be accurate. The oracle is not consulted.
-std::vector<formats::GoldenCase> derive_cases(std::span<formats::GoldenCase const> originals);
+/// The cases derived from a corpus. They depend only on the corpus. The oracle is not consulted.
+class DerivedCases {
+public:
+    /// Chooses what to derive, but builds no case. `originals` must have accurate `rules`, and must outlive
+    /// this object.
+    explicit DerivedCases(std::span<formats::GoldenCase const> originals);
+
+    [[nodiscard]] std::vector<std::string> ids() const;
+    /// The selected cases, in the order of `ids`. The filter does not affect their contents.
+    [[nodiscard]] std::vector<formats::GoldenCase> build(CaseFilter const& filter = {}) const;
+
+private:
+    std::shared_ptr<derivation::Plan const> plan_;
+};
 
 /// A clause that says what a transformation or a topic changes, and quotes the values that matter. Empty if
 /// there is no such id.
@@ -19,7 +36,7 @@ std::string description_of(std::string_view transformation_or_topic);
 
 namespace derivation {
 
-/// Every transformation that `derive_cases` uses, apart from those of the value probes.
+/// Every transformation that `DerivedCases` uses, apart from those of the value probes.
 std::vector<Transformation> all_transformations();
 
 /// A case without id, title or source. Its outcomes are in the order of the oracle's answers.

@@ -2,17 +2,21 @@
 #include "conformance/derived/derived_cases.hpp"
 
 #include <fmt/format.h>
+#include <functional>
 #include <gtest/gtest.h>
 #include <iostream>
+#include <iterator>
 #include <map>
 #include <tuple>
 
+#include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/contexts.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/derived/value_probes.hpp"
 #include "conformance/generation/drawing.hpp"
 #include "conformance/generation/real_values.hpp"
+#include "conformance/runner/runner.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "test_support/corpus.hpp"
@@ -28,7 +32,7 @@ std::vector<GoldenCase>& originals() {
 }
 
 std::vector<GoldenCase> const& derived_cases() {
-    static auto const cases = derive_cases(originals());
+    static auto const cases = DerivedCases(originals()).build();
     return cases;
 }
 
@@ -84,6 +88,45 @@ TEST(DerivedCases, NameTheirOriginalAndUseEveryTransformation) {
 TEST(DerivedCases, HaveUniqueIds) {
     std::set<std::string_view> ids;
     for (auto const& one : derived_cases()) EXPECT_TRUE(ids.insert(one.id).second) << one.id;
+}
+
+std::vector<std::string> lines_of(std::vector<GoldenCase> const& cases,
+                                  std::function<bool(std::string const&)> const& is_wanted = nullptr) {
+    std::vector<std::string> lines;
+    for (auto const& one : cases)
+        if (!is_wanted || is_wanted(one.id)) lines.push_back(formats::to_line(formats::write_flat(one)));
+    return lines;
+}
+
+TEST(BuiltInCases, AreListedWithoutBeingBuilt) {
+    std::vector<std::string> expected;
+    for (auto const& one : originals()) expected.push_back(one.id);
+    for (auto const& one : derived_cases()) expected.push_back(one.id);
+    EXPECT_EQ(built_in_decision_ids(true), expected);
+}
+
+TEST(BuiltInCases, AreTheSameWhenBuiltAlone) {
+    std::string const golden_id = "rules/route-kinds/outgoing-transport";
+    auto const is_in_family = [&](std::string const& id) { return original_of(id) == golden_id; };
+    auto family = lines_of(originals(), is_in_family);
+    std::ranges::copy(lines_of(derived_cases(), is_in_family), std::back_inserter(family));
+    ASSERT_GT(family.size(), 100U);
+    EXPECT_EQ(lines_of(built_in_family(golden_id)), family);
+    EXPECT_TRUE(built_in_family("rules/route-kinds").empty());
+
+    for (auto const& one : {derived_cases().front(), derived_cases().back()}) {
+        EXPECT_EQ(lines_of({built_in_decision(one.id).value()}), lines_of({one}));
+        EXPECT_FALSE(built_in_decision(one.id.substr(0, one.id.size() - 1)));
+    }
+}
+
+TEST(BuiltInCases, AreBuiltOnlyIfAGlobMatches) {
+    auto const expected = lines_of(derived_cases(), [](std::string const& id) {
+        return id.starts_with("derived/rules/expiry/") || id.ends_with("+duplicates");
+    });
+    ASSERT_GT(expected.size(), 20U);
+    EXPECT_EQ(lines_of(derived_decisions(filter_of({"derived/rules/expiry/*", "*+duplicates"}))), expected);
+    EXPECT_TRUE(derived_decisions(filter_of({"rules/*"})).empty());
 }
 
 TEST(ValueCases, ReachEverySiteOfTheirProbe) {
@@ -179,9 +222,9 @@ TEST(DerivedCases, AreNotDisplacedByNewGoldenCases) {
     auto extended = released;
     for (auto& one : extended) one.id += "-copy";
     extended.insert(extended.end(), released.begin(), released.end());
-    auto const expected = released_ids(derive_cases(released));
+    auto const expected = released_ids(DerivedCases(released).build());
     ASSERT_GT(expected.size(), 100U);
-    EXPECT_EQ(released_ids(derive_cases(extended)), expected);
+    EXPECT_EQ(released_ids(DerivedCases(extended).build()), expected);
 }
 
 TEST(Edition, IsThatOfTheNewestPartOfAnId) {

@@ -56,9 +56,14 @@ constexpr bool continues_sequence(std::string_view case_id) {
     return is_derived(case_id) && (case_id.ends_with(".changed") || case_id.ends_with(".restored"));
 }
 
+/// The part of a glob before its first special character.
+constexpr std::string_view literal_prefix(std::string_view glob) {
+    return glob.substr(0, glob.find_first_of("*?[\\"));
+}
+
 /// False if the glob certainly matches no derived case.
 constexpr bool may_match_derived(std::string_view glob) {
-    auto const literal = glob.substr(0, glob.find_first_of("*?[\\"));
+    auto const literal = literal_prefix(glob);
     return literal.starts_with(derived_prefix) || derived_prefix.starts_with(literal);
 }
 

@@ -125,15 +125,23 @@ Report empty_report(std::span<SelectedCase const> cases, RunOptions const& optio
 
 }  // namespace
 
+CaseFilter filter_of(std::vector<std::string> const& globs) {
+    if (globs.empty()) return {};
+    std::vector<std::string> prefixes;
+    for (auto const& glob : globs) prefixes.emplace_back(literal_prefix(glob));
+    return {std::move(prefixes), [globs](std::string const& case_id) {
+                return std::any_of(globs.begin(), globs.end(),
+                                   [&](std::string const& glob) { return matches_glob(glob, case_id); });
+            }};
+}
+
 std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<std::string> const& globs,
                                 Shard shard) {
     std::vector<std::size_t> places;
     std::size_t matching = 0;
+    auto const filter = filter_of(globs);
     for (std::size_t i = 0; i < ids.size(); ++i) {
-        bool const wanted =
-            globs.empty() || std::any_of(globs.begin(), globs.end(),
-                                         [&](std::string const& glob) { return matches_glob(glob, ids[i]); });
-        if (!wanted) continue;
+        if (!filter.selects(ids[i])) continue;
         if (matching == 0 || !continues_sequence(ids[i])) ++matching;
         if ((matching - 1) % shard.of == shard.number - 1) places.push_back(i);
     }

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/derived/case_filter.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/results/report.hpp"
 #include "conformance/runner/suite_case.hpp"
@@ -32,6 +33,9 @@ struct RunOptions {
 
     [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
 };
+
+/// Selects the ids that match one of the globs, or all ids if there is no glob.
+CaseFilter filter_of(std::vector<std::string> const& globs);
 
 /// The places of the ids that match one of the globs (any, if there are none), of these every N-th for a
 /// shard K/N. The cases of a sequence stay in one shard.

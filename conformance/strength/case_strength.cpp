@@ -24,7 +24,8 @@ int main(int argc, char** argv) {
         std::cerr << cases.error().where << ": " << cases.error().message << "\n";
         return 2;
     }
-    if (with_derived) std::ranges::move(conformance::derive_cases(*cases), std::back_inserter(*cases));
+    if (with_derived)
+        std::ranges::move(conformance::DerivedCases(*cases).build(), std::back_inserter(*cases));
     std::erase_if(*cases, [](auto const& one) { return !conformance::convention_of(one).empty(); });
     bool const passed = arguments[1] == "contexts" ? mutation::report_rule_contexts(*cases)
                                                    : mutation::report_conditional_faults(*cases, listing);

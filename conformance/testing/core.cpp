@@ -1,13 +1,11 @@
 #include <algorithm>
 #include <fmt/format.h>
-#include <map>
 #include <ostream>
 #include <ssbroute/testing/core.hpp>
 #include <stdexcept>
 #include <utility>
 
 #include "conformance/derived/built_in_cases.hpp"
-#include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/request_json.hpp"
 #include "conformance/generation/padded_scenario.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
@@ -35,22 +33,6 @@ Conventions conventions(OptionalCases optional) {
 
 bool is_selected(GoldenCase const& golden, OptionalCases optional) {
     return optional == OptionalCases::included || convention_of(golden).empty();
-}
-
-// A golden case, followed by its derived cases.
-std::vector<GoldenCase> const& family_of(std::string const& case_id) {
-    static auto const families = [] {
-        std::map<std::string, std::vector<GoldenCase>> result;
-        auto cases = built_in_decisions(true).value();
-        for (auto& one : cases) {
-            auto& family = result[std::string(original_of(one.id))];
-            family.push_back(std::move(one));
-        }
-        return result;
-    }();
-    auto const found = families.find(case_id);
-    if (found == families.end()) throw std::invalid_argument("no golden decision has the id " + case_id);
-    return found->second;
 }
 
 Response response_of(RouterUnderTest const& router, Scenario const& scenario) {
@@ -122,17 +104,18 @@ std::string explain_verdict(Scenario const& scenario, Outcome const& outcome, Pr
 }
 
 std::vector<std::string> golden_case_ids(OptionalCases optional) {
-    static auto const cases = built_in_decisions(false).value();
     std::vector<std::string> ids;
-    for (auto const& golden : cases)
+    for (auto const& golden : golden_decisions())
         if (is_selected(golden, optional)) ids.push_back(golden.id);
     return ids;
 }
 
 std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnderTest const& router,
                                          Profile const& profile, OptionalCases optional) {
+    auto const family = built_in_family(case_id);
+    if (family.empty()) throw std::invalid_argument("no golden decision has the id " + case_id);
     std::vector<CaseVerdict> results;
-    for (auto const& one : family_of(case_id)) {
+    for (auto const& one : family) {
         if (!is_selected(one, optional)) continue;
         auto const judgement =
             judge_decision(one, response_of(router, one.scenario), declared(profile), conventions(optional));

@@ -21,9 +21,8 @@ template <typename Case>
 Expected<std::vector<Case>> matching_cases(Expected<std::vector<Case>> corpus,
                                            std::vector<std::string> const& globs) {
     if (!corpus) return corpus;
-    std::erase_if(*corpus, [&](Case const& one) {
-        return conformance::select({&one.id, 1}, globs, {}).empty();
-    });
+    auto const filter = conformance::filter_of(globs);
+    std::erase_if(*corpus, [&](Case const& one) { return !filter.selects(one.id); });
     if (corpus->empty())
         return tl::unexpected(Error{"--filter", "no case matches; `ssbroute conform --list` prints the ids"});
     return corpus;
@@ -103,16 +102,19 @@ ExitStatus Cases::run() const {
         return complain({cleanup_ ? "--cleanup" : "--instance-wide", "requires --format tsql"});
     if (timelines_)
         return print_case_lines(matching_cases(formats::timelines_of(conformance::golden_corpus()), globs_));
-    return print_case_lines(
-        matching_cases(conformance::built_in_decisions(derived_.value_or(true), globs_), globs_));
+    return print_case_lines(matching_cases<formats::GoldenCase>(
+        conformance::built_in_decisions(derived_.value_or(true), conformance::filter_of(globs_)), globs_));
 }
 
 ExitStatus Cases::print_script() const {
     using conformance::sql_server::Reach;
-    auto corpus = conformance::built_in_decisions(derived_.value_or(cleanup_), globs_);
+    auto filter = conformance::filter_of(globs_);
     // Staging a case on a server replaces its names, hosts and times, which are the point of a value case.
-    if (corpus) std::erase_if(*corpus, [](auto const& one) { return conformance::is_value_case(one.id); });
-    auto const cases = matching_cases(std::move(corpus), globs_);
+    filter.condition = [matching = filter](std::string const& id) {
+        return matching.selects(id) && !conformance::is_value_case(id);
+    };
+    auto const cases = matching_cases<formats::GoldenCase>(
+        conformance::built_in_decisions(derived_.value_or(cleanup_), filter), globs_);
     if (!cases) return complain(cases.error());
     Output output;
     if (cleanup_) {

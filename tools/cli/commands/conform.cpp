@@ -91,8 +91,8 @@ conformance::CaseIds built_in_ids(bool with_derived) {
     auto const sources = conformance::golden_corpus();
     conformance::CaseIds all;
     for (auto const& ids :
-         {ids_of(conformance::built_in_decisions(with_derived).value()),
-          ids_of(formats::timelines_of(sources).value()), ids_of(built_in_error_cases().value())})
+         {conformance::built_in_decision_ids(with_derived), ids_of(formats::timelines_of(sources).value()),
+          ids_of(built_in_error_cases().value())})
         all.insert(ids.begin(), ids.end());
     return all;
 }
@@ -185,10 +185,9 @@ ExitStatus Conform::run() const {
         auto const corpus = built_in_error_cases();
         return corpus ? run(*corpus) : complain(corpus.error());
     }
-    if (!timelines_ && paths_.empty()) {
-        auto const corpus = conformance::built_in_decisions(derived_.value_or(results_.empty()), globs_);
-        return corpus ? run(*corpus) : complain(corpus.error());
-    }
+    if (!timelines_ && paths_.empty())
+        return run(conformance::built_in_decisions(derived_.value_or(results_.empty()),
+                                                   conformance::filter_of(globs_)));
     auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
                                         : formats::read_sources(paths_);
     if (!sources) return complain(sources.error());
@@ -298,7 +297,8 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         // Merging shards compares their selections.
         if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus)};
         report.is_strict = strict_;
-        report.is_partial = places.size() < corpus.size();
+        // The corpus lacks the derived cases that the filters exclude.
+        report.is_partial = places.size() < corpus.size() || !globs_.empty();
         report.reproduce = reproduce(report.command);
     }
     if (reports.size() > 1) return compare(reports);
@@ -333,7 +333,8 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
     if (known_.empty() && known_to_update_.empty()) return {};
     auto known = known_failures();
     if (!known) return tl::unexpected(known.error());
-    bool const has_derived = std::any_of(existing.begin(), existing.end(), conformance::is_derived);
+    bool const has_derived = (globs_.empty() || !paths_.empty()) &&
+                             std::any_of(existing.begin(), existing.end(), conformance::is_derived);
     bool const may_list_derived =
         std::any_of(known->failures.begin(), known->failures.end(),
                     [](auto const& failure) { return conformance::may_match_derived(failure.cases); });
