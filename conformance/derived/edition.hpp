@@ -24,6 +24,9 @@ namespace ssbroute::conformance {
 /// transformations.
 std::size_t edition_of(std::string_view case_id);
 
+/// The edition that `--update-known` records. Increase it with the first case that is added after a release.
+inline constexpr std::size_t current_edition = 6;
+
 /// The first edition that had derived cases.
 inline constexpr std::size_t first_derived_edition = 2;
 

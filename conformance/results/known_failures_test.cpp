@@ -2,11 +2,16 @@
 
 #include <gmock/gmock.h>
 
+#include "conformance/derived/edition.hpp"
+
 namespace ssbroute::conformance {
 namespace {
 
 using ::testing::ElementsAre;
+using ::testing::HasSubstr;
 using ::testing::IsEmpty;
+
+std::string const header = "complete decisions edition " + std::to_string(current_edition);
 
 Report report_of_verdicts(std::vector<std::pair<std::string, Verdict>> const& verdicts) {
     Report report;
@@ -81,22 +86,21 @@ TEST(KnownFailures, AreUpdated) {
     report.is_strict = true;
     CaseIds const existing = {"a/same", "a/fixed", "a/new", "a/x", "a/not-run"};
     auto const update = [&](std::string const& text) {
-        return updated(parse_known_failures("k", text).value(), existing, test_edition, report);
+        return updated(parse_known_failures("k", text).value(), existing, report);
     };
     auto const text =
         update("# why\nviolates a/same # a reason\nviolates a/fixed\nviolates a/gone\n\nerror a/not-run\n");
-    EXPECT_EQ(text,
-              "# why\nviolates a/same # a reason\n\nerror a/not-run\ncomplete decisions\ncrash "
-              "a/new\nunsupported a/x\n");
+    EXPECT_EQ(text, "# why\nviolates a/same # a reason\n\nerror a/not-run\n" + header +
+                        "\ncrash "
+                        "a/new\nunsupported a/x\n");
     EXPECT_EQ(update(text), text);
 }
 
 TEST(KnownFailures, AnUpdateLeavesTheSectionsOfOtherSuitesAlone) {
     auto const known =
         parse_known_failures("k", "complete decisions\nerror a/gone\ncomplete timelines\nerror mine/t\n");
-    EXPECT_EQ(
-        updated(known.value(), {"a/new"}, test_edition, report_of_verdicts({{"a/new", Verdict::crash}})),
-        "complete decisions\ncrash a/new\ncomplete timelines\nerror mine/t\n");
+    EXPECT_EQ(updated(known.value(), {"a/new"}, report_of_verdicts({{"a/new", Verdict::crash}})),
+              header + "\ncrash a/new\ncomplete timelines\nerror mine/t\n");
 }
 
 std::vector<std::string> applied_text(std::string const& text, Report& report) {
@@ -131,8 +135,7 @@ TEST(KnownFailures, CoverDerivedCasesWithTheVerdictOfTheirOriginal) {
                                       {"derived/a/b/c/same", Verdict::violates},
                                       {"derived/a/b/c/passes", Verdict::conforms},
                                       {"derived/a/b/c/worse", Verdict::crash}});
-    EXPECT_EQ(updated({"k", {}}, {}, test_edition, report),
-              "complete decisions edition 2\nviolates a/b/c\ncrash derived/a/b/c/worse\n");
+    EXPECT_EQ(updated({"k", {}}, {}, report), header + "\nviolates a/b/c\ncrash derived/a/b/c/worse\n");
     EXPECT_THAT(applied_text("violates a/b/c\n", report),
                 ElementsAre("k: add `crash derived/a/b/c/worse`, or fix the failure"));
 }
@@ -140,12 +143,78 @@ TEST(KnownFailures, CoverDerivedCasesWithTheVerdictOfTheirOriginal) {
 TEST(KnownFailures, AnUpdateRaisesTheEditionAndKeepsTheComment) {
     auto const report = report_of_verdicts({{"new/1", Verdict::unsupported}});
     auto const update = [&](std::string const& text) {
-        return updated(parse_known_failures("k", text).value(), {"new/1"}, test_edition, report);
+        return updated(parse_known_failures("k", text).value(), {"new/1"}, report);
     };
-    EXPECT_EQ(update("complete decisions  # ours\n"),
-              "complete decisions edition 2  # ours\nunsupported new/1\n");
-    EXPECT_EQ(update("complete decisions\r\n"), "complete decisions edition 2\r\nunsupported new/1\n");
-    EXPECT_EQ(update("complete decisions edition 3\n"), "complete decisions edition 3\nunsupported new/1\n");
+    EXPECT_EQ(update("complete decisions  # ours\n"), header + "  # ours\nunsupported new/1\n");
+    EXPECT_EQ(update("complete decisions\r\n"), header + "\r\nunsupported new/1\n");
+    EXPECT_EQ(update("complete decisions edition 99\n"),
+              "complete decisions edition 99\nunsupported new/1\n");
+}
+
+// Every case with the verdict `differs` has the reply `error`.
+Report report_with_errors(std::vector<std::pair<std::string, Verdict>> const& results) {
+    auto report = report_of_verdicts(results);
+    for (auto& one : report.cases)
+        if (one.verdict == Verdict::differs) one.seen = {{{{"error", "invalid route"}}, 1}};
+    return report;
+}
+
+std::vector<std::string> changes_for(std::string const& text, Report report) {
+    return applied_text(text, report);
+}
+
+TEST(KnownFailures, ListToleratedRepliesFromEditionSix) {
+    auto const report =
+        report_with_errors({{"a/b/c", Verdict::differs}, {"derived/a/b/c/x", Verdict::differs}});
+    std::string const section = "complete decisions edition 6\n";
+    EXPECT_THAT(changes_for(section, report),
+                ElementsAre("k: add `differs a/b/c`, or fix the tolerated error"));
+    EXPECT_THAT(changes_for(section + "differs a/b/c\n", report), IsEmpty());
+    EXPECT_THAT(changes_for(section + "differs a/b/c\n", report_of_verdicts({{"a/b/c", Verdict::conforms}})),
+                ElementsAre("k:2: remove `differs a/b/c`: the verdict is conforms now"));
+    EXPECT_EQ(updated({"k", {}}, {}, report), header + "\ndiffers a/b/c\n");
+}
+
+TEST(KnownFailures, OnlyNoteAToleratedReplyThatIsNewerThanTheList) {
+    for (auto const* text : {"complete decisions edition 5\n", "complete timelines edition 6\n", ""}) {
+        auto report = report_with_errors({{"a/b", Verdict::differs}, {"a/c", Verdict::conforms}});
+        EXPECT_THAT(applied_text(text, report), IsEmpty());
+        EXPECT_THAT(report.notes, ElementsAre(HasSubstr("--update-known")));
+    }
+    auto report = report_with_errors({{"a/b", Verdict::differs}});
+    apply(
+        parse_known_failures("k", "complete decisions edition 6").value(), {},
+        [](std::string const&) { return std::size_t{7}; }, report);
+    EXPECT_THAT(report.ratchet, IsEmpty());
+    EXPECT_THAT(report.notes, ElementsAre(HasSubstr("--update-known")));
+}
+
+TEST(KnownFailures, DoNotListTheFailureOfAnOptionalCaseAsTolerated) {
+    auto report = report_with_errors({{"a/b", Verdict::differs}});
+    report.cases[0].convention = "invalid-route";
+    EXPECT_THAT(changes_for("complete decisions edition 6\n", report), IsEmpty());
+    EXPECT_EQ(updated({"k", {}}, {}, report), header + "\n");
+}
+
+TEST(KnownFailures, MatchAToleratedReplyOnlyWithItsOwnFailingVerdict) {
+    auto const report = report_with_errors({{"a/b", Verdict::differs}});
+    EXPECT_THAT(changes_for("complete decisions edition 6\nerror a/b\n", report), IsEmpty());
+    EXPECT_THAT(changes_for("complete decisions edition 6\nviolates a/b\n", report),
+                ElementsAre("k:2: change `violates a/b` to `differs a/b`"));
+    EXPECT_THAT(changes_for("complete decisions edition 5\nviolates a/b\n", report), IsEmpty());
+}
+
+TEST(KnownFailures, FailARunThatTestsNothingWithoutASectionFromEditionSix) {
+    auto report = report_of_verdicts({{"t/a", Verdict::unsupported}});
+    report.suite = Suite::timelines;
+    EXPECT_THAT(changes_for("complete decisions edition 6\n", report),
+                ElementsAre(HasSubstr("nothing was tested")));
+    EXPECT_THAT(changes_for("complete timelines edition 6\nunsupported t/a\n", report), IsEmpty());
+    auto tested = report_of_verdicts({{"t/a", Verdict::unsupported}, {"t/b", Verdict::conforms}});
+    tested.suite = Suite::timelines;
+    EXPECT_THAT(changes_for("complete decisions edition 6\n", tested), IsEmpty());
+    EXPECT_THAT(applied_text("complete decisions edition 5\n", report), IsEmpty());
+    EXPECT_THAT(report.notes, ElementsAre(HasSubstr("--update-known")));
 }
 
 TEST(KnownFailures, RejectAMalformedEdition) {

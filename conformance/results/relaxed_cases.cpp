@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "conformance/verdicts/decision_verdict.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 
@@ -22,23 +23,12 @@ bool has_lifetime_or_network_change(CaseReport const& one) {
                        [](auto const& event) { return delivery::changes_network(event.kind); });
 }
 
-// A drop that is permitted under one reading and tolerated under the other no longer contradicts either.
-bool has_tolerated_drop(CaseReport const& one) {
-    auto const scenario = formats::read_scenario(formats::Json(one.question));
-    if (!scenario) return false;
-    Expectation const expectation(*scenario);
-    Response const drop = OneOutcome{Drop{}};
-    return !expectation.tolerance(drop, {}).empty() &&
-           expectation.fit(drop).nearest(Fit::right, {}, 0).has_value();
-}
-
 }  // namespace
 
-bool may_pass_by_relaxation(CaseReport const& one, Suite suite, Verdict listed) {
-    if (!is_failure(listed) || listed > Verdict::error || one.verdict > Verdict::differs) return false;
-    if (one.verdict == Verdict::differs) return one.convention.empty();
-    if (listed != Verdict::violates) return false;
-    return suite == Suite::timelines ? has_lifetime_or_network_change(one) : has_tolerated_drop(one);
+bool was_relaxed(CaseReport const& one, Suite suite) {
+    if (suite == Suite::timelines) return has_lifetime_or_network_change(one);
+    auto const scenario = formats::read_scenario(formats::Json(one.question));
+    return scenario && has_tolerated_drop(*scenario);
 }
 
 }  // namespace ssbroute::conformance

@@ -2,16 +2,11 @@
 // them.
 #pragma once
 
-#include <cstddef>
-
 #include "conformance/results/report.hpp"
 
 namespace ssbroute::conformance {
 
-inline constexpr std::size_t first_relaxed_edition = 5;
-
-/// Whether the case passes now, although an earlier edition may have given the same replies the verdict
-/// `listed`.
-bool may_pass_by_relaxation(CaseReport const& one, Suite suite, Verdict listed);
+/// Whether an earlier edition could give `violates` to a reply that now passes without being tolerated.
+bool was_relaxed(CaseReport const& one, Suite suite);
 
 }  // namespace ssbroute::conformance

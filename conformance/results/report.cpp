@@ -13,6 +13,7 @@
 #include "conformance/results/json_members.hpp"
 #include "conformance/results/likely_cause.hpp"
 #include "conformance/results/majority.hpp"
+#include "conformance/verdicts/run_status.hpp"
 #include "delivery/rules/rule_over_time.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "routing/rule.hpp"
@@ -168,10 +169,8 @@ void excuse_optional_failures(Report& report) {
 }
 
 bool fails(Report const& report, CaseReport const& one) {
-    bool const is_wrong =
-        is_failure(one.verdict) ||
-        (report.is_strict && one.verdict == Verdict::unsupported && is_required(report, one));
-    return is_wrong && one.known == Known::no;
+    return fails_unless_known(one.verdict, report.is_strict, is_required(report, one)) &&
+           one.known == Known::no;
 }
 
 std::vector<CaseReport const*> informative_cases(Report const& report) {

@@ -14,18 +14,12 @@
 #include "conformance/protocol/reply.hpp"
 #include "conformance/verdicts/evidence.hpp"
 #include "conformance/verdicts/profile.hpp"
+#include "conformance/verdicts/suite.hpp"
 #include "conformance/verdicts/verdict.hpp"
 #include "formats/json/json_text.hpp"
 
 namespace ssbroute::conformance {
 
-/// What a run asks: decisions, conversations over time, or inputs that are errors.
-enum class Suite : std::uint8_t { decisions, timelines, errors };
-/// As a report says what it is about.
-constexpr std::string_view id(Suite suite) {
-    constexpr std::array<std::string_view, 3> ids = {"scenario", "timeline", "error"};
-    return ids[static_cast<std::size_t>(suite)];
-}
 /// What the implementation is asked.
 constexpr Subject subject_of(Suite suite) {
     return suite == Suite::timelines ? Subject::timeline : Subject::scenario;

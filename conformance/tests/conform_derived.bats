@@ -97,7 +97,7 @@ FAULTS
     run -0 conform --impl "$nothing" --known known.txt --strict
     shows '^[0-9]+ unsupported cases are newer than the list of known failures'
     run -0 conform --impl "$nothing" --update-known known.txt
-    [ "$(head -1 known.txt)" = 'complete decisions edition 5' ]
+    [ "$(head -1 known.txt)" = 'complete decisions edition 6' ]
     run ! grep -q derived/ known.txt
     sed -i '/route-kinds\/outgoing-transport$/d' known.txt
     run -1 conform --impl "$nothing" --known known.txt

@@ -61,3 +61,18 @@ requests() { wc -l <requests.log; }
     [ "$(grep -c alone requests.log)" -eq 1 ]
     [ "$(grep -o 'cache[.a-z]*' requests.log | paste - - - | sort -u)" = $'cache.first\tcache.changed\tcache.restored' ]
 }
+
+@test "an intermittent tolerated reply is recorded and confirmed, and fails a list without it" {
+    printf '{"id": "a/mirrored", "permitted": [{"outcome": "drop"}], "scenario": {"message": {"to_service_name": "S"}, %s}}\n' \
+        '"instance": {"databases": [{"name": "msdb", "routes": [
+            {"name": "R", "remote_service_name": "S", "address": "TCP://a:1", "mirror_address": "TCP://b:1"}]}]}' | tr -d '\n' >cases.jsonl
+    local error="'{\"error\": \"no\"}'"
+    run -0 wrong_every "9 $error" --cases cases.jsonl --update-known known.txt
+    grep -qx 'differs a/mirrored' known.txt
+    run -0 wrong_every "100 $error" --cases cases.jsonl --known known.txt
+    run -1 wrong_every $never --cases cases.jsonl --known known.txt
+    shows 'remove `differs a/mirrored`'
+    run -0 wrong_every $never --cases cases.jsonl --update-known known.txt
+    run -1 wrong_every "1 $error" --cases cases.jsonl --known known.txt
+    shows 'add `differs a/mirrored`'
+}

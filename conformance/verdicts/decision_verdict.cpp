@@ -22,4 +22,11 @@ std::vector<Response> tolerated_replies(formats::GoldenCase const& golden) {
     return replies;
 }
 
+bool has_tolerated_drop(Scenario const& scenario) {
+    Expectation const expectation(scenario);
+    Response const drop = OneOutcome{Drop{}};
+    return !expectation.tolerance(drop, {}).empty() &&
+           expectation.fit(drop).nearest(Fit::right, {}, 0).has_value();
+}
+
 }  // namespace ssbroute::conformance

@@ -1,4 +1,4 @@
-# The verdict on one decision, for both `conform` and the testing library. It needs no processes, reports or timelines.
+# The verdict on one decision, and known failures, for both `conform` and the testing library. It needs no processes, reports or timelines.
 verdicts_library = static_library(
     'ssbroute-verdicts',
     files(
@@ -6,10 +6,13 @@ verdicts_library = static_library(
         'evidence.cpp',
         'expected_steps.cpp',
         'generated_case.cpp',
+        'known_list.cpp',
         'outcome_text.cpp',
         'profile.cpp',
+        'ratchet.cpp',
         'reading_fit.cpp',
         'readings.cpp',
+        'sampling_plan.cpp',
         'tolerance.cpp',
         'verdict.cpp',
     ),

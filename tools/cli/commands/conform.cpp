@@ -154,7 +154,7 @@ Conform::Conform(CLI::App& program)
             ->type_name("FILE");
     command_
         ->add_option("--update-known", known_to_update_,
-                     "Record this run's failures and unsupported cases in FILE")
+                     "Record the failing, tolerated and unsupported cases in FILE")
         ->type_name("FILE")
         ->excludes(known);
     command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
@@ -267,7 +267,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     // A mistake in the list is reported before the run.
     auto const known = known_failures();
     if (!known) return complain(known.error());
-    for (auto const& failure : known->failures) options->known.emplace(failure.cases, failure.verdict);
+    options->known = known->listed_verdicts();
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -348,7 +348,7 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
         report.notes.push_back(known_to_update_ + " was not updated, because the run was interrupted");
     } else if (!known_to_update_.empty()) {
         report.is_strict = true;
-        auto const text = conformance::updated(*known, existing, edition, report);
+        auto const text = conformance::updated(*known, existing, report);
         known = formats::write_output(known_to_update_, text, formats::Overwrite::allow_input).and_then([&] {
             return conformance::parse_known_failures(known_to_update_, text);
         });

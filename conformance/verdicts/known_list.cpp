@@ -1,0 +1,122 @@
+#include "conformance/verdicts/known_list.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <iterator>
+#include <sstream>
+#include <string_view>
+
+#include "formats/json/own_formats.hpp"
+#include "io/files.hpp"
+#include "io/text_encoding.hpp"
+#include "text/utf_8.hpp"
+#include "text/wildcard.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+std::string_view section_name(Suite suite) {
+    if (suite == Suite::errors) return "errors";
+    return suite == Suite::timelines ? "timelines" : "decisions";
+}
+
+std::vector<std::string> words_before_comment(std::string const& line) {
+    std::istringstream words(line.substr(0, line.find('#')));
+    return {std::istream_iterator<std::string>(words), std::istream_iterator<std::string>()};
+}
+
+struct SectionHeader {
+    Suite suite;
+    std::size_t edition;
+};
+
+// `complete SUITE`, optionally followed by `edition N`.
+std::optional<SectionHeader> section_begun_by(std::vector<std::string> const& words) {
+    std::size_t edition = 1;
+    if (words.size() == 4 && words[2] == "edition") {
+        auto const* const end = words[3].data() + words[3].size();
+        auto const [rest, fault] = std::from_chars(words[3].data(), end, edition);
+        if (fault != std::errc() || rest != end || edition == 0) return std::nullopt;
+    } else if (words.size() != 2) {
+        return std::nullopt;
+    }
+    for (auto const suite : {Suite::decisions, Suite::timelines, Suite::errors})
+        if (words[0] == "complete" && words[1] == section_name(suite)) return SectionHeader{suite, edition};
+    return std::nullopt;
+}
+
+}  // namespace
+
+bool KnownFailure::has_wildcards() const {
+    return verdict == Verdict::unsupported && cases.find_first_of("*?[\\") != std::string::npos;
+}
+
+bool KnownFailure::names_any(CaseIds const& ids) const {
+    if (!has_wildcards()) return ids.contains(cases);
+    return std::any_of(ids.begin(), ids.end(),
+                       [&](std::string const& one) { return matches_glob(cases, one); });
+}
+
+std::size_t KnownFailures::edition(Suite suite) const {
+    auto const found = editions.find(suite);
+    return found == editions.end() ? 1 : found->second;
+}
+
+std::size_t KnownFailures::edition() const {
+    return std::max({edition(Suite::decisions), edition(Suite::timelines), edition(Suite::errors)});
+}
+
+ListedVerdicts KnownFailures::listed_verdicts() const {
+    ListedVerdicts listed;
+    for (auto const& failure : failures) listed.emplace(failure.cases, failure.verdict);
+    return listed;
+}
+
+std::string section_header(Suite suite, std::size_t edition) {
+    return fmt::format("complete {} edition {}", section_name(suite), edition);
+}
+
+Expected<KnownFailures> read_known_failures(std::string const& path) {
+    auto const sources = formats::read_sources({path});
+    if (!sources) return tl::unexpected(sources.error());
+    if (sources->size() != 1) return tl::unexpected(Error{path, "expected one file"});
+    auto const decoded = formats::decode(sources->front().text);
+    if (!decoded) return tl::unexpected(Error{path, decoded.error().message});
+    if (auto const other = formats::other_format(decoded->text, {formats::OwnFormat::known_failures}))
+        return tl::unexpected(Error{path, other->message});
+    return parse_known_failures(path, decoded->text);
+}
+
+Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text) {
+    KnownFailures known{path, {}};
+    std::map<std::string, std::size_t> listed;
+    std::optional<Suite> section;
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);) {
+        known.lines.push_back(line);
+        auto const number = known.lines.size();
+        auto const words = words_before_comment(line);
+        if (words.empty()) continue;
+        if (auto const header = section_begun_by(words)) {
+            section = header->suite;
+            known.complete[header->suite] = number;
+            known.editions[header->suite] = header->edition;
+            continue;
+        }
+        auto const place = fmt::format("{}:{}", path, number);
+        auto const verdict = verdict_with_id(words[0]);
+        if (words.size() != 2 || !verdict || *verdict < Verdict::differs)
+            return tl::unexpected(
+                Error{place, fmt::format("expected VERDICT CASE with a failing verdict or differs, "
+                                         "unsupported PATTERN, or complete SUITE [edition N]; found '{}'",
+                                         shortened(line))});
+        if (auto const [earlier, is_new] = listed.emplace(words[1], number); !is_new)
+            return tl::unexpected(
+                Error{place, fmt::format("this case is already listed in line {}", earlier->second)});
+        known.failures.push_back({number, *verdict, words[1], section});
+    }
+    return known;
+}
+
+}  // namespace ssbroute::conformance

@@ -1,0 +1,51 @@
+// Compares a run with a list of known failures, so that only a change fails it.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "conformance/verdicts/known_list.hpp"
+#include "conformance/verdicts/run_status.hpp"
+
+namespace ssbroute::conformance {
+
+/// This edition accepts replies that earlier ones rejected. An older list can still name them as failures.
+inline constexpr std::size_t first_relaxed_edition = 5;
+/// From this edition on, a section lists tolerated replies, and a run without a section must test something.
+inline constexpr std::size_t first_edition_listing_tolerated = 6;
+
+/// Whether a line names a case of any suite, whether it is run or not.
+using NamesExistingCase = std::function<bool(KnownFailure const&)>;
+
+/// The edition of the built-in cases that added a case; 1 for a user's own cases.
+using EditionOf = std::function<std::size_t(std::string const& case_id)>;
+
+struct ListComparison {
+    /// A list with a section for the suite, or with an `unsupported` line, makes the run strict.
+    bool is_strict = false;
+    /// For each case of the run, whether it is a known failure.
+    std::vector<bool> is_known = {};
+    /// The lines to change. Each fails the run.
+    std::vector<std::string> changes = {};
+    /// These do not fail the run.
+    std::vector<std::string> notes = {};
+    /// The number of unsupported cases that count as known because they are newer than the list.
+    std::size_t newer_than_list = 0;
+};
+
+/// A line must change if its case passes, gets another verdict or does not exist, and a line must be added
+/// for an unlisted failure or tolerated reply. Listed cases that were not run or are not required are
+/// ignored.
+///
+/// A line for a golden case also covers the cases derived from it that have the same verdict. A case of a
+/// later edition than the list may be unsupported or tolerated without being listed. A listed case that may
+/// pass only because a later edition accepts more replies gets a note.
+ListComparison compare_with_list(RunStatus run, KnownFailures const& known, NamesExistingCase const& exists,
+                                 EditionOf const& edition);
+
+/// The text of the list for this run and the current edition. Comments and lines that still hold are kept.
+std::string updated_list(RunStatus const& run, KnownFailures const& known, NamesExistingCase const& exists);
+
+}  // namespace ssbroute::conformance

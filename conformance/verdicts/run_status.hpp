@@ -1,0 +1,49 @@
+// The part of a run that strictness, known failures and sampling depend on. `conform` takes it from a report,
+// and the testing library from one test.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string_view>
+#include <vector>
+
+#include "conformance/verdicts/suite.hpp"
+#include "conformance/verdicts/verdict.hpp"
+
+namespace ssbroute::conformance {
+
+struct CaseStatus {
+    std::string_view id;
+    /// The worst verdict of its replies.
+    Verdict verdict = Verdict::conforms;
+    bool is_optional = false;
+    std::size_t distinct_replies = 1;
+    /// Whether a reply was `error`. The verdict `differs` does not show that.
+    bool has_error = false;
+    /// The same for a crash, a timeout or a protocol mistake.
+    bool has_fault = false;
+
+    [[nodiscard]] bool is_tolerated() const { return verdict == Verdict::differs && !is_optional; }
+};
+
+struct RunStatus {
+    Suite suite = Suite::decisions;
+    bool is_strict = false;
+    bool requires_optional = false;
+    /// Whether a filter or shard left out cases that could contradict an answer.
+    bool is_partial = false;
+    std::vector<CaseStatus> cases = {};
+    /// Whether an edition before `first_relaxed_edition` could reject a right answer to the case at an index.
+    std::function<bool(std::size_t)> was_relaxed = {};
+
+    [[nodiscard]] bool is_required(CaseStatus const& one) const {
+        return !one.is_optional || requires_optional;
+    }
+};
+
+/// Whether a case fails a run, unless it is a known failure.
+constexpr bool fails_unless_known(Verdict verdict, bool is_strict, bool is_required) {
+    return is_failure(verdict) || (is_strict && is_required && verdict == Verdict::unsupported);
+}
+
+}  // namespace ssbroute::conformance
