@@ -13,7 +13,9 @@ namespace {
 using diagnosis::Verdict;
 using testing::AllOf;
 using testing::Contains;
+using testing::ElementsAre;
 using testing::HasSubstr;
+using testing::IsEmpty;
 using testing::Not;
 
 class Outage : public GradeTest {
@@ -245,6 +247,24 @@ TEST_F(Outage, TheIdentifierOfMsdbIsADifferenceOnlyForUserServices) {
     };
     EXPECT_TRUE(is_same_with("InternalMailService"));
     EXPECT_FALSE(is_same_with("Alerts"));
+}
+
+TEST_F(Outage, TheSendingServerCanBeGivenByItsShortOrQualifiedName) {
+    hosts["sql01.test"].databases["Sales"] = {guid_3};
+    hosts["sql01.test\\TWO"].databases["Sales"] = {guid_4};
+    auto const servers = [&](std::string const& origin) {
+        std::vector<std::string> names;
+        if (auto const found =
+                diagnosis::diagnose(estate(), {Message{origin, SentBy::initiator, ServiceName("Stock")}}))
+            for (auto const& answer : found->answers) names.push_back(answer.server);
+        return names;
+    };
+    EXPECT_THAT(servers("SQL01/Sales"), ElementsAre("sql01.test"));
+    EXPECT_THAT(servers("sql01\\two/Sales"), ElementsAre("sql01.test\\TWO"));
+    EXPECT_THAT(servers("shop.example.com/Sales"), ElementsAre("shop"));
+    EXPECT_THAT(servers("sql01.prod/Sales"), IsEmpty());
+    hosts["sql01"].databases["Sales"] = {};
+    EXPECT_THAT(servers("sql01/Sales"), ElementsAre("sql01"));
 }
 
 }  // namespace

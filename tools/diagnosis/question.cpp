@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
@@ -30,21 +31,23 @@ bool mentions(Database const& database, std::vector<std::string_view> const& ser
     });
 }
 
-// The origin without this server's name, if it has the form SERVER/DATABASE.
-std::string_view without_server(std::string_view origin, Server const& server) {
-    auto const prefix = server.name + "/";
-    bool const has_prefix = ascii::equal_without_case(origin.substr(0, prefix.size()), prefix);
-    return has_prefix ? origin.substr(prefix.size()) : origin;
+// The servers that an origin of the form SERVER/DATABASE names.
+std::vector<ServerId> servers_named_in(Estate const& estate, std::string_view origin) {
+    auto const slash = origin.find('/');
+    if (slash == std::string_view::npos) return {};
+    std::vector<std::string_view> names;
+    for (ServerId id = 0; id < estate.size(); ++id) names.emplace_back(estate.server(id).name);
+    return matching_server_names(names, origin.substr(0, slash));
 }
 
 // An empty origin means "from outside". Database names are case-insensitive under most collations.
-std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerId server,
+std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerId server, bool is_named,
                                                    Message const& message,
                                                    std::vector<std::string_view> const& spellings) {
     auto const& instance = estate.routing(server);
     if (auto const& origin = message.origin_database) {
         if (instance.database(*origin) != nullptr) return {origin};
-        auto const name = std::string(without_server(*origin, estate.server(server)));
+        auto const name = is_named ? origin->substr(origin->find('/') + 1) : *origin;
         if (instance.database(name) != nullptr) return {name};
         for (auto const& database : instance.databases())
             if (ascii::equal_without_case(database.name, name)) return {database.name};
@@ -76,9 +79,10 @@ Expected<std::vector<Conversation>> conversations_asked(Estate const& estate, Qu
     auto const& message = *question.message;
     auto spellings = estate.service_names().look_alikes(message.to_service_name.text());
     spellings.emplace_back(message.to_service_name.text());
+    auto const named = servers_named_in(estate, message.origin_database.value_or(""));
     std::vector<Conversation> asked;
     for (ServerId id = 0; id < estate.size(); ++id)
-        for (auto& origin : origins_on(estate, id, message, spellings)) {
+        for (auto& origin : origins_on(estate, id, is_one_of(id, named), message, spellings)) {
             Conversation one{id, message, question.from_service};
             one.message.origin_database = std::move(origin);
             if (!one.from_service) one.from_service = usual_sender(estate, one);

@@ -9,7 +9,9 @@
 
 #include "cli/text/history_text.hpp"
 #include "cli/text/output.hpp"
+#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/server.hpp"
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/trace/trace_route.hpp"
 #include "diagnosis/trace/what_if.hpp"
 #include "formats/json/timelines/history_json.hpp"
@@ -97,12 +99,20 @@ Expected<std::pair<std::size_t, Database const*>> origin_named(delivery::Timelin
     std::vector<std::pair<std::size_t, Database const*>> exact;
     std::vector<std::pair<std::size_t, Database const*>> in_any_case;
     auto const& servers = timeline.instances();
-    for (std::size_t server = 0; server < servers.size(); ++server)
-        for (auto const& database : servers[server].instance.databases())
-            for (auto const& spelling : {database.name, servers[server].name + "/" + database.name}) {
-                if (spelling == name) exact.emplace_back(server, &database);
-                if (ascii::equal_without_case(spelling, name)) in_any_case.emplace_back(server, &database);
-            }
+    std::vector<std::string_view> names;
+    for (auto const& server : servers) names.emplace_back(server.name);
+    auto const prefix = name.substr(0, name.find('/'));
+    auto const named = diagnosis::matching_server_names(names, prefix);
+    for (std::size_t server = 0; server < servers.size(); ++server) {
+        bool const is_named = diagnosis::is_one_of(server, named);
+        for (auto const& database : servers[server].instance.databases()) {
+            auto const qualified = servers[server].name + "/" + database.name;
+            if (database.name == name || qualified == name) exact.emplace_back(server, &database);
+            if (ascii::equal_without_case(database.name, name) ||
+                ascii::equal_without_case(is_named ? prefix + "/" + database.name : qualified, name))
+                in_any_case.emplace_back(server, &database);
+        }
+    }
     auto const& found = exact.empty() ? in_any_case : exact;
     if (found.size() == 1) return found.front();
     return tl::unexpected(

@@ -31,6 +31,7 @@ std::vector<Column> required_columns(CatalogueView view, Nulls nulls) {
             return {Column::name, Column::address, Column::remote_service_name, Column::broker_instance};
         case CatalogueView::services: return {Column::name};
         case CatalogueView::service_broker_endpoints: return {Column::is_message_forwarding_enabled};
+        case CatalogueView::tcp_endpoints: return {Column::name, Column::port};
         case CatalogueView::transmission_queue: return {Column::to_service_name};
     }
     return {};
@@ -172,7 +173,8 @@ private:
         report_repeated(table, columns);
         reported_in_table_.clear();
         if (table.rows.empty() && view) return read_empty(table, *view, columns);
-        if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints)
+        if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints &&
+            view != CatalogueView::tcp_endpoints)
             report_other_databases(table, columns);
         for (auto const& row : table.rows)
             if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view)
@@ -262,6 +264,7 @@ private:
         switch (view) {
             case CatalogueView::databases: return read_database(row, *server);
             case CatalogueView::service_broker_endpoints: return read_endpoint(row, *server);
+            case CatalogueView::tcp_endpoints: return read_tcp_endpoint(row, *server);
             case CatalogueView::routes: return read_element(row, server->routes, route_row);
             case CatalogueView::services: return read_element(row, server->services, service_row);
             case CatalogueView::transmission_queue: return read_message(row, *server);
@@ -342,6 +345,15 @@ private:
                     "the Service Broker endpoint is {}, so this server cannot exchange messages with others",
                     shortened(*state)));
         if (auto endpoint = parsed(row, endpoint_row)) server.endpoint = std::move(*endpoint);
+    }
+
+    void read_tcp_endpoint(RowValues const& row, ServerRows& server) {
+        auto const type = row.text(Column::type_desc);
+        if (type && !ascii::equal_without_case(*type, "SERVICE_BROKER")) return;
+        // Endpoints of other types can have port 0, so an invalid port matters only in the broker's row.
+        if (!type && !row.port(Column::port)) return;
+        if (auto endpoint = parsed(row, endpoint_row))
+            server.tcp_endpoints.push_back({std::move(*endpoint), type.has_value()});
     }
 
     static void read_listener(RowValues const& row, ServerRows& server) {

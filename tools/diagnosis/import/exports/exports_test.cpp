@@ -444,5 +444,36 @@ TEST(Exports, MayBeLong) {
     EXPECT_THAT(routes(read(text), "A"), SizeIs(20'000));
 }
 
+TEST(Export, ReadsListsOfDifferentViewsThatBeginWithTheSameProperty) {
+    std::string const services = "Database : Sales\nServiceID : 1\nName : Orders\n\n";
+    std::string const routes =
+        "Database : Sales\nName : Out\nRemoteService : Stock\nBrokerInstance :\nAddress : TCP://a:1\n\n";
+    std::string const queues = "Database : Sales\nName : OrderQueue\n\n";
+    for (auto const& text : {services + routes, routes + services, services + queues + routes}) {
+        auto const found = read(text);
+        auto const* sales = found.instance.database("Sales");
+        ASSERT_NE(sales, nullptr) << text;
+        EXPECT_THAT(sales->routes.named("Stock").all(), SizeIs(1)) << text;
+        EXPECT_THAT(found.instance.databases_with_service(ServiceName("Orders")), SizeIs(1)) << text;
+        EXPECT_THAT(found.instance.databases_with_service(ServiceName("OrderQueue")), IsEmpty()) << text;
+    }
+}
+
+TEST(Export, ReadsTheBrokerPortFromATableOfTcpEndpoints) {
+    std::string const broker = "name,is_message_forwarding_enabled\nGate,1\n\n";
+    std::string const typed =
+        "name,type_desc,port\nAdmin,TSQL,0\nGate,SERVICE_BROKER,4031\nHadr,DATABASE_MIRRORING,5022\n\n";
+    std::string const untyped = "name,endpoint_id,port\nAdmin,1,0\nHadr,65537,5022\nGate,65536,4031\n\n";
+    for (auto const& text : {broker + typed, typed + broker, broker + untyped, untyped + broker}) {
+        auto const found = read(text);
+        EXPECT_TRUE(found.instance.is_own_address(Address("TCP://localhost:4031"))) << text;
+        EXPECT_FALSE(found.instance.is_own_address(Address("TCP://localhost:5022"))) << text;
+        EXPECT_EQ(found.instance.message_forwarding(), MessageForwarding::enabled) << text;
+        EXPECT_THAT(reported(found.exported), IsEmpty()) << text;
+    }
+    EXPECT_TRUE(read(typed).instance.is_own_address(Address("TCP://localhost:4031")));
+    EXPECT_THAT(reported(read(untyped).exported), ElementsAre(HasSubstr("add the column type_desc")));
+}
+
 }  // namespace
 }  // namespace ssbroute::formats

@@ -6,6 +6,7 @@
 
 #include "diagnosis/import/exports/named_columns.hpp"
 #include "diagnosis/import/exports/surroundings.hpp"
+#include "diagnosis/import/exports/views.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -32,6 +33,12 @@ void continue_text(std::string& text, std::string_view rest) {
     text += rest;
 }
 
+// Empty if each row names its own view.
+std::optional<CatalogueView> view_of_record(TextLines const& lines) {
+    KnownColumns const columns(names_in_list(lines));
+    return columns.has(Column::view_name) ? std::nullopt : view_of(columns);
+}
+
 }  // namespace
 
 std::vector<std::string> names_in_list(TextLines lines) {
@@ -51,6 +58,7 @@ std::vector<std::string> names_in_list(TextLines lines) {
 
 Table read_listed(TextLines& lines) {
     NamedColumns columns(lines.here().position());
+    auto const view = view_of_record(lines);
     std::optional<Row> row;
     auto const end_row = [&] {
         if (row) columns.add(std::move(*row));
@@ -74,8 +82,8 @@ Table read_listed(TextLines& lines) {
                 continue_text(row->cells.back().text, trimmed(line.text));
             continue;
         }
-        // After a blank line, an unknown name starts a different list.
-        if (!row && columns.is_other(std::string(entry->name))) break;
+        // After a blank line, an unknown name or the columns of another view start a different list.
+        if (!row && (columns.is_other(std::string(entry->name)) || view_of_record(lines) != view)) break;
         auto const column = columns.number_of(std::string(entry->name));
         bool const begins_row = row && column <= row->cells.back().column;
         if (begins_row) end_row();

@@ -43,7 +43,8 @@ public:
     std::vector<Reported> write() {
         write_properties();
         write_databases();
-        write_endpoint();
+        write_endpoint(rows_.endpoint);
+        write_tcp_endpoint();
         if (rows_.is_whole && !rows_.databases.empty()) report_unlisted_databases();
         rows_.services.for_each([this](auto const& services) { write_services(services); });
         rows_.routes.for_each([this](auto const& routes) { write_routes(routes); });
@@ -148,8 +149,18 @@ private:
         rows_.routes.for_each(check);
     }
 
-    void write_endpoint() {
-        auto const& row = rows_.endpoint;
+    void write_tcp_endpoint() {
+        if (rows_.tcp_endpoints.empty()) return;
+        auto const name = known_value(server_.facts().endpoint.name);
+        for (auto const& row : rows_.tcp_endpoints)
+            if (row.is_broker_endpoint || (name && name == known_value(row.facts.name)))
+                return write_endpoint(row.facts);
+        warn(rows_.tcp_endpoints.front().facts.exists->place,
+             "skipped sys.tcp_endpoints, because no row is known to be the Service Broker endpoint; add the "
+             "column type_desc");
+    }
+
+    void write_endpoint(EndpointFacts const& row) {
         if (!row.exists || (is_partial_ && !row.exists->value)) return;
         auto& facts = server_.facts().endpoint;
         if (!row.exists->value) return server_.drop_endpoint(row.exists->place);

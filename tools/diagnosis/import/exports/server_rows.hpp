@@ -30,6 +30,12 @@ struct ListenerRow {
     std::string group_id;
 };
 
+struct TcpEndpointRow {
+    EndpointFacts facts;
+    /// False if the row has no type_desc, so that only its name can identify it as the broker endpoint.
+    bool is_broker_endpoint = false;
+};
+
 struct ServerRows {
     /// `HOST` or `HOST\INSTANCE`.
     Fact<std::string> server_name = {};
@@ -37,6 +43,7 @@ struct ServerRows {
     std::optional<std::string> machine_name = {};
     PropertiesRow properties = {};
     EndpointFacts endpoint = {};
+    std::vector<TcpEndpointRow> tcp_endpoints = {};
     std::vector<ListenerRow> listeners = {};
     std::vector<DatabaseRow> databases = {};
     ByDatabase<RouteRow> routes = {};

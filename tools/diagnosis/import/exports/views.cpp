@@ -13,15 +13,16 @@ namespace ssbroute::formats {
 namespace {
 
 // In the order of CatalogueView.
-constexpr std::array<std::string_view, 9> view_names = {"sys.databases",
-                                                        "sys.routes",
-                                                        "sys.services",
-                                                        "sys.service_broker_endpoints",
-                                                        "sys.transmission_queue",
-                                                        "sys.service_contract_usages",
-                                                        "sys.remote_service_bindings",
-                                                        "sys.availability_group_listeners",
-                                                        "server_properties"};
+constexpr std::array<std::string_view, 10> view_names = {"sys.databases",
+                                                         "sys.routes",
+                                                         "sys.services",
+                                                         "sys.service_broker_endpoints",
+                                                         "sys.transmission_queue",
+                                                         "sys.service_contract_usages",
+                                                         "sys.remote_service_bindings",
+                                                         "sys.availability_group_listeners",
+                                                         "sys.tcp_endpoints",
+                                                         "server_properties"};
 
 struct ColumnEntry {
     Column column;
@@ -46,6 +47,7 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::port, "port"},
     ColumnEntry{Column::machine_name, "machine_name"},
     ColumnEntry{Column::state_desc, "state_desc"},
+    ColumnEntry{Column::type_desc, "type_desc"},
     ColumnEntry{Column::to_service_name, "to_service_name"},
     ColumnEntry{Column::to_broker_instance, "to_broker_instance"},
     ColumnEntry{Column::transmission_status, "transmission_status"},
@@ -79,6 +81,7 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::route_id, "route_id"},
     ColumnEntry{Column::service_id, "service_id"},
     ColumnEntry{Column::service_queue_id, "service_queue_id"},
+    ColumnEntry{Column::endpoint_id, "endpoint_id"},
     ColumnEntry{Column::hops_remaining, "hops_remaining"},
     ColumnEntry{Column::view_name, "catalog_view"},
     ColumnEntry{Column::database_name, "database"},
@@ -185,6 +188,9 @@ std::optional<CatalogueView> view_of(KnownColumns const& columns) {
         return CatalogueView::routes;
     if (has_name && columns.has_any({Column::service_id, Column::service_queue_id, Column::queue_name}))
         return CatalogueView::services;
+    if (has_name && columns.has(Column::port) && !columns.has(Column::dns_name) &&
+        columns.has_any({Column::type_desc, Column::endpoint_id}))
+        return CatalogueView::tcp_endpoints;
     return std::nullopt;
 }
 
@@ -203,6 +209,9 @@ std::optional<std::string> missing_column(std::vector<std::string> const& header
         return lacks(CatalogueView::databases, Column::name);
     if (columns.has_any({Column::service_id, Column::service_queue_id, Column::service_name}))
         return lacks(CatalogueView::services, columns.has(Column::name) ? Column::service_id : Column::name);
+    if (columns.has(Column::port) && columns.has(Column::name))
+        return lacks(CatalogueView::service_broker_endpoints, Column::is_message_forwarding_enabled) + "; " +
+               lacks(CatalogueView::tcp_endpoints, Column::type_desc);
     if (columns.has(Column::port) || (columns.has(Column::state_desc) && columns.has(Column::name)))
         return lacks(CatalogueView::service_broker_endpoints, Column::is_message_forwarding_enabled);
     if (columns.has(Column::name) && columns.count() == columns.size())

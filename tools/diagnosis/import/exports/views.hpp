@@ -21,6 +21,7 @@ enum class CatalogueView : std::uint8_t {
     service_contract_usages,
     remote_service_bindings,
     availability_group_listeners,
+    tcp_endpoints,
     server_properties,  ///< not a view: values of SERVERPROPERTY
 };
 
@@ -50,6 +51,7 @@ enum class Column : std::uint8_t {
     is_message_forwarding_enabled,
     port,
     state_desc,
+    type_desc,
     to_service_name,
     to_broker_instance,
     transmission_status,
@@ -81,6 +83,7 @@ enum class Column : std::uint8_t {
     route_id,
     service_id,
     service_queue_id,
+    endpoint_id,
     hops_remaining,
 };
 
