@@ -85,6 +85,8 @@ void note_backlogs(Plan& plan, std::span<Conversation const> conversations) {
     }
     if (oldest.empty()) return;
     auto const note = [&](std::string const& server, sql::Fix& fix) {
+        // NEW_BROKER discards the messages instead of releasing them.
+        if (std::holds_alternative<sql::NewBroker>(fix.change)) return;
         add_note(fix, backlog_note(values_of(oldest, key(server, fix))));
     };
     for (auto& causes : plan.causes)

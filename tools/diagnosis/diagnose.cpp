@@ -10,11 +10,10 @@
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/checks/failover_checks.hpp"
 #include "diagnosis/estate/sending_service.hpp"
-#include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/preview.hpp"
-#include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/groups.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/moves.hpp"
 #include "diagnosis/planner/planner.hpp"
 #include "diagnosis/question.hpp"
 #include "diagnosis/status/queue_evidence.hpp"
@@ -38,8 +37,8 @@ public:
           trip_(round_trip(estate, conversation, question.limits)) {}
 
     // `given` is the estate before the fixes, which differs from the builder's own in a preview.
-    void build(std::vector<Diagnostic> causes, Estate const& given, Estate const& fixed,
-               QueueEvidence& evidence) {
+    void build(std::vector<Diagnostic> causes, std::vector<Diagnostic> move, Estate const& given,
+               Estate const& fixed, QueueEvidence& evidence) {
         for (auto& cause : causes) report(std::move(cause));
         // Problems outside routing are checked on the path that the message takes after the fixes.
         auto const& later = trip_.is_blocked() ? fixed : estate_;
@@ -54,6 +53,7 @@ public:
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));
         }
+        for (auto& one : move) report(std::move(one));
         for (auto& one : cannot_tell_reasons(estate_, conversation_, trip_)) report(std::move(one));
         for (auto& one : others) report(std::move(one));
         for (auto const& walk : trip_.walks)
@@ -121,9 +121,6 @@ private:
             shown.result = hop.is_blocked() ? HopResult::blocked : HopResult::unknown;
             shown.diagnostic = report(std::move(*why));
         }
-        if (auto fix =
-                hop.ending == Ending::unknown_server && shown.diagnostic ? follow_move(at) : std::nullopt)
-            offer(estate_, answer_.diagnostics[*shown.diagnostic], std::move(*fix));
         for (auto& one : assumptions_about_omitted_input(estate_, at.walk, hop))
             add_once(answer_.assumptions, std::move(one));
         for (auto& one : assumptions_of(estate_, hop)) add_once(answer_.assumptions, std::move(one));
@@ -154,6 +151,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
     Diagnosis found{question.after_fixes ? plan_fixes(estate, conversations, options).fixed : estate};
     auto plan = plan_fixes(found.estate, conversations, options);
     note_backlogs(plan, conversations);
+    auto moves = diagnose_moves(found.estate, conversations, question.limits);
     QueueEvidence evidence(estate, found.estate);
     bool const has_waiting = any_of(conversations, is_waiting);
     found.answers.reserve(conversations.size());
@@ -166,7 +164,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
         if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
             AnswerBuilder(found.estate, one, question, answer)
-                .build(std::move(plan.causes[index]), estate, plan.fixed, evidence);
+                .build(std::move(plan.causes[index]), std::move(moves[index]), estate, plan.fixed, evidence);
         } else {
             answer.error = outcomes.error();
         }

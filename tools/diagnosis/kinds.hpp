@@ -68,6 +68,7 @@ enum class Kind : std::uint8_t {
     forwarding_loop,
     no_delivery_elsewhere,
     no_way_back,
+    partial_return_routes,
     // On a message's path.
     broker_disabled,
     route_for_another_service,

@@ -31,6 +31,7 @@ diagnosis_library = static_library(
         'checks/name_checks.cpp',
         'checks/path_checks.cpp',
         'checks/probes.cpp',
+        'checks/return_route_checks.cpp',
         'diagnose.cpp',
         'diff/changes.cpp',
         'diff/comparison.cpp',
@@ -64,6 +65,7 @@ diagnosis_library = static_library(
         'fixes/unblocked_conversations.cpp',
         'groups.cpp',
         'kinds.cpp',
+        'moves.cpp',
         'planner/change_keys.cpp',
         'planner/final_causes.cpp',
         'planner/planner.cpp',
@@ -94,6 +96,7 @@ diagnosis_dep = declare_dependency(link_with: diagnosis_library, dependencies: [
 diagnosis_tests = executable(
     'diagnosis-tests',
     files(
+        'advice_test.cpp',
         'causes/expected_route_test.cpp',
         'checks/address_checks_test.cpp',
         'checks/choice_checks_test.cpp',

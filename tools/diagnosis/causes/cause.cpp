@@ -55,6 +55,14 @@ Diagnostic unreachable_server(TripHop const& at) {
     return standby ? route_to_standby(at, *standby) : endpoint_down(at, server);
 }
 
+// Whether the server forwards the message, or has a destination that no broker identifier rules out.
+bool may_serve(TripHop const& at, ServerId server) {
+    auto const addressee = at.walk.addressee(at.hop);
+    return acts_as_forwarder(at, server) || any_of(at.destinations().sites, [&](Site const& site) {
+               return site.server == server && !has_other_identifier(at.estate, site, addressee);
+           });
+}
+
 Diagnostic wrong_address(TripHop const& at) {
     auto const& link = *at.hop.link;
     auto const port = link.to ? at.estate.server(link.to->server).port() : std::nullopt;
@@ -72,7 +80,8 @@ Diagnostic wrong_address(TripHop const& at) {
         at, Kind::route_with_wrong_address, &*at.lookup.route,
         fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
         std::move(fix));
-    if (auto const used = host_and_port(link.address.text()); used.port && may_reach_other_instance(at.hop))
+    if (auto const used = host_and_port(link.address.text());
+        used.port && may_reach_other_instance(at.hop) && may_serve(at, link.to->server))
         found.advice = fmt::format("For a port mapping, add --alias {}:{}={}.", used.host, *used.port,
                                    at.estate.server(link.to->server).name);
     return found;

@@ -12,6 +12,10 @@ namespace ssbroute::diagnosis {
 /// The hop must be blocked.
 Diagnostic cause_of(TripHop const& at);
 
+/// The hop is blocked by an offline database, and a disabled one on another server has the same identifier.
+/// Returns a warning that offers the route to that server.
+std::optional<Diagnostic> move_from_offline_database(TripHop const& at);
+
 // Internal to this folder.
 
 /// Why the oracle delays or drops the message.

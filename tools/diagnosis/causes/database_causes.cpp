@@ -5,6 +5,7 @@
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/causes/explanations.hpp"
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 
 namespace ssbroute::diagnosis {
@@ -64,6 +65,9 @@ MaybeCause moved_database(TripHop const& at) {
             if (old.server != at.hop.server || at.server().is_standby(old.database)) continue;
             bool const is_offline = is_known_to_be(at.server().facts(old.database).is_offline, true);
             if (!is_offline && at.estate.database(old).broker == Broker::enabled) continue;
+            // A copy on a server without a running endpoint has not taken over.
+            if (!is_offline && !at.walk.intended && at.estate.server(site.server).is_endpoint_down())
+                continue;
             auto const& route = *upstream->lookup.route;
             auto found =
                 error_at(*upstream, Kind::route_with_wrong_address, &route,
@@ -128,6 +132,33 @@ MaybeCause local_route_to_moved_database(TripHop const& at) {
                     fmt::format("Route {} leads to LOCAL, but its broker identifier belongs to {}.",
                                 route->name, describe_site(at, site)),
                     redirect(at));
+}
+
+std::optional<Diagnostic> move_from_offline_database(TripHop const& at) {
+    auto const upstream = at.upstream();
+    auto const destinations = at.destinations();
+    if (!upstream || destinations.is_guess) return std::nullopt;
+    for (auto const& site : destinations.sites) {
+        if (site.server == at.hop.server || at.estate.database(site).broker == Broker::enabled) continue;
+        for (auto const& old : at.estate.sites_with(*at.estate.database(site).service_broker_guid)) {
+            if (old.server != at.hop.server ||
+                !is_known_to_be(at.server().facts(old.database).is_offline, true))
+                continue;
+            auto const& route = *upstream->lookup.route;
+            auto found = error_at(
+                *upstream, Kind::route_with_wrong_address, &route,
+                fmt::format("Route {} leads to {}, which is not online. It may have been restored as {}, "
+                            "which has the same broker identifier.",
+                            route.name, describe_site(*upstream, old), describe_site(*upstream, site)));
+            found.severity = Severity::warning;
+            found.leg = at.walk.leg;
+            auto fix = redirect(*upstream);
+            fix.question = fmt::format("Has the database moved to {}?", at.estate.server(site.server).name);
+            offer(at.estate, found, std::move(fix));
+            return found;
+        }
+    }
+    return std::nullopt;
 }
 
 }  // namespace ssbroute::diagnosis

@@ -6,15 +6,18 @@
 #include <fmt/format.h>
 #include <map>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/checks/probes.hpp"
+#include "diagnosis/checks/return_route_checks.hpp"
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/fixes/preview.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/moves.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
@@ -73,6 +76,25 @@ GO
 :connect parts
 USE Parts;
 CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);)",
+    },
+    KindEntry{
+        .kind = Kind::partial_return_routes,
+        .id = "partial-return-routes",
+        .severity = Severity::note,
+        .sentence = "A target database has return routes for only some services of a sending database.",
+        .remedy = "Add a return route for each service that begins dialogs with this database.",
+        .rules = {"SCOPE-1", "MATCH-2"},
+        .example = R"(
+:connect sales
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE SERVICE Refunds ON QUEUE OrderQueue;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts:4022';
+GO
+:connect parts
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE ToOrders WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://sales:4022';)",
     },
 };
 
@@ -136,7 +158,9 @@ public:
                                     return stays_unfixed(index, cause);
                                 }});
         note_backlogs(plan, conversations_);
+        auto const moves = diagnose_moves(estate_, conversations_);
         for (std::size_t index = 0; index < conversations_.size(); ++index) {
+            auto const first_finding = found_.size();
             for (auto const& cause : plan.causes[index]) report(index, cause);
             auto const& one = conversations_[index];
             if (one.is_implied) continue;
@@ -144,7 +168,12 @@ public:
             for (auto const& problem : problems) report(index, problem);
             if (plan.causes[index].empty()) report_status(index, problems);
             report_backlog(index);
+            if (found_.size() > first_finding && !moves[index].empty())
+                report_move(index, found_[first_finding].fault, moves[index]);
         }
+        if (!is_ignored(Kind::partial_return_routes))
+            for (auto const& note : partial_return_routes(estate_, probes_))
+                found_.push_back({note, fault_behind(note)});
         if (has_doubts(estate_))
             for (std::size_t index = 0; index < conversations_.size(); ++index) report_doubts(index);
         return {std::move(plan), std::move(found_)};
@@ -281,6 +310,13 @@ private:
             found.diagnostic.possible_faults = outage->second.possible_faults;
         }
         found_.push_back(std::move(found));
+    }
+
+    // The move joins the conversation's first finding, and gives it a fix.
+    void report_move(std::size_t index, Fault fault, std::vector<Diagnostic> const& move) {
+        if (is_ignored(move.front().kind)) return;
+        found_.push_back({move.front(), std::move(fault)});
+        for (auto const& problem : std::span(move).subspan(1)) report(index, problem);
     }
 
     // A fault that a statement may have corrected is a note. A setting in doubt has no value to report, so

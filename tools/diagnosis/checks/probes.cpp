@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/lookup.hpp"
@@ -50,7 +51,7 @@ void add_probes(Estate const& estate, Site const& table, std::set<std::string> c
         auto const& identifier = implied.message.to_broker_instance;
         if (!seen.insert(service + '\0' + (identifier ? identifier->canonical() : "")).second) continue;
         auto const walk = walk_from(estate, table.server, {implied.message});
-        probes.push_back({implied, routes_to_given_servers(walk), walk.is_blocked()});
+        probes.push_back({implied, routes_to_given_servers(walk), walk.is_blocked(), Arrivals(walk).sites});
         if (!is_suspect || estate.index().services.contains(service)) continue;
         // The route was probably meant for the service whose name looks the same.
         for (auto const name : estate.service_names().look_alikes(service)) {

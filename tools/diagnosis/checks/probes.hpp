@@ -17,6 +17,8 @@ struct Probe {
     std::vector<std::string> routes = {};
     /// It is blocked on the way to its service.
     bool is_blocked = false;
+    /// The databases that receive it.
+    std::set<Site> targets = {};
 };
 
 /// Returns a probe for each service and identifier whose routes lead to a given server, need an endpoint that

@@ -33,12 +33,12 @@ bool is_dormant_copy(Estate const& estate, Site const& site) {
 Site const* duplicate_of(Estate const& estate, Site const& site) {
     // Servers that were installed from one image share the identifier of msdb.
     if (site.database == "msdb") return nullptr;
-    Site const* twin = nullptr;
+    Site const* duplicate = nullptr;
     for (auto const& other : sites_with_identifier_of(estate, site)) {
         if (is_same_database(estate, site, other) || is_dormant_copy(estate, other)) continue;
-        if (twin == nullptr || estate.database(other).broker == Broker::enabled) twin = &other;
+        if (duplicate == nullptr || estate.database(other).broker == Broker::enabled) duplicate = &other;
     }
-    return twin;
+    return duplicate;
 }
 
 bool has_unknown_services(Estate const& estate, Site const& site) {
@@ -56,13 +56,15 @@ bool has_unknown_services(Estate const& estate, Site const& site) {
             server.assumed(Unknown::services) != nullptr);
 }
 
+bool has_other_identifier(Estate const& estate, Site const& site, Addressee const& addressee) {
+    return addressee.identifier && estate.server(site.server).knows_identifier(site.database) &&
+           addressee.identifier != estate.database(site).service_broker_guid;
+}
+
 bool may_receive(Estate const& estate, Site const& site, Addressee const& addressee) {
     if (addressee.site) return site == *addressee.site;
-    auto const& server = estate.server(site.server);
     auto const* database = estate.routing(site.server).database(site.database);
-    if (database == nullptr || (addressee.identifier && server.knows_identifier(site.database) &&
-                                addressee.identifier != database->service_broker_guid))
-        return false;
+    if (database == nullptr || has_other_identifier(estate, site, addressee)) return false;
     return has_service(*database, addressee.service) || has_unknown_services(estate, site);
 }
 

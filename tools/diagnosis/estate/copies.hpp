@@ -26,6 +26,9 @@ bool has_unknown_services(Estate const& estate, Site const& site);
 /// Whether the database could be the addressee if it were online and enabled.
 bool may_receive(Estate const& estate, Site const& site, Addressee const& addressee);
 
+/// Whether the database is known to have another broker identifier than the addressee.
+bool has_other_identifier(Estate const& estate, Site const& site, Addressee const& addressee);
+
 /// "database Parts on sql02"; without the server if the estate has only one.
 std::string site_name(Estate const& estate, Site const& site);
 

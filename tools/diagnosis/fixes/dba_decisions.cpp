@@ -106,6 +106,11 @@ std::optional<Objection> check_dba_decision(TripHop const& at, Diagnostic const&
     return std::nullopt;
 }
 
+Objection depends_on_decision(sql::Change const& change, UtcTime now) {
+    return {Condition::needs_no_decision, "This depends on another decision: " + sql::statement(change, now),
+            "Will you make that change?"};
+}
+
 void add_candidates(sql::Fix& fix, Estate const& given, Conversation const& conversation, Site const& target,
                     Leg leg) {
     if (!conversation.message.origin_database) return;

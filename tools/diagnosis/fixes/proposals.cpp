@@ -12,6 +12,7 @@
 #include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
+#include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
@@ -133,6 +134,18 @@ sql::Change change_address(TripHop const& at, Address address) {
     return sql::AlterRoute{at.table().database, before, std::move(after)};
 }
 
+// Whether a route on another server leads to one of the database's services.
+bool has_incoming_route(Estate const& estate, Site const& site) {
+    auto const services = user_services(estate.database(site));
+    for (auto const server : estate.index().neighbors[site.server])
+        for (auto const& table : estate.routing(server).databases())
+            for (auto const* service : services)
+                if (server != site.server &&
+                    reach_of(estate, {{server, table.name}, site, *service}).reach >= Reach::destination)
+                    return true;
+    return false;
+}
+
 }  // namespace
 
 sql::Fix add_route(TripHop const& at, Route const* model) {
@@ -221,22 +234,28 @@ sql::Fix correct_address(TripHop const& at) {
 }
 
 sql::Fix enable_broker(Estate const& estate, Site const& site) {
-    auto const* duplicate = duplicate_of(estate, site);
-    if (duplicate != nullptr && estate.database(*duplicate).broker == Broker::enabled)
-        return {
-            .change = sql::NewBroker{site.database},
-            .note =
-                "Warning: this discards all conversations and waiting messages of the database, and lets it "
-                "receive messages meant for the original. Routes to it need its new identifier.",
-            .question = fmt::format("Should {} run as a separate broker from {}?", site_name(estate, site),
-                                    site_name(estate, *duplicate))};
-    return {
+    sql::Fix fix{
         .change = sql::EnableBroker{site.database},
         .note = site.database == "msdb"
                     ? "Stop SQL Server Agent first: the statement needs exclusive access to msdb."
                     : "The statement fails if another session uses the database. Do not run it on a "
                       "restored copy whose original is still in use: the copy would send its old messages.",
         .question = fmt::format("Should {} send and receive messages again?", site_name(estate, site))};
+    auto const* duplicate = duplicate_of(estate, site);
+    if (duplicate == nullptr || estate.database(*duplicate).broker == Broker::disabled) return fix;
+    // One server cannot enable two brokers with the same identifier.
+    if (!is_dormant_copy(estate, site) && has_incoming_route(estate, site)) {
+        add_note(fix, fmt::format(
+                          "Routes lead to this database. If {} stays in use too, run NEW_BROKER on the copy.",
+                          site_name(estate, *duplicate)));
+        return fix;
+    }
+    return {.change = sql::NewBroker{site.database},
+            .note =
+                "Warning: this discards all conversations and waiting messages of the database, and lets it "
+                "receive messages meant for the original. Routes to it need its new identifier.",
+            .question = fmt::format("Should {} run as a separate broker from {}?", site_name(estate, site),
+                                    site_name(estate, *duplicate))};
 }
 
 std::optional<Site> likely_destination(TripHop const& at, Destinations const& destinations) {

@@ -22,6 +22,7 @@ std::optional<sql::Fix> follow_move(TripHop const& at);
 /// Corrects the form or the port of the address that the hop uses.
 sql::Fix correct_address(TripHop const& at);
 
+/// ENABLE_BROKER, or NEW_BROKER if the database seems to be a copy of an enabled one.
 sql::Fix enable_broker(Estate const& estate, Site const& site);
 
 /// Of the databases that the message can be for, the one that a new route should lead to: a local one, or

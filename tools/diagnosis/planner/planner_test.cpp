@@ -110,6 +110,7 @@ TEST_F(Fixes, GuessesAndPlaceholdersAreNotExecutable) {
 
 TEST_F(Fixes, ARestoredCopyIsNotEnabled) {
     hosts["production"] = hosts["shop"];
+    parts.routes = {route_via("Orders", "production")};
     sales.is_enabled = false;
     EXPECT_EQ(fixes(), "");
     EXPECT_EQ(fixes(Grade::your_decision), "shop: ALTER DATABASE Sales SET NEW_BROKER WITH NO_WAIT;");

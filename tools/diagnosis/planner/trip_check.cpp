@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/fixes/unblocked_conversations.hpp"
@@ -22,9 +23,7 @@ std::vector<Conversation> blocked_later_messages(Estate const& estate, Conversat
 std::optional<Objection> check_trip(Estate const& given, Trial const& trial, Task const& task,
                                     std::size_t index, Limits const& limits) {
     if (auto const decision = trial.dba_decisions.find(index); decision != trial.dba_decisions.end())
-        return Objection{Condition::needs_no_decision,
-                         "This depends on another decision: " + sql::statement(decision->second, given.now()),
-                         "Will you make that change?"};
+        return depends_on_decision(decision->second, given.now());
     auto const& conversation = task.conversation;
     auto const trip = round_trip(trial.estate, conversation, limits);
     if (trip.is_blocked()) return Objection{Condition::effective, leaves_trip_blocked};

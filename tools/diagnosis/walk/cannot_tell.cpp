@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <utility>
 
+#include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/doubts.hpp"
@@ -18,7 +19,15 @@ Diagnostic note_of(Server const& server, Gap gap) {
 Gap server_not_given(TripHop const& at) {
     auto const& address = at.hop.link->address.text();
     Gap gap{fmt::format("The server at {} was not given.", address), "", Kind::server_not_given};
-    auto const sites = at.destinations().sites;
+    auto sites = at.destinations().sites;
+    auto const addressee = at.walk.addressee(at.hop);
+    bool const is_service_given = !sites.empty();
+    std::erase_if(sites, [&](Site const& site) { return has_other_identifier(at.estate, site, addressee); });
+    if (is_service_given && sites.empty())
+        gap.advice = fmt::format(
+            "Add an export of that server. The given databases with service '{}' have other broker "
+            "identifiers.",
+            at.service().text());
     if (sites.empty() || sites.front().server == at.hop.server) return gap;
     auto const& server = at.estate.server(sites.front().server);
     auto const [host, port] = host_and_port(address);
