@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "delivery/judge/ledger.hpp"
-#include "delivery/judge/moves.hpp"
+#include "delivery/judge/history_state.hpp"
+#include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/validator.hpp"
 
 namespace ssbroute::delivery::validation {

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "delivery/judge/ledger.hpp"
-#include "delivery/judge/moves.hpp"
+#include "delivery/judge/history_state.hpp"
+#include "delivery/judge/candidate_steps.hpp"
 
 namespace ssbroute::delivery::validation {
 

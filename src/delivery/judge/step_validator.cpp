@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "delivery/judge/effects.hpp"
-#include "delivery/judge/ledger.hpp"
-#include "delivery/judge/moves.hpp"
+#include "delivery/judge/history_state.hpp"
+#include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/obligations.hpp"
 #include "delivery/judge/omitted_retries.hpp"
 

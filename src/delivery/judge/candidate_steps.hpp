@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "delivery/judge/ledger.hpp"
+#include "delivery/judge/history_state.hpp"
 
 namespace ssbroute::delivery::validation {
 

@@ -1,4 +1,4 @@
-#include "delivery/judge/moves.hpp"
+#include "delivery/judge/candidate_steps.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "delivery/judge/ledger.hpp"
+#include "delivery/judge/history_state.hpp"
 
 #include <algorithm>
 
