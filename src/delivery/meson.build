@@ -7,13 +7,13 @@ endif
 delivery_library = static_library(
     'ssbroute-delivery',
     files(
+        'judge/candidate_steps.cpp',
         'judge/chronology.cpp',
         'judge/decisions.cpp',
         'judge/delivery_validator.cpp',
         'judge/effects.cpp',
-        'judge/judge.cpp',
         'judge/history_state.cpp',
-        'judge/candidate_steps.cpp',
+        'judge/judge.cpp',
         'judge/obligations.cpp',
         'judge/omitted_retries.cpp',
         'judge/partner_log.cpp',

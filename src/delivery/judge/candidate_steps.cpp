@@ -12,47 +12,48 @@ namespace {
 
 using Kind = ObservationKind;
 
-class MoveLister {
+class CandidateLister {
 public:
-    MoveLister(Ledger& ledger, MessageRecord& message, Copies& copies, UtcTime at, Logged logged)
-        : ledger_(ledger),
-          time_(ledger.chronology),
+    CandidateLister(HistoryState& state, MessageRecord& message, Copies& copies, UtcTime at, Logged logged)
+        : state_(state),
+          time_(state.chronology),
           message_(message),
           copies_(copies),
           at_(at),
           logged_(logged),
           view_{0, at} {}
 
-    std::vector<Move> list(InstanceNumber instance) {
-        auto const floor = message_.key.floor();
+    std::vector<CandidateStep> list(InstanceNumber instance) {
+        auto const preceding_events = message_.key.preceding_events();
         for (auto const& header : headers()) {
             header_ = header;
-            auto question = ledger_.question(message_, copies_, header);
-            if (copies_.origin) question.at = instance;
-            for (auto const view : time_.views(at_, floor)) {
+            auto input = state_.decision_input(message_, copies_, header);
+            if (copies_.origin) input.at = instance;
+            for (auto const view : time_.views(at_, preceding_events)) {
                 view_ = view;
-                instance_ = ledger_.decisions.location(question, view);
+                instance_ = state_.decisions.location(input, view);
                 if (time_.network(view).instance(instance_).reach == Reach::down) continue;
-                auto const first = moves_.size();
-                for (auto& pending : ledger_.requests.pending(instance_, question.service, at_, floor)) {
-                    question.pending = std::move(pending);
-                    auto const ways = ledger_.decisions.ways(question, view);
-                    for (auto const& way : *ways) add_way(way);
+                auto const first = candidates_.size();
+                for (auto& pending :
+                     state_.requests.pending(instance_, input.service, at_, preceding_events)) {
+                    input.pending = std::move(pending);
+                    auto const results = state_.decisions.results(input, view);
+                    for (auto const& decision : *results) add_decision(decision);
                 }
-                add_moves_without_a_decision(question.service);
-                for (auto i = first; i < moves_.size(); ++i)
-                    if (auto objection = object_to(moves_[i], question.service))
-                        moves_[i].objection = objection;
+                add_steps_without_a_decision(input.service);
+                for (auto i = first; i < candidates_.size(); ++i)
+                    if (auto broken_rule = rule_broken_by(candidates_[i], input.service))
+                        candidates_[i].broken_rule = broken_rule;
             }
         }
-        return std::move(moves_);
+        return std::move(candidates_);
     }
 
 private:
     // An omitted step is inferred later, when the conversation may already be pinned.
     [[nodiscard]] std::vector<Header> headers() const {
-        auto result = ledger_.headers(message_, copies_);
-        auto const& conversation = ledger_.conversation(message_);
+        auto result = state_.headers(message_, copies_);
+        auto const& conversation = state_.conversation(message_);
         if (logged_ == Logged::no && copies_.is_senders() && message_.sent_by == SentBy::initiator &&
             conversation.pin.pinned() && at_ <= conversation.identified_at)
             result.push_back({time_.timeline().conversations()[message_.conversation].to_broker_instance});
@@ -65,156 +66,157 @@ private:
     [[nodiscard]] bool may_have_ended(UtcTime end) const { return end <= time_.latest(at_); }
     template <typename Answer>
     [[nodiscard]] bool reads(Answer answer) const {
-        return ledger_.profile.answer<Answer>() == answer;
+        return state_.profile.answer<Answer>() == answer;
     }
 
-    Move& add(Kind kind, Effect effect, std::string object = {}, std::string spelled = {}) {
+    CandidateStep& add(Kind kind, Effect effect, std::string object = {}, std::string spelled = {}) {
         Observation step{at_, {}, {}, copies_.part, kind, std::move(object), std::move(spelled)};
-        moves_.push_back({&copies_, header_, view_, std::move(step), effect});
-        auto& move = moves_.back();
-        move.at = instance_;
-        move.kept = header_.identifier;
-        return move;
+        candidates_.push_back({&copies_, header_, view_, std::move(step), effect});
+        auto& candidate = candidates_.back();
+        candidate.at = instance_;
+        candidate.kept = header_.identifier;
+        return candidate;
     }
-    Move& add(Kind kind, Effect effect, Address const& address) {
+    CandidateStep& add(Kind kind, Effect effect, Address const& address) {
         return add(kind, effect, address.canonical(), address.text());
     }
-    Move& add(Kind kind, Effect effect, BrokerIdentifier const& identifier) {
+    CandidateStep& add(Kind kind, Effect effect, BrokerIdentifier const& identifier) {
         return add(kind, effect, identifier.canonical(), identifier.text());
     }
 
     // ---- routing
 
-    void add_way(Way const& way) {
-        auto const first = moves_.size();
-        if (auto const* deliver = std::get_if<Deliver>(&way.outcome))
+    void add_decision(DecisionResult const& decision) {
+        auto const first = candidates_.size();
+        if (auto const* deliver = std::get_if<Deliver>(&decision.outcome))
             add_arrival(deliver->database);
-        else if (std::holds_alternative<Delay>(way.outcome))
-            add_delay(way);
-        else if (std::holds_alternative<Drop>(way.outcome))
+        else if (std::holds_alternative<Delay>(decision.outcome))
+            add_delay(decision);
+        else if (std::holds_alternative<Drop>(decision.outcome))
             add(Kind::drop, Effect::drop).synonyms = {Kind::discard};
         else
-            add_departures(way);
+            add_departures(decision);
         bool const may_pick = copies_.is_senders() && message_.sent_by == SentBy::initiator;
-        for (auto i = first; i < moves_.size(); ++i) {
-            moves_[i].step.table = way.decided.table;
-            moves_[i].step.rules = way.decided.rules;
-            if (may_pick) moves_[i].kept = ledger_.decisions.kept(header_.identifier, way);
+        for (auto i = first; i < candidates_.size(); ++i) {
+            candidates_[i].step.table = decision.decided.table;
+            candidates_[i].step.rules = decision.decided.rules;
+            if (may_pick) candidates_[i].kept = state_.decisions.kept(header_.identifier, decision);
         }
     }
 
     // A delayed acknowledgement is discarded (DELAY-1).
-    void add_delay(Way const& way) {
+    void add_delay(DecisionResult const& decision) {
         if (!is_message()) {
-            auto& move = add(Kind::drop, Effect::discard);
-            move.synonyms = {Kind::discard, Kind::delay};
-            move.step.rules_over_time.insert(RuleOverTime::delay_1);
+            auto& candidate = add(Kind::drop, Effect::discard);
+            candidate.synonyms = {Kind::discard, Kind::delay};
+            candidate.step.rules_over_time.insert(RuleOverTime::delay_1);
             return;
         }
         add(Kind::delay, Effect::delay).step.rules_over_time.insert(RuleOverTime::delay_1);
-        moves_.back().owes_request = requests_route(way);
+        candidates_.back().owes_request = requests_route(decision);
         if (!copies_.origin && copies_.attempts > 0) add_discard(Effect::discard);
-        if (!requests_route(way)) return;
-        auto& move = add(Kind::request_route, Effect::request_route, way.decided.service.text());
-        move.step.rules_over_time.insert(RuleOverTime::dynamic_1);
-        if (is_fruitless_repeat(way.decided.service))
-            move.objection = {
+        if (!requests_route(decision)) return;
+        auto& candidate = add(Kind::request_route, Effect::request_route, decision.decided.service.text());
+        candidate.step.rules_over_time.insert(RuleOverTime::dynamic_1);
+        if (is_fruitless_repeat(decision.decided.service))
+            candidate.broken_rule = {
                 RuleOverTime::dynamic_1,
                 "a request is repeated only after the timeout (fruitless-request=after-time-out)"};
     }
 
-    void add_departures(Way const& way) {
-        auto const kind = std::holds_alternative<Send>(way.outcome) ? Kind::send : Kind::forward;
+    void add_departures(DecisionResult const& decision) {
+        auto const kind = std::holds_alternative<Send>(decision.outcome) ? Kind::send : Kind::forward;
         auto leaving = header_;
-        leaving.identifier = way.decided.carried;
+        leaving.identifier = decision.decided.carried;
         auto const limit = kind == Kind::forward ? count_forward(leaving) : std::nullopt;
-        auto const next = ledger_.decisions.next_instances(way, instance_, view_);
+        auto const next = state_.decisions.next_instances(decision, instance_, view_);
         for (std::size_t side = 0; side < next.size(); ++side) {
-            auto& move = add(kind, Effect::depart, next[side].address);
-            move.header = leaving;
-            move.to = next[side].instance.value_or(0);
+            auto& candidate = add(kind, Effect::depart, next[side].address);
+            candidate.header = leaving;
+            candidate.to = next[side].instance.value_or(0);
             if (next.size() == 2) {
-                move.partner = partner(way, next, side);
-                move.objection = ledger_.partners.may_send(*move.partner, next);
+                candidate.partner = partner(decision, next, side);
+                candidate.broken_rule = state_.partners.may_send(*candidate.partner, next);
             }
-            if (limit) move.objection = limit;
+            if (limit) candidate.broken_rule = limit;
         }
         if (next.size() == 2) {
-            add_query(way, next, 0);
-            add_query(way, next, 1);
+            add_query(decision, next, 0);
+            add_query(decision, next, 1);
         } else if (!next.front().accepts) {
-            moves_.pop_back();
+            candidates_.pop_back();
             add(Kind::unreachable, Effect::fail, next.front().address).synonyms = {Kind::no_answer};
         }
         bool const is_forwarder = !copies_.origin;
-        if (!ledger_.decisions.is_passable(next)) {
+        if (!state_.decisions.is_passable(next)) {
             if (is_forwarder || !is_message()) add_discard(Effect::discard);
         } else if (is_forwarder) {
-            auto& move = add_discard(Effect::shed);
-            auto const first = message_.shed_since.find({copies_.part, instance_});
-            if (first != message_.shed_since.end() && first->second.after_seconds(grace) < at_)
-                move.objection = {RuleOverTime::forward_2,
-                                  "the forwarder keeps discarding copies that it could pass on"};
+            auto& candidate = add_discard(Effect::discard_under_load);
+            auto const first = message_.discarding_since.find({copies_.part, instance_});
+            if (first != message_.discarding_since.end() && first->second.after_seconds(grace) < at_)
+                candidate.broken_rule = {RuleOverTime::forward_2,
+                                         "the forwarder keeps discarding copies that it could pass on"};
         }
     }
 
     // A copy that the instance is free to discard, although it could also keep or accept it.
-    Move& add_discard(Effect effect) {
-        auto& move = add(Kind::discard, effect);
-        move.synonyms = {Kind::drop};
-        move.is_alternative = true;
-        return move;
+    CandidateStep& add_discard(Effect effect) {
+        auto& candidate = add(Kind::discard, effect);
+        candidate.synonyms = {Kind::drop};
+        candidate.is_alternative = true;
+        return candidate;
     }
 
     // Counts the forward in `leaving`, and adds the step that stops a copy at the limit (LOOP-2).
-    std::optional<Objection> count_forward(Header& leaving) {
-        auto const& parameters = ledger_.parameters();
+    std::optional<BrokenRule> count_forward(Header& leaving) {
+        auto const& parameters = state_.parameters();
         auto const reading = leaving.most < parameters.forward_limit ? ForwardLimit::discards
-                                                                     : ledger_.profile.answer<ForwardLimit>();
+                                                                     : state_.profile.answer<ForwardLimit>();
         auto const at_fewest = loop_2(leaving.fewest, false, parameters, reading);
         auto const at_most = loop_2(leaving.most, false, parameters, reading);
         if (at_most != PassingOn::passed_on) {
-            auto& move = at_most == PassingOn::goes_round
-                             ? add(Kind::go_round, Effect::discard)
-                             : add(Kind::discard, Effect::discard, "forward count");
-            if (move.step.kind == Kind::discard) move.synonyms = {Kind::drop};
-            move.step.rules_over_time.insert(RuleOverTime::loop_2);
+            auto& candidate = at_most == PassingOn::goes_round
+                                  ? add(Kind::go_round, Effect::discard)
+                                  : add(Kind::discard, Effect::discard, "forward count");
+            if (candidate.step.kind == Kind::discard) candidate.synonyms = {Kind::drop};
+            candidate.step.rules_over_time.insert(RuleOverTime::loop_2);
         }
         if (at_fewest != PassingOn::discarded_for_its_count) return std::nullopt;
-        return Objection{RuleOverTime::loop_2, "the forward count has reached the limit"};
+        return BrokenRule{RuleOverTime::loop_2, "the forward count has reached the limit"};
     }
 
-    [[nodiscard]] Partner partner(Way const& way, std::vector<NextInstance> const& pair,
+    [[nodiscard]] Partner partner(DecisionResult const& decision, std::vector<NextInstance> const& pair,
                                   std::size_t side) const {
-        auto const table = time_.network(view_).database({instance_, way.decided.table}).value_or(0);
-        return {{instance_, table, way.decided.route, time_.generation(table, way.decided.route, view_)},
+        auto const table = time_.network(view_).database({instance_, decision.decided.table}).value_or(0);
+        return {{instance_, table, decision.decided.route,
+                 time_.generation(table, decision.decided.route, view_)},
                 side,
                 pair[side].accepts,
                 pair[1 - side].address,
-                way,
+                decision,
                 view_.version};
     }
 
-    void add_query(Way const& way, std::vector<NextInstance> const& pair, std::size_t side) {
+    void add_query(DecisionResult const& decision, std::vector<NextInstance> const& pair, std::size_t side) {
         auto const& asked = pair[side];
         auto const failure = asked.instance ? Kind::denies : Kind::no_answer;
-        auto& move = asked.accepts ? add(Kind::claims, Effect::hear_claim, asked.address)
-                                   : add(failure, Effect::fail, asked.address);
-        if (!asked.instance) move.synonyms = {Kind::unreachable};
-        move.partner = partner(way, pair, side);
-        move.objection = ledger_.partners.may_query(*move.partner, pair, at_);
+        auto& candidate = asked.accepts ? add(Kind::claims, Effect::receive_claim, asked.address)
+                                        : add(failure, Effect::fail, asked.address);
+        if (!asked.instance) candidate.synonyms = {Kind::unreachable};
+        candidate.partner = partner(decision, pair, side);
+        candidate.broken_rule = state_.partners.may_query(*candidate.partner, pair, at_);
     }
 
     // ---- arrival
 
     void add_arrival(std::string const& name) {
-        auto const first = moves_.size();
+        auto const first = candidates_.size();
         auto const database =
             time_.incarnation(time_.network(view_).database({instance_, name}).value_or(0), view_);
         bool const is_to_target = is_message() && message_.sent_by == SentBy::initiator;
-        auto const party = is_message() ? ledger_.dialog(message_).initiator : message_.sender;
+        auto const party = is_message() ? state_.dialog(message_).initiator : message_.sender;
         bool const is_stray = !is_to_target && database.database != party.database;
-        auto end = is_message() ? ledger_.end_of(message_.conversation) : ledger_.end_of_sender(message_);
+        auto end = is_message() ? state_.end_of(message_.conversation) : state_.end_of_sender(message_);
         if (is_to_target) end = std::min(end, refusal_of(database));
 
         if (is_to_target || (is_message() && database == party)) add_receipt(name, database);
@@ -223,16 +225,17 @@ private:
         if (!is_stray && copies_.part == Part::error)
             add(Kind::error, Effect::end_with_error).step.rules_over_time.insert(RuleOverTime::forward_2);
         if (is_stray || may_have_ended(end)) {
-            auto& move = add(Kind::stray, is_stray ? Effect::stray : Effect::discard, name);
-            move.synonyms = {Kind::drop, Kind::discard};
-            if (is_stray && message_.receipt(database) != nullptr) move.synonyms.push_back(Kind::duplicate);
-            move.is_optional = move.is_alternative = !is_stray;
+            auto& candidate = add(Kind::stray, is_stray ? Effect::stray : Effect::discard, name);
+            candidate.synonyms = {Kind::drop, Kind::discard};
+            if (is_stray && message_.receipt(database) != nullptr)
+                candidate.synonyms.push_back(Kind::duplicate);
+            candidate.is_optional = candidate.is_alternative = !is_stray;
         }
-        for (auto i = first; i < moves_.size(); ++i) moves_[i].database = database;
+        for (auto i = first; i < candidates_.size(); ++i) candidates_[i].database = database;
     }
 
     [[nodiscard]] UtcTime refusal_of(Incarnation target) const {
-        auto const& refused = ledger_.conversation(message_).refused;
+        auto const& refused = state_.conversation(message_).refused;
         auto const found = refused.find(target);
         return found == refused.end() ? never() : found->second;
     }
@@ -241,17 +244,17 @@ private:
     void add_receipt(std::string const& name, Incarnation database) {
         auto const* receipt = message_.receipt(database);
         bool const is_delivered = receipt != nullptr && receipt->delivered && !receipt->is_delivery_in_doubt;
-        auto const previous = ledger_.predecessor_delivered(message_, database);
+        auto const previous = state_.predecessor_delivered(message_, database);
         bool const is_early = previous == never();
-        // An omitted step is inferred later, when the predecessor may already be in the ledger.
+        // An omitted step is inferred later, when the predecessor may already have been delivered.
         bool const may_be_held = is_early ||
                                  (logged_ == Logged::no && previous && time_.earliest(at_) <= *previous) ||
-                                 ledger_.doubtful_predecessor(message_, database) != nullptr;
+                                 state_.doubtful_predecessor(message_, database) != nullptr;
         auto const add_step = [&](Kind kind, bool is_permitted, std::string_view reason) {
-            auto& move = add(kind, Effect::receive, name);
-            move.step.rules_over_time.insert(RuleOverTime::order_1);
-            move.is_optional = kind != Kind::deliver;
-            if (!is_permitted) move.objection = {RuleOverTime::order_1, reason};
+            auto& candidate = add(kind, Effect::receive, name);
+            candidate.step.rules_over_time.insert(RuleOverTime::order_1);
+            candidate.is_optional = kind != Kind::deliver;
+            if (!is_permitted) candidate.broken_rule = {RuleOverTime::order_1, reason};
         };
         std::string_view const again = "the message has already been delivered in this database";
         add_step(Kind::deliver, order_1(is_delivered, is_early) == Received::delivered,
@@ -265,30 +268,30 @@ private:
 
     // Under ACK-1, once the conversation is pinned, the initiator need not accept another target's reply.
     void add_rejected_reply() {
-        auto const& pinned = ledger_.conversation(message_).pin.pinned();
+        auto const& pinned = state_.conversation(message_).pin.pinned();
         auto const& from =
             time_.timeline().after(message_.key.event).identifier(message_.sender.database, message_.sent_at);
         if (!pinned || !from || pinned == from) return;
         add_discard(Effect::discard).synonyms.push_back(Kind::stray);
-        auto& move = add(Kind::refuse, Effect::acknowledge, *from);
-        move.header.acknowledger = message_.sender;
-        move.is_alternative = true;
+        auto& candidate = add(Kind::refuse, Effect::acknowledge, *from);
+        candidate.header.acknowledger = message_.sender;
+        candidate.is_alternative = true;
     }
 
     // Part of ACK-1. The steps of an acknowledgement that reaches the sender.
     void add_acknowledgement() {
-        auto const first = moves_.size();
+        auto const first = candidates_.size();
         auto const& by = header_.acknowledged_as;
-        auto pin = ledger_.conversation(message_).pin;
+        auto pin = state_.conversation(message_).pin;
         bool const is_second = by && pin.pinned() && pin.pinned() != by;
         auto effect = Acknowledged::counts;
         if (message_.sent_by == SentBy::initiator)
-            effect = pin.acknowledge(by, is_second ? ledger_.profile.answer<SecondAcknowledgement>()
+            effect = pin.acknowledge(by, is_second ? state_.profile.answer<SecondAcknowledgement>()
                                                    : SecondAcknowledgement::refused);
         if (effect == Acknowledged::counts) {
-            auto& move = add(Kind::acknowledge, Effect::acknowledge);
-            move.is_optional = message_.is_acknowledged();
-            if (message_.is_acknowledged()) move.synonyms = {Kind::duplicate};
+            auto& candidate = add(Kind::acknowledge, Effect::acknowledge);
+            candidate.is_optional = message_.is_acknowledged();
+            if (message_.is_acknowledged()) candidate.synonyms = {Kind::duplicate};
             if (by && message_.sent_by == SentBy::initiator)
                 add(Kind::pin, Effect::acknowledge, *by).is_alternative = true;
         } else if (effect == Acknowledged::pins) {
@@ -297,52 +300,53 @@ private:
         } else {
             add(effect == Acknowledged::refuses ? Kind::refuse : Kind::ignore, Effect::acknowledge, *by);
         }
-        for (auto i = first; i < moves_.size(); ++i)
-            moves_[i].step.rules_over_time.insert(RuleOverTime::ack_1);
+        for (auto i = first; i < candidates_.size(); ++i)
+            candidates_[i].step.rules_over_time.insert(RuleOverTime::ack_1);
     }
 
     // ---- rules that apply whatever the decision is
 
-    void add_moves_without_a_decision(ServiceName const& service) {
-        if (!copies_.is_senders() && is_past_lifetime(time_.latest(at_), ledger_.dialog(message_).expires)) {
-            auto& move = add(Kind::discard, Effect::discard, "lifetime");
-            move.synonyms = {Kind::drop, Kind::expire};
-            move.is_optional = true;
-            move.step.rules_over_time.insert(RuleOverTime::loop_2);
+    void add_steps_without_a_decision(ServiceName const& service) {
+        if (!copies_.is_senders() && is_past_lifetime(time_.latest(at_), state_.dialog(message_).expires)) {
+            auto& candidate = add(Kind::discard, Effect::discard, "lifetime");
+            candidate.synonyms = {Kind::drop, Kind::expire};
+            candidate.is_optional = true;
+            candidate.step.rules_over_time.insert(RuleOverTime::loop_2);
         }
         if (is_acknowledger_removed()) add_discard(Effect::discard);
-        auto const* request = ledger_.requests.latest(instance_, service);
+        auto const* request = state_.requests.latest(instance_, service);
         bool const has_just_requested = request != nullptr && copies_.is_delayed() &&
                                         copies_.retry->since == request->made &&
                                         at_ <= time_.latest(request->made);
-        if (may_wait_with_side() || has_just_requested || awaits_request(service))
-            add(Kind::delay, Effect::wait_with_side).step.rules_over_time.insert(RuleOverTime::delay_1);
+        if (may_join_delay() || has_just_requested || awaits_request(service))
+            add(Kind::delay, Effect::join_delay).step.rules_over_time.insert(RuleOverTime::delay_1);
     }
 
-    [[nodiscard]] std::optional<Objection> object_to(Move const& move, ServiceName const& service) const {
-        auto const kind = move.step.kind;
-        bool const advances = move.effect == Effect::depart || move.effect == Effect::acknowledge ||
+    [[nodiscard]] std::optional<BrokenRule> rule_broken_by(CandidateStep const& candidate,
+                                                           ServiceName const& service) const {
+        auto const kind = candidate.step.kind;
+        bool const advances = candidate.effect == Effect::depart || candidate.effect == Effect::acknowledge ||
                               kind == Kind::deliver || kind == Kind::hold;
         if (advances && is_acknowledger_removed())
-            return Objection{RuleOverTime::ack_1,
-                             "a new broker identifier has ended the side that would acknowledge"};
+            return BrokenRule{RuleOverTime::ack_1,
+                              "a new broker identifier has ended the side that would acknowledge"};
         if (advances && is_message() && time_.has_expired(message_.key, at_))
-            return Objection{RuleOverTime::loop_2, "the conversation's lifetime is over"};
+            return BrokenRule{RuleOverTime::loop_2, "the conversation's lifetime is over"};
         if (copies_.is_senders() && has_sender_ended())
-            return Objection{RuleOverTime::ack_1, "the conversation has ended for the sender"};
-        bool const keeps_waiting = kind == Kind::delay || (kind == Kind::discard && move.is_optional);
+            return BrokenRule{RuleOverTime::ack_1, "the conversation has ended for the sender"};
+        bool const keeps_waiting = kind == Kind::delay || (kind == Kind::discard && candidate.is_optional);
         if (keeps_waiting) return std::nullopt;
-        if (must_wait_with_side(service))
-            return Objection{RuleOverTime::delay_1,
-                             "the conversation is delayed until the timeout (delayed-conversation=waits)"};
+        if (must_join_delay(service))
+            return BrokenRule{RuleOverTime::delay_1,
+                              "the conversation is delayed until the timeout (delayed-conversation=waits)"};
         if (awaits_request(service))
-            return Objection{RuleOverTime::dynamic_1,
-                             "the route request is still pending (waiting-for-a-request=request-end)"};
+            return BrokenRule{RuleOverTime::dynamic_1,
+                              "the route request is still pending (waiting-for-a-request=request-end)"};
         return std::nullopt;
     }
 
     [[nodiscard]] bool has_sender_ended() const {
-        return ledger_.side(message_).has_error || is_removed(message_.sender) ||
+        return state_.side(message_).has_error || is_removed(message_.sender) ||
                (message_.sent_by == SentBy::target && refusal_of(message_.sender) < time_.earliest(at_));
     }
     [[nodiscard]] bool is_removed(Incarnation side) const {
@@ -353,62 +357,61 @@ private:
     }
 
     // DELAY-1, delayed-conversation.
-    [[nodiscard]] bool may_wait_with_side() const {
+    [[nodiscard]] bool may_join_delay() const {
         if (!copies_.is_senders() || copies_.is_delayed()) return false;
-        return ledger_.side(message_).may_be_delayed() && reads(DelayedConversation::waits);
+        return state_.side(message_).may_be_delayed() && reads(DelayedConversation::waits);
     }
 
-    [[nodiscard]] bool must_wait_with_side(ServiceName const& service) const {
+    [[nodiscard]] bool must_join_delay(ServiceName const& service) const {
         if (!copies_.is_senders() || !is_fresh()) return false;
-        auto const& side = ledger_.side(message_);
+        auto const& side = state_.side(message_);
         if (!side.delayed_at || side.may_resume_silently) return false;
-        auto const* request = ledger_.requests.latest(instance_, service);
-        bool const is_released = request != nullptr &&
-                                 !ledger_.requests.is_certainly_pending(*request, at_) &&
-                                 *side.delayed_at <= ledger_.requests.time_of(request->last_end);
-        return !is_released && joins_delay(time_.latest(at_), delay_1(*side.delayed_at, ledger_.parameters()),
-                                           ledger_.profile);
+        auto const* request = state_.requests.latest(instance_, service);
+        bool const is_released = request != nullptr && !state_.requests.is_certainly_pending(*request, at_) &&
+                                 *side.delayed_at <= state_.requests.time_of(request->last_end);
+        return !is_released &&
+               joins_delay(time_.latest(at_), delay_1(*side.delayed_at, state_.parameters()), state_.profile);
     }
 
     // DYNAMIC-1, waiting-for-a-request.
     [[nodiscard]] bool awaits_request(ServiceName const& service) const {
         if (!copies_.awaited_request || is_fresh()) return false;
-        auto const* request = ledger_.requests.latest(instance_, service);
+        auto const* request = state_.requests.latest(instance_, service);
         return request != nullptr && request->serial == *copies_.awaited_request &&
-               ledger_.requests.is_certainly_pending(*request, at_) && reads(WaitingForARequest::request_end);
+               state_.requests.is_certainly_pending(*request, at_) && reads(WaitingForARequest::request_end);
     }
 
     // DYNAMIC-1, fruitless-request. The timeout, a restart or another copy can cause a request at that time
     // too.
     [[nodiscard]] bool is_fruitless_repeat(ServiceName const& service) const {
-        auto const* request = ledger_.requests.latest(instance_, service);
+        auto const* request = state_.requests.latest(instance_, service);
         if (request == nullptr || request->first_end != request->last_end) return false;
         if (is_fresh() || !copies_.is_delayed() || copies_.awaited_request != request->serial) return false;
-        auto const end = ledger_.requests.time_of(request->last_end);
+        auto const end = state_.requests.time_of(request->last_end);
         auto const since = copies_.retry->since;
-        auto const timeout = std::max<Seconds>(ledger_.parameters().match_again_after, 1);
+        auto const timeout = std::max<Seconds>(state_.parameters().match_again_after, 1);
         bool const has_other_cause =
-            ledger_.matches_early || (at_.unix_seconds() - since.unix_seconds()) % timeout == 0 ||
+            state_.matches_early || (at_.unix_seconds() - since.unix_seconds()) % timeout == 0 ||
             time_.may_be_down(instance_, since, at_) || time_.earliest(end) <= copies_.last_arrival;
         return at_ < end.after_seconds(1) && !has_other_cause && reads(FruitlessRequest::after_time_out);
     }
 
-    Ledger& ledger_;
+    HistoryState& state_;
     Chronology const& time_;
     MessageRecord& message_;
     Copies& copies_;
     UtcTime at_;
     Logged logged_;
     // The combination that is being listed.
-    View view_;
+    NetworkView view_;
     Header header_;
     InstanceNumber instance_ = 0;
-    std::vector<Move> moves_;
+    std::vector<CandidateStep> candidates_;
 };
 
 }  // namespace
 
-bool Move::matches(Observation const& recorded) const {
+bool CandidateStep::matches(Observation const& recorded) const {
     if (recorded.kind != step.kind &&
         std::find(synonyms.begin(), synonyms.end(), recorded.kind) == synonyms.end())
         return false;
@@ -420,10 +423,10 @@ bool Move::matches(Observation const& recorded) const {
     return !has_same_member || is_free_text || recorded.object == step.object;
 }
 
-std::vector<Move> moves_of(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                           UtcTime at, Logged logged) {
+std::vector<CandidateStep> candidate_steps(HistoryState& state, MessageRecord& message, Copies& copies,
+                                           InstanceNumber instance, UtcTime at, Logged logged) {
     if (copies.is_empty()) return {};
-    return MoveLister(ledger, message, copies, at, logged).list(instance);
+    return CandidateLister(state, message, copies, at, logged).list(instance);
 }
 
 }  // namespace ssbroute::delivery::validation

@@ -13,9 +13,9 @@ namespace ssbroute::delivery::validation {
 enum class Effect : std::uint8_t {
     // The copy waits.
     fail,
-    hear_claim,
+    receive_claim,
     delay,
-    wait_with_side,
+    join_delay,
     request_route,
     announce_pin,
     // The copy moves on.
@@ -23,26 +23,26 @@ enum class Effect : std::uint8_t {
     drop,
     discard,
     /// A forwarder discards a copy that it could pass on.
-    shed,
+    discard_under_load,
     receive,
     stray,
     acknowledge,
     end_with_error,
 };
 
-constexpr bool moves_on(Effect effect) { return effect >= Effect::depart; }
+constexpr bool makes_progress(Effect effect) { return effect >= Effect::depart; }
 
 /// A step that a copy can take, with everything needed to record it.
-struct Move {
+struct CandidateStep {
     Copies* copies;
     Header header;
-    View view;
+    NetworkView view;
     Observation step;
     Effect effect;
     /// Other kinds of step with the same meaning.
     std::vector<ObservationKind> synonyms = {};
     /// Set if a rule forbids the step. It is kept to explain a violation.
-    std::optional<Objection> objection = std::nullopt;
+    std::optional<BrokenRule> broken_rule = std::nullopt;
     /// The history may leave the step out.
     bool is_optional = false;
     /// The step is accepted, but not suggested in a report.
@@ -61,12 +61,12 @@ struct Move {
     [[nodiscard]] bool matches(Observation const& recorded) const;
 };
 
-/// Whether the moves are for a step of the history, or for one that it may have left out.
+/// Whether the candidates are for a step of the history, or for one that it may have left out.
 enum class Logged : std::uint8_t { yes, no };
 
-/// Every move of one of the copies at that time, including the forbidden ones. An outgoing copy is taken to
-/// be at `instance` if its database can be there.
-std::vector<Move> moves_of(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                           UtcTime at, Logged logged = Logged::yes);
+/// Every candidate step of the copies at that time, including the forbidden ones. An outgoing copy is taken
+/// to be at `instance` if its database can be there.
+std::vector<CandidateStep> candidate_steps(HistoryState& state, MessageRecord& message, Copies& copies,
+                                           InstanceNumber instance, UtcTime at, Logged logged = Logged::yes);
 
 }  // namespace ssbroute::delivery::validation

@@ -127,21 +127,22 @@ std::optional<InstanceNumber> Chronology::instance(std::string const& name) cons
     return found == instances_.end() ? std::nullopt : std::optional(found->second);
 }
 
-View Chronology::view_at(UtcTime at) const {
+NetworkView Chronology::view_at(UtcTime at) const {
     auto const& events = timeline_.events();
     auto const next = std::partition_point(events.begin(), events.end(),
                                            [&](Event const& event) { return event.at <= at; });
     return {static_cast<std::size_t>(next - events.begin()), at};
 }
 
-std::vector<View> Chronology::views(UtcTime at, std::size_t floor) const {
+std::vector<NetworkView> Chronology::views(UtcTime at, std::size_t preceding_events) const {
     auto change = std::partition_point(changes_.begin(), changes_.end(), [&](std::size_t event) {
-        return event < floor || time_of(event) < earliest(at);
+        return event < preceding_events || time_of(event) < earliest(at);
     });
-    std::vector<View> result = {{change == changes_.begin() ? 0 : *(change - 1) + 1, at}};
+    std::vector<NetworkView> result = {{change == changes_.begin() ? 0 : *(change - 1) + 1, at}};
     for (; change != changes_.end() && time_of(*change) <= latest(at); ++change)
         result.push_back({*change + 1, at});
-    auto const from = floor == 0 ? earliest(at) : std::max(earliest(at), time_of(floor - 1));
+    auto const from =
+        preceding_events == 0 ? earliest(at) : std::max(earliest(at), time_of(preceding_events - 1));
     auto const versions = result.size();
     for (auto const now : {from, latest(at)})
         if (expiry_epoch(now) != expiry_epoch(at))
@@ -161,7 +162,7 @@ Outage Chronology::next_outage(InstanceNumber instance, UtcTime from) const {
     return found == outages.end() ? Outage{never(), never()} : *found;
 }
 
-std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, View view) const {
+std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, NetworkView view) const {
     std::set<InstanceNumber> result;
     for (InstanceNumber i = 0; i < instances_.size(); ++i)
         result.insert(network(view).place(database, i).instance);
@@ -185,7 +186,7 @@ UtcTime Chronology::end_of(Incarnation incarnation) const {
     return incarnation.restores < restores.size() ? time_of(restores[incarnation.restores]) : never();
 }
 
-std::size_t Chronology::generation(DatabaseNumber table, std::string const& route, View view) const {
+std::size_t Chronology::generation(DatabaseNumber table, std::string const& route, NetworkView view) const {
     return count_before(events_under(route_resets_, std::pair(table, route)), view.version);
 }
 

@@ -21,7 +21,7 @@ namespace ssbroute::delivery::validation {
 inline constexpr Seconds grace = 90;
 
 /// The network after `version` events, with routes expired as of `now`.
-struct View {
+struct NetworkView {
     std::size_t version;
     UtcTime now;
 };
@@ -29,7 +29,7 @@ struct View {
 /// A stretch of time in which neither the network nor the set of expired routes changes.
 struct Phase {
     UtcTime begin;
-    View view;
+    NetworkView view;
 };
 
 struct Outage {
@@ -43,7 +43,7 @@ struct MessageKey {
     std::uint64_t number = 1;
 
     /// The number of events that precede every step of the message.
-    [[nodiscard]] std::size_t floor() const { return event + 1; }
+    [[nodiscard]] std::size_t preceding_events() const { return event + 1; }
     friend auto operator<=>(MessageKey const&, MessageKey const&) = default;
 };
 
@@ -67,7 +67,9 @@ public:
     Chronology(Timeline const& timeline, Seconds tolerance);
 
     [[nodiscard]] Timeline const& timeline() const { return timeline_; }
-    [[nodiscard]] Configuration const& network(View view) const { return timeline_.after(view.version); }
+    [[nodiscard]] Configuration const& network(NetworkView view) const {
+        return timeline_.after(view.version);
+    }
     [[nodiscard]] std::optional<InstanceNumber> instance(std::string const& name) const;
 
     // Time.
@@ -75,10 +77,10 @@ public:
     [[nodiscard]] UtcTime latest(UtcTime at) const { return at.after_seconds(tolerance_); }
     [[nodiscard]] UtcTime time_of(std::size_t event) const { return timeline_.events()[event].at; }
     /// The network after all events up to and including `at`.
-    [[nodiscard]] View view_at(UtcTime at) const;
+    [[nodiscard]] NetworkView view_at(UtcTime at) const;
     /// Every state of the network that a step at `at` may have seen, on either side of a route's expiry. The
-    /// first `floor` events are known to precede the step.
-    [[nodiscard]] std::vector<View> views(UtcTime at, std::size_t floor) const;
+    /// first `preceding_events` events are known to precede the step.
+    [[nodiscard]] std::vector<NetworkView> views(UtcTime at, std::size_t preceding_events) const;
     [[nodiscard]] std::vector<Phase> const& phases() const { return phases_; }
     /// Equal for two times if no route expires at either or between them.
     [[nodiscard]] std::size_t expiry_epoch(UtcTime now) const;
@@ -98,8 +100,8 @@ public:
     /// When the database has first been up for `grace` seconds in a row since `from`.
     [[nodiscard]] UtcTime after_grace(DatabaseNumber database, UtcTime from) const;
     /// The instances that host the database. There are two if both partners are the principal.
-    [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber database, View view) const;
-    [[nodiscard]] Incarnation incarnation(DatabaseNumber database, View view) const {
+    [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber database, NetworkView view) const;
+    [[nodiscard]] Incarnation incarnation(DatabaseNumber database, NetworkView view) const {
         return network(view).incarnation(database);
     }
     [[nodiscard]] UtcTime end_of(Incarnation incarnation) const;
@@ -108,7 +110,8 @@ public:
         return mirrored_.contains(identifier);
     }
     /// How often the route has been altered or dropped.
-    [[nodiscard]] std::size_t generation(DatabaseNumber table, std::string const& route, View view) const;
+    [[nodiscard]] std::size_t generation(DatabaseNumber table, std::string const& route,
+                                         NetworkView view) const;
     [[nodiscard]] std::span<std::size_t const> request_ends(InstanceNumber instance,
                                                             ServiceName const& service) const;
 

@@ -16,7 +16,7 @@
 namespace ssbroute::delivery::validation {
 
 /// The input of a decision, apart from the state of the network.
-struct Question {
+struct DecisionInput {
     /// The sending database of an outgoing copy.
     std::optional<DatabaseNumber> origin;
     /// Where the copy is. An outgoing copy follows its database from there.
@@ -34,13 +34,13 @@ struct Question {
     [[nodiscard]] auto members() const {
         return std::tie(origin, at, sent_by, service, identifier, begun, pending, is_message);
     }
-    friend bool operator<(Question const& one, Question const& other) {
+    friend bool operator<(DecisionInput const& one, DecisionInput const& other) {
         return one.members() < other.members();
     }
 };
 
 /// One permitted result of a decision.
-struct Way : RoutedCopy {
+struct DecisionResult : RoutedCopy {
     /// If no mirrored database has the identifier of a mirrored route, a partner may report the role of the
     /// database that has the service instead. True if this result assumes that it does.
     bool queries_by_service = false;
@@ -56,7 +56,7 @@ struct NextInstance {
 };
 
 /// A period in which every attempt makes progress, and the copy's location does not change.
-struct OpenPeriod {
+struct ProgressPeriod {
     UtcTime begin;
     UtcTime end;
     InstanceNumber instance;
@@ -67,36 +67,40 @@ public:
     Decisions(Chronology const& chronology, ProfileOverTime const& profile)
         : chronology_(chronology), profile_(profile) {}
 
-    /// The question for a copy that travels in the direction of `sent_by`'s messages, without an identifier.
-    [[nodiscard]] Question question(std::size_t conversation, SentBy sent_by,
-                                    std::optional<DatabaseNumber> origin, InstanceNumber at) const;
-    [[nodiscard]] InstanceNumber location(Question const& question, View view) const;
+    /// The input for a copy that travels in the direction of `sent_by`'s messages, without an identifier.
+    [[nodiscard]] DecisionInput decision_input(std::size_t conversation, SentBy sent_by,
+                                               std::optional<DatabaseNumber> origin, InstanceNumber at) const;
+    [[nodiscard]] InstanceNumber location(DecisionInput const& input, NetworkView view) const;
     /// The permitted results. There are none while the instance is down.
-    std::shared_ptr<std::vector<Way> const> ways(Question const& question, View view);
-    /// One entry for a plain route, two for a mirrored route, and none if the way does not leave `from`.
-    [[nodiscard]] std::vector<NextInstance> next_instances(Way const& way, InstanceNumber from,
-                                                           View view) const;
+    std::shared_ptr<std::vector<DecisionResult> const> results(DecisionInput const& input, NetworkView view);
+    /// One entry for a plain route, two for a mirrored route, and none if the copy does not leave `from`.
+    [[nodiscard]] std::vector<NextInstance> next_instances(DecisionResult const& decision,
+                                                           InstanceNumber from, NetworkView view) const;
     /// Whether an attempt is certain to reach one of these instances.
     [[nodiscard]] bool is_passable(std::vector<NextInstance> const& next) const;
-    /// The identifier that the conversation keeps after the initiator's message has taken this way.
+    /// The identifier that the conversation keeps after the initiator's message has had this result.
     [[nodiscard]] std::optional<BrokerIdentifier> kept(std::optional<BrokerIdentifier> const& identifier,
-                                                       Way const& way) const;
+                                                       DecisionResult const& decision) const;
 
-    /// Whether every way sends, delivers or drops the copy, or requests a route for it.
-    bool is_open(Question const& question, View view);
-    /// The periods in which `is_open` holds, in chronological order. Periods too short to contain a deadline
-    /// are omitted.
-    std::vector<OpenPeriod> const& open_periods(Question const& question);
+    /// Whether every result sends, delivers or drops the copy, or requests a route for it.
+    bool guarantees_progress(DecisionInput const& input, NetworkView view);
+    /// The periods in which `guarantees_progress` holds, in chronological order. Periods too short to contain
+    /// a deadline are omitted.
+    std::vector<ProgressPeriod> const& progress_periods(DecisionInput const& input);
 
 private:
     Chronology const& chronology_;
     ProfileOverTime const& profile_;
     // Copies of an unchanged instance share their databases, so the address of msdb identifies its state.
-    std::map<std::tuple<void const*, std::size_t, Question>, std::shared_ptr<std::vector<Way> const>> ways_;
-    std::map<Question, std::vector<OpenPeriod>> open_periods_;
+    std::map<std::tuple<void const*, std::size_t, DecisionInput>,
+             std::shared_ptr<std::vector<DecisionResult> const>>
+        results_;
+    std::map<DecisionInput, std::vector<ProgressPeriod>> progress_periods_;
 };
 
-/// Whether the way ends at MATCH-4.
-inline bool requests_route(Way const& way) { return way.outcome == Outcome(Delay{RouteRequest::made}); }
+/// Whether the decision ends at MATCH-4.
+inline bool requests_route(DecisionResult const& decision) {
+    return decision.outcome == Outcome(Delay{RouteRequest::made});
+}
 
 }  // namespace ssbroute::delivery::validation

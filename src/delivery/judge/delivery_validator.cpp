@@ -80,7 +80,8 @@ private:
         return phase_of(time_.dialog(conversation).initiator_sends.front());
     }
 
-    Paths const& paths(Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
+    Paths const& paths(DecisionInput const& sender, Incarnation side,
+                       std::optional<DatabaseNumber> initiator) {
         auto const [known, is_new] = paths_.try_emplace({sender, side, initiator});
         if (is_new) known->second = find_paths(time_, decisions_, profile_, sender, side, initiator);
         return known->second;
@@ -88,9 +89,9 @@ private:
 
     Paths const& outward_paths(std::size_t conversation) {
         auto const& given = time_.timeline().conversations()[conversation];
-        auto sender =
-            decisions_.question(conversation, SentBy::initiator,
-                                time_.dialog(conversation).initiator.database, given.initiator.instance);
+        auto sender = decisions_.decision_input(conversation, SentBy::initiator,
+                                                time_.dialog(conversation).initiator.database,
+                                                given.initiator.instance);
         sender.identifier = given.to_broker_instance;
         return paths(sender, time_.dialog(conversation).initiator, std::nullopt);
     }
@@ -98,7 +99,7 @@ private:
     Paths const& return_paths(std::size_t conversation, Target target) {
         auto const& dialog = time_.dialog(conversation);
         auto sender =
-            decisions_.question(conversation, SentBy::target, target.side.database, target.instance);
+            decisions_.decision_input(conversation, SentBy::target, target.side.database, target.instance);
         sender.identifier = dialog.initiator_identifier;
         return paths(sender, target.side, dialog.initiator.database);
     }
@@ -264,7 +265,7 @@ private:
             send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
         if (since < own.never_dropped_from) return never();
         bool const may_arrive_early = last && begin < own.works_from;
-        if (parameters.resend_after.empty() && (since < own.leakproof_from || may_arrive_early))
+        if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early))
             return never();
         if (begin < own.never_delayed_from && time_.has_dynamic_routing() &&
             profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end)
@@ -283,7 +284,7 @@ private:
                 works_from = std::max(works_from, return_paths(send.conversation, target).works_from);
             }
             wait *= 2;
-        } else if (std::max(works_from, own.leakproof_from) <= begin) {
+        } else if (std::max(works_from, own.lossless_from) <= begin) {
             return time_.time_of(key.event);
         }
         if (works_from >= time_.phases().size()) return never();
@@ -306,7 +307,7 @@ private:
     ProfileOverTime profile_;
     Chronology time_;
     Decisions decisions_;
-    std::map<std::tuple<Question, Incarnation, std::optional<DatabaseNumber>>, Paths> paths_;
+    std::map<std::tuple<DecisionInput, Incarnation, std::optional<DatabaseNumber>>, Paths> paths_;
     std::set<std::pair<MessageKey, Incarnation>> delivered_;
     // By conversation, side and receiving database.
     std::map<std::tuple<std::size_t, SentBy, Incarnation>, MessageKey> last_delivered_;

@@ -10,9 +10,9 @@ namespace ssbroute::delivery::validation {
 namespace {
 
 // Creates an acknowledgement or error that leaves the database for the message's sender.
-void create_answer(Ledger& ledger, MessageRecord& message, Part part, Incarnation side, InstanceNumber at,
-                   std::vector<View> const& views, bool is_required) {
-    auto const& chronology = ledger.chronology;
+void create_response(HistoryState& state, MessageRecord& message, Part part, Incarnation side,
+                     InstanceNumber at, std::vector<NetworkView> const& views, bool is_required) {
+    auto const& chronology = state.chronology;
     auto const from = side.database;
     auto const now = views.front().now;
     auto& copies = message.copies_at(part, from, chronology.network(views.front()).place(from, at).instance);
@@ -28,7 +28,7 @@ void create_answer(Ledger& ledger, MessageRecord& message, Part part, Incarnatio
         // A target that was restored after it sent the message may be addressed by its new or old identifier.
         for (auto const version : {view.version, message.key.event}) {
             header.identifier = message.sent_by == SentBy::initiator
-                                    ? ledger.dialog(message).initiator_identifier
+                                    ? state.dialog(message).initiator_identifier
                                     : chronology.timeline().after(version).identifier(message.sender.database,
                                                                                       message.sent_at);
             copies.add(header);
@@ -43,63 +43,64 @@ void create_answer(Ledger& ledger, MessageRecord& message, Part part, Incarnatio
 }
 
 // Whether a side that received the message has just sent one of its own.
-bool may_carry_acknowledgement(Ledger& ledger, MessageRecord const& message, Incarnation side, UtcTime at) {
+bool may_carry_acknowledgement(HistoryState& state, MessageRecord const& message, Incarnation side,
+                               UtcTime at) {
     auto const role = message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator;
-    return ledger.parameters().acknowledgements == Acknowledgements::at_once &&
-           ledger.chronology.earliest(at) <= ledger.conversation(message).sides[{role, side}].last_departure;
+    return state.parameters().acknowledgements == Acknowledgements::at_once &&
+           state.chronology.earliest(at) <= state.conversation(message).sides[{role, side}].last_departure;
 }
 
 // A resend within one instance needs no step at all, and its acknowledgement can outlast the sender's copy.
-bool may_answer_local_resend(Ledger const& ledger, MessageRecord const& message, Receipt const& receipt,
+bool may_answer_local_resend(HistoryState const& state, MessageRecord const& message, Receipt const& receipt,
                              UtcTime at) {
-    auto const& parameters = ledger.parameters();
+    auto const& parameters = state.parameters();
     return parameters.acknowledgements == Acknowledgements::at_once && !parameters.resend_after.empty() &&
-           !receipt.is_stray && ledger.may_be_at(message.sender.database, receipt.at, at) &&
+           !receipt.is_stray && state.may_be_at(message.sender.database, receipt.at, at) &&
            at.after_seconds(-grace) <= message.acknowledged_at;
 }
 
 class StepRecorder {
 public:
-    StepRecorder(Ledger& ledger, MessageRecord& message, std::vector<Move> const& moves,
+    StepRecorder(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
                  Observation const& step, Logged logged)
-        : ledger_(ledger),
+        : state_(state),
           message_(message),
-          moves_(moves),
-          move_(moves.front()),
-          copies_(*move_.copies),
+          candidates_(candidates),
+          candidate_(candidates.front()),
+          copies_(*candidate_.copies),
           step_(step),
           logged_(logged),
-          was_tried_here_(copies_.has_logged_attempt() && copies_.at == move_.at),
+          was_tried_here_(copies_.has_logged_attempt() && copies_.at == candidate_.at),
           was_fresh_(!copies_.fresh.empty() &&
-                     copies_.fresh.begin()->first <= ledger.chronology.latest(step.at)) {}
+                     copies_.fresh.begin()->first <= state.chronology.latest(step.at)) {}
 
     void record() {
-        if (move_.effect == Effect::announce_pin) return;
-        if (copies_.origin) copies_.at = move_.at;
+        if (candidate_.effect == Effect::announce_pin) return;
+        if (copies_.origin) copies_.at = candidate_.at;
         if (was_fresh_) copies_.start_waiting(step_.at);
         if (copies_.origin && copies_.part == Part::acknowledgement) {
             message_.acknowledgement_left = step_.at;
             // It also answers the arrivals in that database before it failed over or moved.
-            for (auto const& one : moves_)
+            for (auto const& one : candidates_)
                 if (one.copies->origin == copies_.origin) merge_fresh_copies(*one.copies);
         }
         if (copies_.is_senders()) record_at_sender();
         record_partners();
-        if (moves_on(move_.effect))
+        if (makes_progress(candidate_.effect))
             record_progress();
         else
             record_waiting();
-        if (copies_.is_senders() && copies_.is_delayed()) ++ledger_.side(message_).delayed_messages;
+        if (copies_.is_senders() && copies_.is_delayed()) ++state_.side(message_).delayed_messages;
     }
 
 private:
     template <typename Predicate>
     [[nodiscard]] bool all(Predicate const& predicate) const {
-        return std::all_of(moves_.begin(), moves_.end(), predicate);
+        return std::all_of(candidates_.begin(), candidates_.end(), predicate);
     }
-    [[nodiscard]] std::vector<View> views() const {
-        std::vector<View> result;
-        for (auto const& one : moves_) result.push_back({one.view.version, step_.at});
+    [[nodiscard]] std::vector<NetworkView> views() const {
+        std::vector<NetworkView> result;
+        for (auto const& one : candidates_) result.push_back({one.view.version, step_.at});
         return result;
     }
     [[nodiscard]] bool is_delay() const {
@@ -107,40 +108,40 @@ private:
     }
 
     void record_at_sender() {
-        auto& side = ledger_.side(message_);
+        auto& side = state_.side(message_);
         if (copies_.is_delayed()) {
             --side.delayed_messages;
             // A broker with a shorter timeout may match again at any time, even when the next message is
             // sent.
-            auto const due = delay_1(copies_.retry->since, ledger_.parameters());
-            bool const is_early = ledger_.chronology.latest(copies_.retry->since) < step_.at &&
-                                  ledger_.chronology.latest(step_.at) < due;
+            auto const due = delay_1(copies_.retry->since, state_.parameters());
+            bool const is_early = state_.chronology.latest(copies_.retry->since) < step_.at &&
+                                  state_.chronology.latest(step_.at) < due;
             if (is_early && is_delay()) side.may_resume_silently = true;
             auto const* request =
-                ledger_.requests.latest(move_.at, ledger_.question(message_, copies_).service);
-            if (is_early && request != nullptr && ledger_.requests.is_certainly_pending(*request, step_.at))
-                ledger_.matches_early = true;
+                state_.requests.latest(candidate_.at, state_.decision_input(message_, copies_).service);
+            if (is_early && request != nullptr && state_.requests.is_certainly_pending(*request, step_.at))
+                state_.matches_early = true;
         }
         bool const may_have_joined =
-            !all([](Move const& one) { return one.effect != Effect::wait_with_side; });
+            !all([](CandidateStep const& one) { return one.effect != Effect::join_delay; });
         if (is_delay()) {
             if (!may_have_joined) side.delayed_at = step_.at;
-        } else if (all([](Move const& one) { return one.copies->is_senders(); })) {
+        } else if (all([](CandidateStep const& one) { return one.copies->is_senders(); })) {
             side.delayed_at.reset();
         } else {
             // A copy in transit may have taken the step, and then the side is still delayed.
             side.may_resume_silently = true;
         }
-        if (move_.effect == Effect::fail || move_.effect == Effect::hear_claim)
+        if (candidate_.effect == Effect::fail || candidate_.effect == Effect::receive_claim)
             side.may_resume_silently = true;
-        if (move_.effect == Effect::depart) side.last_departure = step_.at;
-        if (message_.sent_by == SentBy::target || ledger_.conversation(message_).pin.pinned()) return;
+        if (candidate_.effect == Effect::depart) side.last_departure = step_.at;
+        if (message_.sent_by == SentBy::target || state_.conversation(message_).pin.pinned()) return;
 
         // A query belongs to an attempt that may go on with the identifier that it began with.
         std::vector<std::optional<BrokerIdentifier>> identifiers;
-        if (move_.partner && move_.effect != Effect::depart)
-            identifiers = ledger_.conversation(message_).identifiers;
-        for (auto const& one : moves_)
+        if (candidate_.partner && candidate_.effect != Effect::depart)
+            identifiers = state_.conversation(message_).identifiers;
+        for (auto const& one : candidates_)
             if (one.copies == &copies_ &&
                 std::find(identifiers.begin(), identifiers.end(), one.kept) == identifiers.end())
                 identifiers.push_back(one.kept);
@@ -148,48 +149,49 @@ private:
     }
 
     void identify(std::vector<std::optional<BrokerIdentifier>> identifiers) {
-        auto& conversation = ledger_.conversation(message_);
+        auto& conversation = state_.conversation(message_);
         if (identifiers == conversation.identifiers) return;
         conversation.identifiers = std::move(identifiers);
         conversation.identified_at = step_.at;
     }
 
     void record_partners() {
-        bool const is_certain = all([&](Move const& one) {
-            return one.partner && move_.partner && one.partner->route == move_.partner->route &&
-                   one.partner->side == move_.partner->side;
+        bool const is_certain = all([&](CandidateStep const& one) {
+            return one.partner && candidate_.partner && one.partner->route == candidate_.partner->route &&
+                   one.partner->side == candidate_.partner->side;
         });
-        auto version = move_.view.version;
-        for (auto const& one : moves_) version = std::min(version, one.view.version);
-        for (auto const& one : moves_) {
+        auto version = candidate_.view.version;
+        for (auto const& one : candidates_) version = std::min(version, one.view.version);
+        for (auto const& one : candidates_) {
             if (!one.partner) continue;
             if (one.effect == Effect::depart)
-                ledger_.partners.record_send(*one.partner, {version, step_.at}, is_certain);
-            if (one.effect == Effect::hear_claim) ledger_.partners.record_claim(*one.partner);
-            if (one.effect == Effect::fail) ledger_.partners.record_failure(*one.partner);
+                state_.partners.record_send(*one.partner, {version, step_.at}, is_certain);
+            if (one.effect == Effect::receive_claim) state_.partners.record_claim(*one.partner);
+            if (one.effect == Effect::fail) state_.partners.record_failure(*one.partner);
         }
     }
 
     // ---- the copy waits
 
     void record_waiting() {
-        auto const floor = message_.key.floor();
-        auto const service = ledger_.question(message_, copies_).service;
-        bool const is_request = move_.effect == Effect::request_route;
-        bool const is_open = !is_request && ledger_.is_open(message_, copies_, step_.at, floor);
+        auto const preceding_events = message_.key.preceding_events();
+        auto const service = state_.decision_input(message_, copies_).service;
+        bool const is_request = candidate_.effect == Effect::request_route;
+        bool const could_progress =
+            !is_request && state_.guarantees_progress(message_, copies_, step_.at, preceding_events);
         copies_.last_seen = step_.at;
         copies_.unfinished.reset();
-        bool const must_finish = move_.effect == Effect::hear_claim || copies_.part != Part::message;
-        if (is_open && move_.partner && must_finish) copies_.unfinished = step_.at;
+        bool const must_finish = candidate_.effect == Effect::receive_claim || copies_.part != Part::message;
+        if (could_progress && candidate_.partner && must_finish) copies_.unfinished = step_.at;
         if (copies_.part != Part::message) return;
 
         copies_.may_be_held = true;
         // A repeated attempt that could have moved the copy on does not postpone the deadline.
         bool const keeps_deadline =
-            is_open && copies_.retry && was_tried_here_ && !ends_fruitless_request(service);
+            could_progress && copies_.retry && was_tried_here_ && !ends_fruitless_request(service);
         auto const since = keeps_deadline ? copies_.retry->since : step_.at;
         bool const follows_delay = keeps_deadline ? copies_.retry->follows_delay : is_delay();
-        auto const failure = move_.partner ? Retry::After::mirror_failure : Retry::After::failure;
+        auto const failure = candidate_.partner ? Retry::After::mirror_failure : Retry::After::failure;
         bool const are_all_delayed = copies_.waiting == 1 || copies_.awaited_request;
         copies_.retry = {is_delay() ? Retry::After::delay : failure, since, follows_delay};
         copies_.awaited_request.reset();
@@ -197,44 +199,45 @@ private:
             ++copies_.attempts;
             return;
         }
-        if (was_fresh_ && all([](Move const& one) { return one.owes_request; }))
+        if (was_fresh_ && all([](CandidateStep const& one) { return one.owes_request; }))
             copies_.owes_request = step_.at;
-        auto const* request = is_request ? &ledger_.requests.add(move_.at, service, step_.at, floor)
-                                         : ledger_.requests.latest(move_.at, service);
+        auto const* request = is_request
+                                  ? &state_.requests.add(candidate_.at, service, step_.at, preceding_events)
+                                  : state_.requests.latest(candidate_.at, service);
         if (request != nullptr && are_all_delayed) copies_.awaited_request = request->serial;
     }
 
     // Whether this is the delay at the end of a request, which may not make a new one (fruitless-request).
     [[nodiscard]] bool ends_fruitless_request(ServiceName const& service) const {
-        auto const* request = ledger_.requests.latest(move_.at, service);
+        auto const* request = state_.requests.latest(candidate_.at, service);
         if (!is_delay() || request == nullptr) return false;
-        auto const end = ledger_.requests.time_of(request->last_end);
-        return ledger_.chronology.earliest(step_.at) <= end && end <= ledger_.chronology.latest(step_.at) &&
-               ledger_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out;
+        auto const end = state_.requests.time_of(request->last_end);
+        return state_.chronology.earliest(step_.at) <= end && end <= state_.chronology.latest(step_.at) &&
+               state_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out;
     }
 
     // ---- the copy moves on
 
     void record_progress() {
-        for (auto const& one : moves_)
-            if (one.copies != &copies_) relieve(*one.copies);
+        for (auto const& one : candidates_)
+            if (one.copies != &copies_) relax_obligations(*one.copies);
         consume();
-        std::pair const place(copies_.part, move_.at);
-        if (all([](Move const& one) { return one.effect == Effect::shed; }))
-            message_.shed_since.emplace(place, step_.at);
+        std::pair const place(copies_.part, candidate_.at);
+        if (all([](CandidateStep const& one) { return one.effect == Effect::discard_under_load; }))
+            message_.discarding_since.emplace(place, step_.at);
         else if (!copies_.origin)
-            message_.shed_since.erase(place);
-        switch (move_.effect) {
+            message_.discarding_since.erase(place);
+        switch (candidate_.effect) {
             case Effect::depart: depart(); break;
             case Effect::receive: receive(); break;
             case Effect::acknowledge: acknowledge(); break;
             case Effect::end_with_error: end_with_error(); break;
-            default: vanish(); break;
+            default: record_loss(); break;
         }
     }
 
     // Relaxes the obligations of other copies that may have taken the step instead.
-    void relieve(Copies& others) const {
+    void relax_obligations(Copies& others) const {
         others.unfinished.reset();
         if (!others.is_senders())
             others.retry.reset();
@@ -249,16 +252,16 @@ private:
         copies_.awaited_request.reset();
         if (copies_.is_senders()) {
             ++copies_.attempts;
-            if (ledger_.parameters().resend_after.empty())
+            if (state_.parameters().resend_after.empty())
                 copies_.waiting = 0;
-            else if (move_.effect == Effect::depart)
+            else if (candidate_.effect == Effect::depart)
                 copies_.retry = {Retry::After::sending, step_.at};
             return;
         }
         // If a message may have carried this acknowledgement, the separate one can still follow.
         bool const may_be_carried =
             copies_.origin && copies_.part == Part::acknowledgement &&
-            may_carry_acknowledgement(ledger_, message_, move_.header.acknowledger, step_.at);
+            may_carry_acknowledgement(state_, message_, candidate_.header.acknowledger, step_.at);
         if (!may_be_carried) --copies_.waiting;
         if (copies_.headers.size() == 1) merge_fresh_copies(copies_);
     }
@@ -271,9 +274,9 @@ private:
 
     // If the address may have reached several instances, each has a copy that need not take a step.
     void depart() {
-        bool const is_certain = all([&](Move const& one) { return one.to == move_.to; });
+        bool const is_certain = all([&](CandidateStep const& one) { return one.to == candidate_.to; });
         std::vector<Copies*> reached;
-        for (auto const& one : moves_) {
+        for (auto const& one : candidates_) {
             auto& there = message_.copies_at(copies_.part, std::nullopt, one.to);
             if (std::find(reached.begin(), reached.end(), &there) == reached.end()) {
                 reached.push_back(&there);
@@ -290,27 +293,29 @@ private:
         }
     }
 
-    void vanish() {
+    void record_loss() {
         if (copies_.part != Part::message) {
-            if (step_.kind == ObservationKind::delay) message_.answer_delayed = step_.at;
+            if (step_.kind == ObservationKind::delay) message_.response_delayed = step_.at;
             return;
         }
-        if (move_.effect == Effect::stray && message_.receipt(move_.database) == nullptr)
-            message_.receipts.push_back({move_.database, move_.at, step_.at, true, true});
+        if (candidate_.effect == Effect::stray && message_.receipt(candidate_.database) == nullptr)
+            message_.receipts.push_back({candidate_.database, candidate_.at, step_.at, true, true});
         // FORWARD-2, unroutable-forward.
-        if (all([](Move const& one) { return one.effect != Effect::drop; })) return;
-        if (ledger_.profile.answer<UnroutableForward>() == UnroutableForward::silent) return;
+        if (all([](CandidateStep const& one) { return one.effect != Effect::drop; })) return;
+        if (state_.profile.answer<UnroutableForward>() == UnroutableForward::silent) return;
         bool const is_required =
-            all([](Move const& one) { return one.effect == Effect::drop && !one.copies->origin; });
-        auto const msdb = ledger_.chronology.network(move_.view).database({move_.at, "msdb"}).value_or(0);
-        create_answer(ledger_, message_, Part::error, {msdb}, move_.at, views(), is_required);
+            all([](CandidateStep const& one) { return one.effect == Effect::drop && !one.copies->origin; });
+        auto const msdb =
+            state_.chronology.network(candidate_.view).database({candidate_.at, "msdb"}).value_or(0);
+        create_response(state_, message_, Part::error, {msdb}, candidate_.at, views(), is_required);
     }
 
     void receive() {
-        bool const is_certain = all([&](Move const& one) { return one.database == move_.database; }) &&
-                                (logged_ == Logged::yes || was_fresh_);
+        bool const is_certain =
+            all([&](CandidateStep const& one) { return one.database == candidate_.database; }) &&
+            (logged_ == Logged::yes || was_fresh_);
         std::vector<Incarnation> databases;
-        for (auto const& one : moves_)
+        for (auto const& one : candidates_)
             if (std::find(databases.begin(), databases.end(), one.database) == databases.end())
                 databases.push_back(one.database);
         for (auto const database : databases) receive_in(database, is_certain, databases.size() > 1);
@@ -320,7 +325,7 @@ private:
         // An arrival of a waiting copy that was not logged may have happened at any time.
         auto const arrived =
             logged_ == Logged::no && !was_fresh_ ? std::min(copies_.last_seen, step_.at) : step_.at;
-        Receipt const receipt{database, move_.at, arrived, is_certain};
+        Receipt const receipt{database, candidate_.at, arrived, is_certain};
         auto& receipts = message_.receipts;
         auto known = std::find_if(receipts.begin(), receipts.end(),
                                   [&](Receipt const& one) { return one.database == database; });
@@ -333,15 +338,15 @@ private:
         }
         if (step_.kind == ObservationKind::hold && !is_one_of_several) {
             retract_doubtful_delivery(&*known);
-            retract_doubtful_delivery(ledger_.doubtful_predecessor(message_, database));
+            retract_doubtful_delivery(state_.doubtful_predecessor(message_, database));
         }
         if (message_.sent_by == SentBy::initiator) add_target(receipt);
-        if (ledger_.parameters().acknowledgements != Acknowledgements::at_once) return;
+        if (state_.parameters().acknowledgements != Acknowledgements::at_once) return;
 
-        auto const end = ledger_.end_of_receiver(message_, database);
+        auto const end = state_.end_of_receiver(message_, database);
         bool const may_be_answered = logged_ == Logged::no && step_.at <= message_.acknowledgement_left;
-        create_answer(ledger_, message_, Part::acknowledgement, database, move_.at, views(),
-                      is_certain && !may_be_answered && ledger_.chronology.latest(step_.at) < end);
+        create_response(state_, message_, Part::acknowledgement, database, candidate_.at, views(),
+                        is_certain && !may_be_answered && state_.chronology.latest(step_.at) < end);
     }
 
     // A held message shows that neither it nor its predecessor was delivered in this incarnation.
@@ -352,7 +357,7 @@ private:
     }
 
     void add_target(Receipt const& receipt) {
-        auto& targets = ledger_.conversation(message_).targets;
+        auto& targets = state_.conversation(message_).targets;
         auto const known = std::find_if(targets.begin(), targets.end(), [&](Target const& one) {
             return one.receipt.database == receipt.database;
         });
@@ -367,21 +372,21 @@ private:
     }
 
     void acknowledge() {
-        auto& conversation = ledger_.conversation(message_);
-        if (move_.step.kind == ObservationKind::ignore) return;
-        if (move_.step.kind == ObservationKind::refuse) {
-            conversation.refused.emplace(move_.header.acknowledger, step_.at);
+        auto& conversation = state_.conversation(message_);
+        if (candidate_.step.kind == ObservationKind::ignore) return;
+        if (candidate_.step.kind == ObservationKind::refuse) {
+            conversation.refused.emplace(candidate_.header.acknowledger, step_.at);
             return;
         }
-        if (move_.step.kind == ObservationKind::pin) {
-            conversation.pin.acknowledge(move_.header.acknowledged_as, SecondAcknowledgement::ignored);
+        if (candidate_.step.kind == ObservationKind::pin) {
+            conversation.pin.acknowledge(candidate_.header.acknowledged_as, SecondAcknowledgement::ignored);
             identify({conversation.pin.carried()});
         }
         message_.acknowledged_at = std::min(message_.acknowledged_at, step_.at);
         for (auto& one : message_.copies) {
             if (!one.is_senders()) continue;
-            if (one.is_delayed() || first_omitted_retry(ledger_, message_, one, step_.at, Effect::delay)) {
-                auto& side = ledger_.side(message_);
+            if (one.is_delayed() || first_omitted_retry(state_, message_, one, step_.at, Effect::delay)) {
+                auto& side = state_.side(message_);
                 if (one.is_delayed()) --side.delayed_messages;
                 side.delayed_at = side.delayed_at.value_or(step_.at);
                 side.may_resume_silently = true;
@@ -391,15 +396,15 @@ private:
     }
 
     void end_with_error() {
-        auto& conversation = ledger_.conversation(message_);
+        auto& conversation = state_.conversation(message_);
         conversation.failed_at = std::min(conversation.failed_at, step_.at);
-        ledger_.side(message_).has_error = true;
+        state_.side(message_).has_error = true;
     }
 
-    Ledger& ledger_;
+    HistoryState& state_;
     MessageRecord& message_;
-    std::vector<Move> const& moves_;
-    Move const& move_;
+    std::vector<CandidateStep> const& candidates_;
+    CandidateStep const& candidate_;
     Copies& copies_;
     Observation const& step_;
     Logged logged_;
@@ -409,55 +414,56 @@ private:
 
 }  // namespace
 
-void record_step(Ledger& ledger, MessageRecord& message, std::vector<Move> const& moves,
+void record_step(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
                  Observation const& step, Logged logged) {
-    StepRecorder(ledger, message, moves, step, logged).record();
+    StepRecorder(state, message, candidates, step, logged).record();
 }
 
-void record_release(Ledger& ledger, MessageRecord& message, Incarnation database, View view) {
+void record_release(HistoryState& state, MessageRecord& message, Incarnation database, NetworkView view) {
     for (auto& receipt : message.receipts) {
         if (receipt.database != database) continue;
         receipt.delivered = view.now;
-        if (ledger.parameters().acknowledgements == Acknowledgements::at_once)
-            create_answer(ledger, message, Part::acknowledgement, database, receipt.at, {view}, false);
+        if (state.parameters().acknowledgements == Acknowledgements::at_once)
+            create_response(state, message, Part::acknowledgement, database, receipt.at, {view}, false);
     }
 }
 
-void record_optional_acknowledgements(Ledger& ledger, MessageRecord& message, UtcTime at) {
+void record_optional_acknowledgements(HistoryState& state, MessageRecord& message, UtcTime at) {
     for (auto const& receipt : message.receipts)
-        if (may_carry_acknowledgement(ledger, message, receipt.database, at) ||
-            may_answer_local_resend(ledger, message, receipt, at))
-            create_answer(ledger, message, Part::acknowledgement, receipt.database, receipt.at,
-                          ledger.chronology.views(at, 0), false);
+        if (may_carry_acknowledgement(state, message, receipt.database, at) ||
+            may_answer_local_resend(state, message, receipt, at))
+            create_response(state, message, Part::acknowledgement, receipt.database, receipt.at,
+                            state.chronology.views(at, 0), false);
 }
 
-void record_acknowledge_events(Ledger& ledger, MessageRecord& message, UtcTime until) {
-    auto const& chronology = ledger.chronology;
+void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcTime until) {
+    auto const& chronology = state.chronology;
     auto const events = chronology.acknowledge_events(chronology.id_of(message.key));
     for (; message.acknowledge_events < events.size(); ++message.acknowledge_events) {
         auto const event = events[message.acknowledge_events];
-        View const view{event, chronology.time_of(event)};
+        NetworkView const view{event, chronology.time_of(event)};
         if (until < view.now) return;
         auto const& by = std::get<Acknowledge>(chronology.timeline().events()[event].kind).by;
-        std::size_t candidates = 0;
+        std::size_t acknowledgers = 0;
         for (auto const& receipt : message.receipts) {
             auto const database = receipt.database.database;
             if (receipt.is_stray || chronology.latest(view.now) < receipt.arrived) continue;
             if (by && chronology.network(view).database(*by) != database) continue;
             bool const is_removed = receipt.database < chronology.incarnation(database, view);
             if (by && is_removed) continue;
-            bool const is_certain = !is_removed && ledger.precedes(receipt, message.key.event, event);
-            create_answer(
-                ledger, message, Part::acknowledgement, receipt.database, receipt.at, {view},
-                is_certain && candidates == 0 &&
-                    chronology.latest(view.now) < ledger.end_of_receiver(message, receipt.database));
-            ++candidates;
+            bool const is_certain = !is_removed && state.precedes(receipt, message.key.event, event);
+            create_response(
+                state, message, Part::acknowledgement, receipt.database, receipt.at, {view},
+                is_certain && acknowledgers == 0 &&
+                    chronology.latest(view.now) < state.end_of_receiver(message, receipt.database));
+            ++acknowledgers;
             if (is_certain) break;
         }
         // The arrival may still be logged, unless a later event is already due.
         auto const next = message.acknowledge_events + 1;
         bool const is_last = next == events.size() || until < chronology.time_of(events[next]);
-        if (candidates == 0 && is_last && chronology.earliest(until) <= chronology.latest(view.now)) return;
+        if (acknowledgers == 0 && is_last && chronology.earliest(until) <= chronology.latest(view.now))
+            return;
     }
 }
 

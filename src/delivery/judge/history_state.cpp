@@ -40,7 +40,7 @@ Copies& MessageRecord::copies_at(Part part, std::optional<DatabaseNumber> origin
     return copies.back();
 }
 
-Ledger::Ledger(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance)
+HistoryState::HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance)
     : profile(readings),
       chronology(timeline, tolerance),
       decisions(chronology, profile),
@@ -50,14 +50,14 @@ Ledger::Ledger(Timeline const& timeline, ProfileOverTime const& readings, Second
         conversations_.push_back({{one.to_broker_instance}, timeline.start()});
 }
 
-bool Ledger::precedes(Receipt const& receipt, std::size_t send_event, std::size_t event) const {
+bool HistoryState::precedes(Receipt const& receipt, std::size_t send_event, std::size_t event) const {
     auto const at = chronology.time_of(event);
     // Messages in transit are processed before the next event, but retries after it.
     bool const is_in_transit = receipt.arrived == at && chronology.time_of(send_event) == at;
     return receipt.is_certain && (receipt.arrived < at || (is_in_transit && send_event < event));
 }
 
-Senders Ledger::senders(MessageKey key) const {
+Senders HistoryState::senders(MessageKey key) const {
     auto const& send = chronology.send(key);
     if (send.sent_by == SentBy::initiator)
         return {{{chronology.dialog(send.conversation).initiator,
@@ -79,7 +79,7 @@ Senders Ledger::senders(MessageKey key) const {
     return result;
 }
 
-MessageRecord& Ledger::add_message(MessageKey key, Incarnation sender, InstanceNumber at) {
+MessageRecord& HistoryState::add_message(MessageKey key, Incarnation sender, InstanceNumber at) {
     auto const& send = chronology.send(key);
     auto& message =
         messages.emplace(key, MessageRecord{key, send.conversation, send.sent_by, sender, at}).first->second;
@@ -87,7 +87,7 @@ MessageRecord& Ledger::add_message(MessageKey key, Incarnation sender, InstanceN
     return message;
 }
 
-std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) const {
+std::optional<MessageKey> HistoryState::predecessor(MessageRecord const& message) const {
     if (message.key.number > 1) {
         // If a target's side ends during an event, the next target sends the rest.
         MessageKey const key{message.key.event, message.key.number - 1};
@@ -109,8 +109,8 @@ std::optional<MessageKey> Ledger::predecessor(MessageRecord const& message) cons
     return std::nullopt;
 }
 
-std::optional<UtcTime> Ledger::predecessor_delivered(MessageRecord const& message,
-                                                     Incarnation database) const {
+std::optional<UtcTime> HistoryState::predecessor_delivered(MessageRecord const& message,
+                                                           Incarnation database) const {
     auto const key = predecessor(message);
     if (!key) return std::nullopt;
     auto const found = messages.find(*key);
@@ -118,7 +118,7 @@ std::optional<UtcTime> Ledger::predecessor_delivered(MessageRecord const& messag
     return receipt == nullptr ? never() : receipt->delivered.value_or(never());
 }
 
-Receipt* Ledger::doubtful_predecessor(MessageRecord const& message, Incarnation database) {
+Receipt* HistoryState::doubtful_predecessor(MessageRecord const& message, Incarnation database) {
     auto const key = predecessor(message);
     if (!key) return nullptr;
     auto const found = messages.find(*key);
@@ -128,38 +128,38 @@ Receipt* Ledger::doubtful_predecessor(MessageRecord const& message, Incarnation 
     return nullptr;
 }
 
-UtcTime Ledger::end_of(std::size_t conversation) const {
+UtcTime HistoryState::end_of(std::size_t conversation) const {
     auto const& facts = chronology.dialog(conversation);
     return std::min(
         {facts.expires, chronology.end_of(facts.initiator), conversations_[conversation].failed_at});
 }
 
-UtcTime Ledger::end_of_target(std::size_t conversation, Incarnation target) const {
+UtcTime HistoryState::end_of_target(std::size_t conversation, Incarnation target) const {
     auto const& refused = conversations_[conversation].refused;
     auto const found = refused.find(target);
     return std::min(chronology.end_of(target), found == refused.end() ? never() : found->second);
 }
 
-bool Ledger::has_ended_side(std::size_t conversation, UtcTime at) const {
+bool HistoryState::has_ended_side(std::size_t conversation, UtcTime at) const {
     auto const& targets = conversations_[conversation].targets;
     return end_of(conversation) <= at || std::any_of(targets.begin(), targets.end(), [&](Target const& one) {
                return end_of_target(conversation, one.receipt.database) <= at;
            });
 }
 
-UtcTime Ledger::end_of_sender(MessageRecord const& message) const {
+UtcTime HistoryState::end_of_sender(MessageRecord const& message) const {
     auto const end = end_of(message.conversation);
     if (message.sent_by == SentBy::initiator) return end;
     return std::min(end, end_of_target(message.conversation, message.sender));
 }
 
-UtcTime Ledger::end_of_receiver(MessageRecord const& message, Incarnation database) const {
+UtcTime HistoryState::end_of_receiver(MessageRecord const& message, Incarnation database) const {
     auto const end = end_of(message.conversation);
     if (message.sent_by == SentBy::target) return end;
     return std::min(end, end_of_target(message.conversation, database));
 }
 
-std::vector<Header> Ledger::headers(MessageRecord const& message, Copies const& copies) const {
+std::vector<Header> HistoryState::headers(MessageRecord const& message, Copies const& copies) const {
     if (!copies.is_senders()) return copies.headers;
     if (message.sent_by == SentBy::target) return {Header{dialog(message).initiator_identifier}};
     std::vector<Header> result;
@@ -168,32 +168,34 @@ std::vector<Header> Ledger::headers(MessageRecord const& message, Copies const& 
     return result;
 }
 
-Question Ledger::question(MessageRecord const& message, Copies const& copies, Header const& header) const {
+DecisionInput HistoryState::decision_input(MessageRecord const& message, Copies const& copies,
+                                           Header const& header) const {
     bool const is_message = copies.part == Part::message;
     // An acknowledgement or error travels like a message from the other side.
     bool const is_to_target = (message.sent_by == SentBy::initiator) == is_message;
-    auto result = decisions.question(message.conversation, is_to_target ? SentBy::initiator : SentBy::target,
-                                     copies.origin, copies.at);
+    auto result = decisions.decision_input(
+        message.conversation, is_to_target ? SentBy::initiator : SentBy::target, copies.origin, copies.at);
     result.identifier = header.identifier;
     result.is_message = is_message;
     return result;
 }
 
-bool Ledger::may_be_at(DatabaseNumber database, InstanceNumber instance, UtcTime at) const {
+bool HistoryState::may_be_at(DatabaseNumber database, InstanceNumber instance, UtcTime at) const {
     auto const views = chronology.views(at, 0);
-    return std::any_of(views.begin(), views.end(), [&](View view) {
+    return std::any_of(views.begin(), views.end(), [&](NetworkView view) {
         return chronology.network(view).place(database, instance).instance == instance;
     });
 }
 
-bool Ledger::is_open(MessageRecord const& message, Copies const& copies, UtcTime at, std::size_t floor) {
+bool HistoryState::guarantees_progress(MessageRecord const& message, Copies const& copies, UtcTime at,
+                                       std::size_t preceding_events) {
     for (auto const& header : headers(message, copies)) {
-        auto asked = question(message, copies, header);
-        for (auto const view : chronology.views(at, floor))
+        auto asked = decision_input(message, copies, header);
+        for (auto const view : chronology.views(at, preceding_events))
             for (auto& pending :
-                 requests.pending(decisions.location(asked, view), asked.service, at, floor)) {
+                 requests.pending(decisions.location(asked, view), asked.service, at, preceding_events)) {
                 asked.pending = std::move(pending);
-                if (!decisions.is_open(asked, view)) return false;
+                if (!decisions.guarantees_progress(asked, view)) return false;
             }
     }
     return true;

@@ -105,9 +105,9 @@ struct MessageRecord {
     /// The last step of an acknowledgement in the database that sent it.
     std::optional<UtcTime> acknowledgement_left = std::nullopt;
     /// The last `delay` of an acknowledgement or error, which a `drop` may follow.
-    std::optional<UtcTime> answer_delayed = std::nullopt;
+    std::optional<UtcTime> response_delayed = std::nullopt;
     /// When each forwarder began to discard copies that it could have passed on.
-    std::map<std::pair<Part, InstanceNumber>, UtcTime> shed_since = {};
+    std::map<std::pair<Part, InstanceNumber>, UtcTime> discarding_since = {};
 
     [[nodiscard]] bool is_acknowledged() const { return acknowledged_at != never(); }
     [[nodiscard]] Receipt const* receipt(Incarnation database) const;
@@ -158,11 +158,11 @@ struct Senders {
     bool is_certain = false;
 };
 
-class Ledger {
+class HistoryState {
 public:
-    Ledger(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance);
-    Ledger(Ledger const&) = delete;
-    Ledger& operator=(Ledger const&) = delete;
+    HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance);
+    HistoryState(HistoryState const&) = delete;
+    HistoryState& operator=(HistoryState const&) = delete;
 
     ConversationRecord& conversation(MessageRecord const& message) {
         return conversations_[message.conversation];
@@ -203,12 +203,13 @@ public:
 
     // Routing.
     [[nodiscard]] std::vector<Header> headers(MessageRecord const& message, Copies const& copies) const;
-    [[nodiscard]] Question question(MessageRecord const& message, Copies const& copies,
-                                    Header const& header = {}) const;
+    [[nodiscard]] DecisionInput decision_input(MessageRecord const& message, Copies const& copies,
+                                               Header const& header = {}) const;
     /// Whether the database may be at the instance at that time.
     [[nodiscard]] bool may_be_at(DatabaseNumber database, InstanceNumber instance, UtcTime at) const;
     /// Whether an attempt at that time is certain to move one of the copies on.
-    bool is_open(MessageRecord const& message, Copies const& copies, UtcTime at, std::size_t floor);
+    bool guarantees_progress(MessageRecord const& message, Copies const& copies, UtcTime at,
+                             std::size_t preceding_events);
 
     ProfileOverTime const profile;
     Chronology const chronology;

@@ -21,7 +21,7 @@ Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOpti
                      : validation::delivery_validator(timeline, profile, options.tolerance)) {}
 Judge::~Judge() = default;
 
-bool Judge::hear(Observation const& step) {
+bool Judge::accept_step(Observation const& step) {
     if (check_) return false;
     if (auto violation = validator_->accept(step))
         check_ = failed_check(Check::Verdict::not_permitted, place_, std::move(*violation));
@@ -41,7 +41,7 @@ Check check(Timeline const& timeline, ProfileOverTime const& profile, History co
             JudgeOptions options) {
     Judge judge(timeline, profile, options);
     for (auto const& step : history)
-        if (!judge.hear(step)) break;
+        if (!judge.accept_step(step)) break;
     return judge.finish();
 }
 

@@ -25,7 +25,7 @@ public:
     Judge& operator=(Judge const&) = delete;
 
     /// Validates the next step. Returns false once the history is known to be wrong.
-    bool hear(Observation const& step);
+    bool accept_step(Observation const& step);
     [[nodiscard]] Check finish();
 
 private:

@@ -232,7 +232,7 @@ TEST(JudgeTest, AcceptsAStreamedHistory) {
     parts.events = {{at(0), many}};
     auto const timeline = Timeline::create(std::move(parts)).value();
     Judge judge(timeline, {});
-    sample(timeline, 1, {}, [&](Observation const& one) { EXPECT_TRUE(judge.hear(one)); });
+    sample(timeline, 1, {}, [&](Observation const& one) { EXPECT_TRUE(judge.accept_step(one)); });
     EXPECT_EQ(judge.finish().verdict, Verdict::permitted);
 }
 

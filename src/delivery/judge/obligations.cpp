@@ -18,37 +18,38 @@ struct Deadline {
 };
 
 template <typename Predicate>
-std::vector<Move> optional_moves(Ledger& ledger, MessageRecord& message, Copies& copies, UtcTime at,
-                                 Predicate const& is_wanted) {
-    auto moves = moves_of(ledger, message, copies, copies.at, at, Logged::no);
-    std::erase_if(moves,
-                  [&](Move const& one) { return one.objection || !one.is_optional || !is_wanted(one); });
-    return moves;
+std::vector<CandidateStep> optional_candidates(HistoryState& state, MessageRecord& message, Copies& copies,
+                                               UtcTime at, Predicate const& is_wanted) {
+    auto candidates = candidate_steps(state, message, copies, copies.at, at, Logged::no);
+    std::erase_if(candidates, [&](CandidateStep const& one) {
+        return one.broken_rule || !one.is_optional || !is_wanted(one);
+    });
+    return candidates;
 }
 
-bool is_receipt(Move const& move) { return move.effect == Effect::receive; }
+bool is_receipt(CandidateStep const& candidate) { return candidate.effect == Effect::receive; }
 
 // Where copies that await a retry may be. If both partners are the principal, the sender's copy may be at
 // either of them until it takes a step.
-std::set<InstanceNumber> possible_hosts(Ledger const& ledger, Copies const& copies) {
+std::set<InstanceNumber> possible_hosts(HistoryState const& state, Copies const& copies) {
     if (!copies.is_senders() || copies.has_logged_attempt()) return {copies.at};
-    return ledger.chronology.hosts(*copies.origin, ledger.chronology.view_at(copies.retry->since));
+    return state.chronology.hosts(*copies.origin, state.chronology.view_at(copies.retry->since));
 }
 
-class Settlement {
+class DeadlineCheck {
 public:
-    Settlement(Ledger& ledger, MessageRecord& message, Copies& copies, std::optional<UtcTime> now)
-        : ledger_(ledger), time_(ledger.chronology), message_(message), copies_(copies), now_(now) {}
+    DeadlineCheck(HistoryState& state, MessageRecord& message, Copies& copies, std::optional<UtcTime> now)
+        : state_(state), time_(state.chronology), message_(message), copies_(copies), now_(now) {}
 
-    std::optional<Violation> settle() {
+    std::optional<Violation> check_deadlines() {
         while (!copies_.fresh.empty() && (!now_ || first_step_deadline() < *now_)) {
             // Each copy is judged by the state at its arrival.
-            Settlement at_arrival(ledger_, message_, copies_,
-                                  std::min(copies_.fresh.begin()->first, horizon()));
-            if (auto violation = at_arrival.settle_waiting()) return violation;
-            if (auto violation = settle_oldest_fresh()) return violation;
+            DeadlineCheck at_arrival(state_, message_, copies_,
+                                     std::min(copies_.fresh.begin()->first, horizon()));
+            if (auto violation = at_arrival.check_waiting()) return violation;
+            if (auto violation = check_oldest_fresh()) return violation;
         }
-        return settle_waiting();
+        return check_waiting();
     }
 
 private:
@@ -59,22 +60,22 @@ private:
 
     // The time from which the copies have no obligations.
     [[nodiscard]] UtcTime end() const {
-        if (copies_.is_senders()) return ledger_.end_of_sender(message_);
-        return std::min(ledger_.dialog(message_).expires,
+        if (copies_.is_senders()) return state_.end_of_sender(message_);
+        return std::min(state_.dialog(message_).expires,
                         time_.next_outage(copies_.at, time_.earliest(copies_.last_seen)).down);
     }
 
     // Reports the step that would have moved the copy furthest.
     Violation missed(Deadline const& deadline, std::string_view when = "by") {
-        auto moves = moves_of(ledger_, message_, copies_, copies_.at, deadline.at);
-        std::stable_partition(moves.begin(), moves.end(), [](Move const& one) {
-            return one.effect == Effect::request_route || one.effect == Effect::hear_claim;
+        auto candidates = candidate_steps(state_, message_, copies_, copies_.at, deadline.at);
+        std::stable_partition(candidates.begin(), candidates.end(), [](CandidateStep const& one) {
+            return one.effect == Effect::request_route || one.effect == Effect::receive_claim;
         });
-        std::stable_partition(moves.begin(), moves.end(),
-                              [](Move const& one) { return moves_on(one.effect); });
+        std::stable_partition(candidates.begin(), candidates.end(),
+                              [](CandidateStep const& one) { return makes_progress(one.effect); });
         Violation violation{{deadline.rule},
                             fmt::format("{} was due {} {}", deadline.obligation, when, deadline.at.text())};
-        suggest(ledger_, message_, moves, violation.instead);
+        suggest(state_, message_, candidates, violation.instead);
         if (violation.instead.size() > 1)
             violation.instead.erase(violation.instead.begin() + 1, violation.instead.end());
         return violation;
@@ -84,47 +85,48 @@ private:
 
     [[nodiscard]] UtcTime first_step_deadline() const {
         auto const arrival = copies_.fresh.begin()->first;
-        bool const is_answer = copies_.origin && copies_.part != Part::message;
-        return is_answer ? time_.latest(arrival.after_seconds(grace)) : time_.latest(arrival);
+        bool const is_response = copies_.origin && copies_.part != Part::message;
+        return is_response ? time_.latest(arrival.after_seconds(grace)) : time_.latest(arrival);
     }
 
-    std::optional<Violation> settle_oldest_fresh() {
+    std::optional<Violation> check_oldest_fresh() {
         auto const arrival = copies_.fresh.begin()->first;
         // Another copy that the instance holds absorbs this one.
         if (copies_.may_be_held) {
             copies_.start_waiting(arrival);
             return std::nullopt;
         }
-        if (may_be_down(arrival) || is_cut_short(arrival)) {
+        if (may_be_down(arrival) || is_excused(arrival)) {
             copies_.start_waiting(arrival);
             if (copies_.is_senders()) copies_.retry = {Retry::After::failure, arrival};
             return std::nullopt;
         }
-        auto moves = optional_moves(ledger_, message_, copies_, arrival, is_receipt);
-        if (moves.empty()) {
+        auto candidates = optional_candidates(state_, message_, copies_, arrival, is_receipt);
+        if (candidates.empty()) {
             // It may be the duplicate of an earlier copy whose arrival was left out too.
-            assume_arrival(ledger_, message_, copies_, copies_.at, arrival);
-            moves = optional_moves(ledger_, message_, copies_, arrival, is_receipt);
+            assume_arrival(state_, message_, copies_, copies_.at, arrival);
+            candidates = optional_candidates(state_, message_, copies_, arrival, is_receipt);
         }
-        if (moves.empty())
-            moves = optional_moves(ledger_, message_, copies_, arrival, [](Move const&) { return true; });
-        if (moves.empty()) {
+        if (candidates.empty())
+            candidates = optional_candidates(state_, message_, copies_, arrival,
+                                             [](CandidateStep const&) { return true; });
+        if (candidates.empty()) {
             auto violation = missed(first_step(arrival), "at");
             if (!copies_.origin && !violation.instead.empty() &&
                 violation.instead.front().kind == ObservationKind::forward)
                 violation.rules = {id(RuleOverTime::forward_2)};
             return violation;
         }
-        record_step(ledger_, message_, moves, moves.front().step, Logged::no);
+        record_step(state_, message_, candidates, candidates.front().step, Logged::no);
         return std::nullopt;
     }
 
-    // Whether the side ends, or an outage may lose its answer, before the first step is due.
-    [[nodiscard]] bool is_cut_short(UtcTime arrival) const {
+    // Whether the side ends, or an outage may lose its response, before the first step is due.
+    [[nodiscard]] bool is_excused(UtcTime arrival) const {
         if (!copies_.origin) return false;
         if (copies_.is_senders()) return end() <= first_step_deadline();
         auto const side = time_.incarnation(*copies_.origin, time_.view_at(arrival));
-        return ledger_.end_of_receiver(message_, side) <= first_step_deadline() ||
+        return state_.end_of_receiver(message_, side) <= first_step_deadline() ||
                arrival.after_seconds(grace) < time_.after_grace(side.database, arrival);
     }
 
@@ -152,7 +154,7 @@ private:
 
     // ---- later steps
 
-    std::optional<Violation> settle_waiting() {
+    std::optional<Violation> check_waiting() {
         if (copies_.waiting == 0) return std::nullopt;
         if (auto violation = missed_request()) return violation;
         if (auto const since = copies_.unfinished;
@@ -160,7 +162,7 @@ private:
             return missed({*since, id(RuleOverTime::mirror_2), "sending to the principal"}, "at");
         if (auto const deadline = copies_.retry ? missed_retry() : std::nullopt) {
             if (!may_be_left_out(deadline->at)) return missed(*deadline);
-            if (copies_.is_senders() && copies_.is_delayed()) --ledger_.side(message_).delayed_messages;
+            if (copies_.is_senders() && copies_.is_delayed()) --state_.side(message_).delayed_messages;
             copies_.retry.reset();
         }
         if (!copies_.origin && now_) lose_in_outage(*now_);
@@ -168,7 +170,9 @@ private:
     }
 
     bool may_be_left_out(UtcTime at) {
-        return !optional_moves(ledger_, message_, copies_, at, [](Move const&) { return true; }).empty();
+        return !optional_candidates(state_, message_, copies_, at, [](CandidateStep const&) {
+                    return true;
+                }).empty();
     }
 
     // A forwarder holds a message in memory only (FORWARD-2).
@@ -189,7 +193,7 @@ private:
         if (!since || (now_ && *now_ <= time_.latest(*since))) return std::nullopt;
         copies_.owes_request.reset();
         auto const* request =
-            ledger_.requests.latest(copies_.at, ledger_.question(message_, copies_).service);
+            state_.requests.latest(copies_.at, state_.decision_input(message_, copies_).service);
         bool const is_made = request != nullptr && time_.earliest(*since) <= request->made;
         if (is_made || end() <= time_.latest(*since)) return std::nullopt;
         return missed({*since, id(RuleOverTime::dynamic_1), "a request to the dynamic routing service"},
@@ -202,11 +206,11 @@ private:
         if (!has_passed(retry.since.after_seconds(grace))) return std::nullopt;
         // The retry is overdue only if the deadline has passed for every possible header and host.
         auto latest = retry.since;
-        for (auto const& header : ledger_.headers(message_, copies_))
-            for (auto const host : possible_hosts(ledger_, copies_)) {
-                auto question = ledger_.question(message_, copies_, header);
-                question.at = host;
-                latest = std::max(latest, retry_deadline(std::move(question)));
+        for (auto const& header : state_.headers(message_, copies_))
+            for (auto const host : possible_hosts(state_, copies_)) {
+                auto input = state_.decision_input(message_, copies_, header);
+                input.at = host;
+                latest = std::max(latest, retry_deadline(std::move(input)));
                 if (!has_passed(latest) || end() <= latest) return std::nullopt;
             }
         if (retry.after == Retry::After::delay) {
@@ -223,10 +227,10 @@ private:
                         "a retry of the message that the forwarder holds"};
     }
 
-    bool requests_at(UtcTime at, std::size_t floor = 0) {
-        auto const version = time_.views(at, floor).front().version;
-        auto const moves = moves_of(ledger_, message_, copies_, copies_.at, at);
-        return std::any_of(moves.begin(), moves.end(), [&](Move const& one) {
+    bool requests_at(UtcTime at, std::size_t preceding_events = 0) {
+        auto const version = time_.views(at, preceding_events).front().version;
+        auto const candidates = candidate_steps(state_, message_, copies_, copies_.at, at);
+        return std::any_of(candidates.begin(), candidates.end(), [&](CandidateStep const& one) {
             return one.effect == Effect::request_route && version <= one.view.version;
         });
     }
@@ -234,20 +238,20 @@ private:
     // The request ends when its dialog ends, and matching is then retried (DYNAMIC-1).
     std::optional<Deadline> missed_match_at_request_end() {
         if (!copies_.is_delayed()) return std::nullopt;
-        auto const question = ledger_.question(message_, copies_);
-        auto const* request = ledger_.requests.latest(copies_.at, question.service);
+        auto const input = state_.decision_input(message_, copies_);
+        auto const* request = state_.requests.latest(copies_.at, input.service);
         if (request == nullptr || request->first_end != request->last_end) return std::nullopt;
-        auto const at = ledger_.requests.time_of(request->last_end);
+        auto const at = state_.requests.time_of(request->last_end);
         auto const since = copies_.retry->since;
         if (at <= since || !has_passed(now_ ? time_.latest(at) : at) || end() <= time_.latest(at))
             return std::nullopt;
         if (at <= identified_at() || time_.may_be_down(copies_.at, since, at)) return std::nullopt;
-        auto const floor = request->last_end + 1;
-        for (auto const view : time_.views(at, floor))
-            if (ledger_.decisions.location(question, view) != copies_.at) return std::nullopt;
-        if (!ledger_.is_open(message_, copies_, at, floor)) return std::nullopt;
-        if (requests_at(at, floor) &&
-            ledger_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out)
+        auto const preceding_events = request->last_end + 1;
+        for (auto const view : time_.views(at, preceding_events))
+            if (state_.decisions.location(input, view) != copies_.at) return std::nullopt;
+        if (!state_.guarantees_progress(message_, copies_, at, preceding_events)) return std::nullopt;
+        if (requests_at(at, preceding_events) &&
+            state_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out)
             return std::nullopt;
         return Deadline{at, id(RuleOverTime::dynamic_1), "matching the message at the end of the request"};
     }
@@ -255,60 +259,59 @@ private:
     // When the copies got their current headers.
     [[nodiscard]] UtcTime identified_at() const {
         bool const can_change = copies_.is_senders() && message_.sent_by == SentBy::initiator;
-        return can_change ? ledger_.conversation(message_).identified_at : time_.timeline().start();
+        return can_change ? state_.conversation(message_).identified_at : time_.timeline().start();
     }
 
     // A request stays at its instance, so its end does not resume a message whose database is elsewhere.
-    [[nodiscard]] bool is_away_at_request_end(Question const& question) const {
-        auto const* request = ledger_.requests.latest(copies_.at, question.service);
+    [[nodiscard]] bool is_away_at_request_end(DecisionInput const& input) const {
+        auto const* request = state_.requests.latest(copies_.at, input.service);
         if (request == nullptr) return false;
-        auto const views = time_.views(ledger_.requests.time_of(request->first_end), 0);
-        return std::any_of(views.begin(), views.end(), [&](View view) {
-            return ledger_.decisions.location(question, view) != copies_.at;
+        auto const views = time_.views(state_.requests.time_of(request->first_end), 0);
+        return std::any_of(views.begin(), views.end(), [&](NetworkView view) {
+            return state_.decisions.location(input, view) != copies_.at;
         });
     }
 
     // A repeated delay is not a step, so the message may have joined a later request at another host of its
     // database.
-    bool may_await_request_elsewhere(Question const& question, OpenPeriod const& period) {
-        auto const& periods = ledger_.decisions.open_periods(question);
-        return std::any_of(periods.begin(), periods.end(), [&](OpenPeriod const& earlier) {
+    bool may_await_request_elsewhere(DecisionInput const& input, ProgressPeriod const& period) {
+        auto const& periods = state_.decisions.progress_periods(input);
+        return std::any_of(periods.begin(), periods.end(), [&](ProgressPeriod const& earlier) {
             if (earlier.instance == period.instance || period.begin < earlier.begin) return false;
-            auto const* request = ledger_.requests.latest(earlier.instance, question.service);
+            auto const* request = state_.requests.latest(earlier.instance, input.service);
             return request != nullptr && copies_.retry->since <= request->made;
         });
     }
 
-    // The first deadline that falls into an open period, or `never`. Whether a period is open can depend on
+    // The first deadline that falls into a progress period, or `never`. Those periods can depend on
     // the instance's latest request, so the times with and without it are searched separately.
-    UtcTime retry_deadline(Question question) {
-        auto const& requests = ledger_.requests;
-        auto const& profile = ledger_.profile;
+    UtcTime retry_deadline(DecisionInput input) {
+        auto const& requests = state_.requests;
+        auto const& profile = state_.profile;
         auto const waits_for_request_end = [&] {
             return copies_.is_delayed() &&
                    profile.answer<WaitingForARequest>() == WaitingForARequest::request_end;
         };
         bool has_request = false;
-        auto const without = first_deadline(question, [&](OpenPeriod& period) {
-            if (auto const* request = requests.latest(period.instance, question.service))
+        auto const without = first_deadline(input, [&](ProgressPeriod& period) {
+            if (auto const* request = requests.latest(period.instance, input.service))
                 period.begin = std::max(period.begin, requests.time_of(request->last_end));
-            auto const others = requests.end_of_others(period.instance, question.service);
+            auto const others = requests.end_of_others(period.instance, input.service);
             if (period.begin < others && profile.answer(Reading::pending_request_for) ==
                                              static_cast<AnswerNumber>(PendingRequestFor::any_service))
                 period.begin = *others;
             if (copies_.awaited_request && waits_for_request_end() &&
-                (period.instance != copies_.at || is_away_at_request_end(question)))
+                (period.instance != copies_.at || is_away_at_request_end(input)))
                 period.begin = never();
-            if (copies_.is_delayed() && may_await_request_elsewhere(question, period) &&
-                waits_for_request_end())
+            if (copies_.is_delayed() && may_await_request_elsewhere(input, period) && waits_for_request_end())
                 period.begin = never();
         });
         for (InstanceNumber i = 0; i < time_.timeline().instances().size() && !has_request; ++i)
-            has_request = requests.latest(i, question.service) != nullptr;
+            has_request = requests.latest(i, input.service) != nullptr;
         if (!has_request || waits_for_request_end()) return without;
-        question.pending = question.service;
-        return std::min(without, first_deadline(question, [&](OpenPeriod& period) {
-                            auto const* request = requests.latest(period.instance, question.service);
+        input.pending = input.service;
+        return std::min(without, first_deadline(input, [&](ProgressPeriod& period) {
+                            auto const* request = requests.latest(period.instance, input.service);
                             period.begin =
                                 request == nullptr ? never() : std::max(period.begin, request->made);
                             if (request != nullptr)
@@ -317,17 +320,17 @@ private:
     }
 
     template <typename Narrow>
-    UtcTime first_deadline(Question const& question, Narrow const& narrow) {
-        auto const& parameters = ledger_.parameters();
+    UtcTime first_deadline(DecisionInput const& input, Narrow const& narrow) {
+        auto const& parameters = state_.parameters();
         auto const since = copies_.retry->since;
         auto wait = copies_.is_delayed() || parameters.resend_after.empty()
                         ? parameters.match_again_after
                         : parameters.wait_after(std::max<std::size_t>(copies_.attempts, 1) - 1);
         if (copies_.retry->follows_delay) wait = std::max(wait, parameters.match_again_after);
         auto const after_due = since.after_seconds(wait + grace);
-        auto const& periods = ledger_.decisions.open_periods(question);
+        auto const& periods = state_.decisions.progress_periods(input);
         auto next = std::partition_point(periods.begin(), periods.end(),
-                                         [&](OpenPeriod const& one) { return one.end <= after_due; });
+                                         [&](ProgressPeriod const& one) { return one.end <= after_due; });
         for (; next != periods.end() && next->begin < horizon(); ++next) {
             auto period = *next;
             narrow(period);
@@ -339,85 +342,86 @@ private:
         return never();
     }
 
-    Ledger& ledger_;
+    HistoryState& state_;
     Chronology const& time_;
     MessageRecord& message_;
     Copies& copies_;
     std::optional<UtcTime> now_;
 };
 
-Observation step_for(Ledger const& ledger, MessageRecord const& message, InstanceNumber instance,
+Observation step_for(HistoryState const& state, MessageRecord const& message, InstanceNumber instance,
                      Observation step) {
-    step.instance = ledger.chronology.timeline().instances()[instance].name;
-    step.message = ledger.chronology.id_of(message.key);
+    step.instance = state.chronology.timeline().instances()[instance].name;
+    step.message = state.chronology.id_of(message.key);
     return step;
 }
 
 }  // namespace
 
-std::optional<Violation> settle(Ledger& ledger, MessageRecord& message, Copies& copies,
-                                std::optional<UtcTime> now) {
-    return Settlement(ledger, message, copies, now).settle();
+std::optional<Violation> check_deadlines(HistoryState& state, MessageRecord& message, Copies& copies,
+                                         std::optional<UtcTime> now) {
+    return DeadlineCheck(state, message, copies, now).check_deadlines();
 }
 
-void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
+void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
                     UtcTime now) {
     if (copies.part != Part::message) return;
     auto const at = copies.fresh.empty() ? now : std::min(now, copies.fresh.begin()->first);
-    auto const is_wanted = [&](Move const& one) {
-        return is_receipt(one) && ledger.may_be_at(one.database.database, instance, now);
+    auto const is_wanted = [&](CandidateStep const& one) {
+        return is_receipt(one) && state.may_be_at(one.database.database, instance, now);
     };
-    auto moves = optional_moves(ledger, message, copies, at, is_wanted);
+    auto candidates = optional_candidates(state, message, copies, at, is_wanted);
     // A copy that an outage might have lost may instead have been held when it arrived.
-    if (moves.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 && copies.last_arrival)
-        moves = optional_moves(ledger, message, copies, *copies.last_arrival, is_wanted);
+    if (candidates.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 &&
+        copies.last_arrival)
+        candidates = optional_candidates(state, message, copies, *copies.last_arrival, is_wanted);
     // A retry within the instance may have arrived in any recent state of the network.
     if (copies.waiting > 0 && (copies.origin || copies.may_be_held)) {
         auto const since = std::max(copies.last_seen, now.after_seconds(-grace));
-        auto const& phases = ledger.chronology.phases();
+        auto const& phases = state.chronology.phases();
         auto next = std::partition_point(phases.begin(), phases.end(),
                                          [&](Phase const& one) { return one.begin <= since; });
-        if (moves.empty()) moves = optional_moves(ledger, message, copies, since, is_wanted);
-        for (; moves.empty() && next != phases.end() && next->begin < now; ++next)
-            moves = optional_moves(ledger, message, copies, next->begin, is_wanted);
+        if (candidates.empty()) candidates = optional_candidates(state, message, copies, since, is_wanted);
+        for (; candidates.empty() && next != phases.end() && next->begin < now; ++next)
+            candidates = optional_candidates(state, message, copies, next->begin, is_wanted);
     }
-    if (!moves.empty()) record_step(ledger, message, moves, moves.front().step, Logged::no);
+    if (!candidates.empty()) record_step(state, message, candidates, candidates.front().step, Logged::no);
 }
 
-std::optional<Violation> missing_release(Ledger& ledger, MessageRecord const& message) {
-    auto const& chronology = ledger.chronology;
+std::optional<Violation> missing_release(HistoryState& state, MessageRecord const& message) {
+    auto const& chronology = state.chronology;
     for (auto const& receipt : message.receipts) {
         if (receipt.delivered || receipt.is_stray || !receipt.is_certain) continue;
-        auto const due = ledger.predecessor_delivered(message, receipt.database).value_or(never());
+        auto const due = state.predecessor_delivered(message, receipt.database).value_or(never());
         auto const deadline = chronology.after_grace(receipt.database.database, due);
-        if (ledger.end_of_receiver(message, receipt.database) <= chronology.latest(deadline)) continue;
+        if (state.end_of_receiver(message, receipt.database) <= chronology.latest(deadline)) continue;
         auto const& place =
             chronology.network(chronology.view_at(due)).place(receipt.database.database, receipt.at);
         Observation const step{due, {}, {}, Part::message, ObservationKind::deliver, place.database};
         return Violation{{id(RuleOverTime::order_1)},
                          fmt::format("the delivery of the held message was due at {}", due.text()),
-                         {step_for(ledger, message, place.instance, step)}};
+                         {step_for(state, message, place.instance, step)}};
     }
     return std::nullopt;
 }
 
-std::optional<Violation> missing_expiry(Ledger& ledger, MessageRecord const& message) {
-    auto const& chronology = ledger.chronology;
-    auto const expires = ledger.dialog(message).expires;
+std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const& message) {
+    auto const& chronology = state.chronology;
+    auto const expires = state.dialog(message).expires;
     auto const deadline = expires.after_seconds(chronology.longest_wait() + grace);
     auto const queued = std::find_if(message.copies.begin(), message.copies.end(),
                                      [](Copies const& one) { return one.is_senders() && one.retry; });
     if (chronology.timeline().end() < deadline || queued == message.copies.end()) return std::nullopt;
-    if (ledger.side(message).has_logged_expiry ||
+    if (state.side(message).has_logged_expiry ||
         chronology.earliest(expires) <= chronology.time_of(message.key.event))
         return std::nullopt;
     auto other_end =
-        std::min(chronology.end_of(ledger.dialog(message).initiator), ledger.conversation(message).failed_at);
+        std::min(chronology.end_of(state.dialog(message).initiator), state.conversation(message).failed_at);
     if (message.sent_by == SentBy::target)
-        other_end = std::min(other_end, ledger.end_of_target(message.conversation, message.sender));
+        other_end = std::min(other_end, state.end_of_target(message.conversation, message.sender));
     if (other_end <= deadline) return std::nullopt;
     auto instance = queued->at;
-    for (auto const host : possible_hosts(ledger, *queued)) {
+    for (auto const host : possible_hosts(state, *queued)) {
         instance =
             chronology.network(chronology.view_at(expires)).place(message.sender.database, host).instance;
         if (chronology.may_be_down(instance, expires, deadline)) return std::nullopt;
@@ -425,15 +429,15 @@ std::optional<Violation> missing_expiry(Ledger& ledger, MessageRecord const& mes
     return Violation{
         {id(RuleOverTime::loop_2)},
         fmt::format("the conversation's lifetime ended at {}", expires.text()),
-        {step_for(ledger, message, instance, {expires, {}, {}, Part::message, ObservationKind::expire})}};
+        {step_for(state, message, instance, {expires, {}, {}, Part::message, ObservationKind::expire})}};
 }
 
-void suggest(Ledger const& ledger, MessageRecord const& message, std::vector<Move> const& moves,
-             std::vector<Observation>& steps) {
+void suggest(HistoryState const& state, MessageRecord const& message,
+             std::vector<CandidateStep> const& candidates, std::vector<Observation>& steps) {
     constexpr std::size_t most = 20;
-    for (auto const& move : moves) {
-        if (move.objection || move.is_alternative || steps.size() == most) continue;
-        auto step = step_for(ledger, message, move.at, move.step);
+    for (auto const& candidate : candidates) {
+        if (candidate.broken_rule || candidate.is_alternative || steps.size() == most) continue;
+        auto step = step_for(state, message, candidate.at, candidate.step);
         if (std::find(steps.begin(), steps.end(), step) == steps.end()) steps.push_back(std::move(step));
     }
 }

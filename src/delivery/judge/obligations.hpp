@@ -4,28 +4,28 @@
 #include <optional>
 #include <vector>
 
-#include "delivery/judge/history_state.hpp"
 #include "delivery/judge/candidate_steps.hpp"
+#include "delivery/judge/history_state.hpp"
 #include "delivery/judge/validator.hpp"
 
 namespace ssbroute::delivery::validation {
 
 /// Advances the copies to `now`, the time of a step at their instance, or by default to the end of the
 /// history. Infers the optional steps that were omitted, and reports an overdue obligation.
-std::optional<Violation> settle(Ledger& ledger, MessageRecord& message, Copies& copies,
-                                std::optional<UtcTime> now);
+std::optional<Violation> check_deadlines(HistoryState& state, MessageRecord& message, Copies& copies,
+                                         std::optional<UtcTime> now);
 
 /// Records an arrival that the history omitted, because a later step at `instance` depends on it. The
 /// database must be at that instance, but a mirrored one may have received the message at its other partner.
-void assume_arrival(Ledger& ledger, MessageRecord& message, Copies& copies, InstanceNumber instance,
+void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
                     UtcTime now);
 
 /// At the end of the history: a held message that was never delivered, or an expiry that was never logged.
-std::optional<Violation> missing_release(Ledger& ledger, MessageRecord const& message);
-std::optional<Violation> missing_expiry(Ledger& ledger, MessageRecord const& message);
+std::optional<Violation> missing_release(HistoryState& state, MessageRecord const& message);
+std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const& message);
 
-/// The permitted moves as steps for a report, without repetitions.
-void suggest(Ledger const& ledger, MessageRecord const& message, std::vector<Move> const& moves,
-             std::vector<Observation>& steps);
+/// The permitted candidates as steps for a report, without repetitions.
+void suggest(HistoryState const& state, MessageRecord const& message,
+             std::vector<CandidateStep> const& candidates, std::vector<Observation>& steps);
 
 }  // namespace ssbroute::delivery::validation

@@ -17,35 +17,35 @@ std::set<UtcTime> retry_times(Chronology const& chronology, UtcTime since, UtcTi
 }
 
 // Like `first_omitted_retry`, for all the other messages of the same side.
-std::optional<UtcTime> first_omitted_retry_of_side(Ledger& ledger, MessageRecord const& message, UtcTime now,
-                                                   Effect effect) {
+std::optional<UtcTime> first_omitted_retry_of_side(HistoryState& state, MessageRecord const& message,
+                                                   UtcTime now, Effect effect) {
     auto first = never();
-    for (auto const event : ledger.dialog(message).sends(message.sent_by))
-        for (auto next = ledger.messages.lower_bound({event, 1});
-             next != ledger.messages.end() && next->first.event == event; ++next) {
+    for (auto const event : state.dialog(message).sends(message.sent_by))
+        for (auto next = state.messages.lower_bound({event, 1});
+             next != state.messages.end() && next->first.event == event; ++next) {
             auto& other = next->second;
             if (other.key == message.key || other.sender != message.sender) continue;
             for (auto& copies : other.copies)
                 if (copies.is_senders())
                     first = std::min(first,
-                                     first_omitted_retry(ledger, other, copies, now, effect).value_or(first));
+                                     first_omitted_retry(state, other, copies, now, effect).value_or(first));
         }
     return first == never() ? std::nullopt : std::optional(first);
 }
 
 }  // namespace
 
-std::optional<UtcTime> first_omitted_retry(Ledger& ledger, MessageRecord& message, Copies& copies,
+std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& message, Copies& copies,
                                            UtcTime now, Effect effect) {
     auto const since = copies.retry ? copies.retry->since : copies.last_seen;
     if (copies.waiting == 0 || now <= since) return std::nullopt;
-    auto const version = ledger.chronology.view_at(since).version;
-    for (auto const at : retry_times(ledger.chronology, since, now)) {
+    auto const version = state.chronology.view_at(since).version;
+    for (auto const at : retry_times(state.chronology, since, now)) {
         // A partner's denial does not make an attempt fail if the other partner accepts the message.
-        if (effect == Effect::fail && ledger.is_open(message, copies, at, version)) continue;
-        auto const moves = moves_of(ledger, message, copies, copies.at, at, Logged::no);
-        if (std::any_of(moves.begin(), moves.end(), [&](Move const& one) {
-                return one.effect == effect && !one.objection && !one.owes_request &&
+        if (effect == Effect::fail && state.guarantees_progress(message, copies, at, version)) continue;
+        auto const candidates = candidate_steps(state, message, copies, copies.at, at, Logged::no);
+        if (std::any_of(candidates.begin(), candidates.end(), [&](CandidateStep const& one) {
+                return one.effect == effect && !one.broken_rule && !one.owes_request &&
                        version <= one.view.version;
             }))
             return at;
@@ -53,17 +53,16 @@ std::optional<UtcTime> first_omitted_retry(Ledger& ledger, MessageRecord& messag
     return std::nullopt;
 }
 
-void assume_delay(Ledger& ledger, MessageRecord const& message, UtcTime now) {
-    auto& side = ledger.side(message);
+void assume_delay(HistoryState& state, MessageRecord const& message, UtcTime now) {
+    auto& side = state.side(message);
     if (!side.may_be_delayed())
-        side.delayed_at = first_omitted_retry_of_side(ledger, message, now, Effect::delay);
+        side.delayed_at = first_omitted_retry_of_side(state, message, now, Effect::delay);
 }
 
-void assume_end_of_delay(Ledger& ledger, MessageRecord const& message, UtcTime now) {
-    auto& side = ledger.side(message);
+void assume_end_of_delay(HistoryState& state, MessageRecord const& message, UtcTime now) {
+    auto& side = state.side(message);
     if (side.delayed_at && !side.may_resume_silently)
-        side.may_resume_silently =
-            first_omitted_retry_of_side(ledger, message, now, Effect::fail).has_value();
+        side.may_resume_silently = first_omitted_retry_of_side(state, message, now, Effect::fail).has_value();
 }
 
 }  // namespace ssbroute::delivery::validation

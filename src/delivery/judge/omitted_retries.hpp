@@ -3,19 +3,19 @@
 
 #include <optional>
 
-#include "delivery/judge/history_state.hpp"
 #include "delivery/judge/candidate_steps.hpp"
+#include "delivery/judge/history_state.hpp"
 
 namespace ssbroute::delivery::validation {
 
 /// The earliest time since the last logged attempt at which a retry of the copies can have had this effect.
-std::optional<UtcTime> first_omitted_retry(Ledger& ledger, MessageRecord& message, Copies& copies,
+std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& message, Copies& copies,
                                            UtcTime now, Effect effect);
 
 /// Marks the message's side as delayed if an omitted retry of another of its messages can have delayed it.
-void assume_delay(Ledger& ledger, MessageRecord const& message, UtcTime now);
+void assume_delay(HistoryState& state, MessageRecord const& message, UtcTime now);
 
 /// Lets the side's delay end without a step if an omitted retry can have found a route and failed to use it.
-void assume_end_of_delay(Ledger& ledger, MessageRecord const& message, UtcTime now);
+void assume_end_of_delay(HistoryState& state, MessageRecord const& message, UtcTime now);
 
 }  // namespace ssbroute::delivery::validation

@@ -31,46 +31,47 @@ bool PartnerLog::has_other_stayed_available(Partner const& partner, std::size_t 
                                     [&](Phase const& one) { return one.view.version <= version; });
     };
     auto const is_available = [&](Phase const& one) {
-        return decisions_.next_instances(partner.way, std::get<0>(partner.route), one.view)[1 - partner.side]
+        return decisions_
+            .next_instances(partner.decision, std::get<0>(partner.route), one.view)[1 - partner.side]
             .accepts;
     };
     return partner.version <= since_version ||
            std::all_of(first_after(since_version), first_after(partner.version), is_available);
 }
 
-std::optional<Objection> PartnerLog::may_send(Partner const& partner,
-                                              std::vector<NextInstance> const& pair) const {
+std::optional<BrokenRule> PartnerLog::may_send(Partner const& partner,
+                                               std::vector<NextInstance> const& pair) const {
     auto const known = knowledge(partner);
     auto const side = partner.side;
     auto const other = 1 - side;
     auto const as_principal = facts_for(side, pair, known.has_delivered);
     auto const as_mirror = facts_for(other, pair, known.has_delivered);
     if (known.in_use == other && mirror_3(as_mirror))
-        return Objection{RuleOverTime::mirror_3, "the route's known principal is still available"};
+        return BrokenRule{RuleOverTime::mirror_3, "the route's known principal is still available"};
     if (!known.has_claimed[side]) {
         if (mirror_2(as_mirror))
-            return Objection{RuleOverTime::mirror_2,
-                             "the partner has not claimed the role since the route was created or altered"};
-        return Objection{mirror_4(as_mirror) ? RuleOverTime::mirror_4 : RuleOverTime::mirror_5,
-                         "the partner has not claimed the role"};
+            return BrokenRule{RuleOverTime::mirror_2,
+                              "the partner has not claimed the role since the route was created or altered"};
+        return BrokenRule{mirror_4(as_mirror) ? RuleOverTime::mirror_4 : RuleOverTime::mirror_5,
+                          "the partner has not claimed the role"};
     }
     if (!mirror_3(as_principal) && !keeps_last_principal(as_principal, profile_))
-        return Objection{RuleOverTime::mirror_4, "the partner is unreachable or no longer the principal"};
+        return BrokenRule{RuleOverTime::mirror_4, "the partner is unreachable or no longer the principal"};
     if (mirror_2(as_principal) && known.has_claimed[other] && pair[other].accepts &&
         profile_.answer<BothClaim>() == BothClaim::neither)
-        return Objection{RuleOverTime::mirror_2, "both partners claim the role (both-claim=neither)"};
+        return BrokenRule{RuleOverTime::mirror_2, "both partners claim the role (both-claim=neither)"};
     return std::nullopt;
 }
 
-std::optional<Objection> PartnerLog::may_query(Partner const& partner, std::vector<NextInstance> const& pair,
-                                               UtcTime at) const {
+std::optional<BrokenRule> PartnerLog::may_query(Partner const& partner, std::vector<NextInstance> const& pair,
+                                                UtcTime at) const {
     auto const known = knowledge(partner);
     auto const other = 1 - partner.side;
     if (known.in_use != other || !mirror_3(facts_for(other, pair, known.has_delivered))) return std::nullopt;
     if (chronology_.may_be_down(std::get<0>(partner.route), known.used_at, at)) return std::nullopt;
     if (!has_other_stayed_available(partner, known.used_version)) return std::nullopt;
-    return Objection{RuleOverTime::mirror_3,
-                     "the mirror is not contacted while the principal accepts messages"};
+    return BrokenRule{RuleOverTime::mirror_3,
+                      "the mirror is not contacted while the principal accepts messages"};
 }
 
 void PartnerLog::record_claim(Partner const& partner) {
@@ -81,13 +82,13 @@ void PartnerLog::record_claim(Partner const& partner) {
 
 void PartnerLog::record_failure(Partner const& partner) { routes_[partner.route].in_use.reset(); }
 
-void PartnerLog::record_send(Partner const& partner, View view, bool is_certain) {
+void PartnerLog::record_send(Partner const& partner, NetworkView view, bool is_certain) {
     auto const at = view.now;
     auto& known = routes_[partner.route];
     if (known.in_use != partner.side || !partner.is_principal) {
         auto& queries = open_queries_[{std::get<0>(partner.route), partner.other}];
         std::erase_if(queries, [&](auto const& one) { return chronology_.latest(one.second.at) < at; });
-        queries.insert_or_assign(partner.route, OpenQuery{at, partner.way.decided});
+        queries.insert_or_assign(partner.route, OpenQuery{at, partner.decision.decided});
         known.in_use.reset();
     }
     known.has_delivered = true;
@@ -106,7 +107,7 @@ bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& 
     auto const is_answer_to = [&](auto const& entry) {
         OpenQuery const& query = entry.second;
         return step.at <= chronology_.latest(query.at) &&
-               std::any_of(views.begin(), views.end(), [&](View view) {
+               std::any_of(views.begin(), views.end(), [&](NetworkView view) {
                    auto const& network = chronology_.network(view);
                    auto const there = network.reached(instance, address);
                    if (!there)

@@ -28,13 +28,13 @@ struct Partner {
     bool is_principal;
     /// The other partner's address, and the decision that chose the route.
     Address other;
-    Way way;
+    DecisionResult decision;
     /// The version of the network that the decision saw.
     std::size_t version;
 };
 
-/// Why a step on a mirrored route is forbidden.
-struct Objection {
+/// Why a candidate step is forbidden.
+struct BrokenRule {
     RuleOverTime rule;
     std::string_view reason;
 };
@@ -47,15 +47,16 @@ public:
         : chronology_(chronology), decisions_(decisions), profile_(profile) {}
 
     /// `pair` is the true state of both partners.
-    [[nodiscard]] std::optional<Objection> may_send(Partner const& partner,
-                                                    std::vector<NextInstance> const& pair) const;
-    [[nodiscard]] std::optional<Objection> may_query(Partner const& partner,
-                                                     std::vector<NextInstance> const& pair, UtcTime at) const;
+    [[nodiscard]] std::optional<BrokenRule> may_send(Partner const& partner,
+                                                     std::vector<NextInstance> const& pair) const;
+    [[nodiscard]] std::optional<BrokenRule> may_query(Partner const& partner,
+                                                      std::vector<NextInstance> const& pair,
+                                                      UtcTime at) const;
 
     void record_claim(Partner const& partner);
     void record_failure(Partner const& partner);
     /// `view` has the time of the step, and the earliest version of the network that it can have seen.
-    void record_send(Partner const& partner, View view, bool is_certain);
+    void record_send(Partner const& partner, NetworkView view, bool is_certain);
     /// Accepts the mirror's answer to a query that was under way when the principal got its first message.
     bool accept_late_answer(InstanceNumber instance, Observation const& step);
 

@@ -10,7 +10,7 @@ namespace {
 class PathFinder {
 public:
     PathFinder(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-               Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator)
+               DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator)
         : chronology_(chronology),
           decisions_(decisions),
           profile_(profile),
@@ -24,8 +24,8 @@ public:
         for (auto const& phase : chronology_.phases()) {
             view_ = phase.view;
             add_principals();
-            spread();
-            if (phase.begin <= chronology_.timeline().end()) assess();
+            find_arrivals();
+            if (phase.begin <= chronology_.timeline().end()) find_guarantees();
             ++phase_;
         }
         return std::move(paths_);
@@ -34,37 +34,38 @@ public:
 private:
     [[nodiscard]] Configuration const& network() const { return chronology_.network(view_); }
 
-    [[nodiscard]] std::vector<Question> at_sender() const {
+    [[nodiscard]] std::vector<DecisionInput> at_sender() const {
         auto const hosts = chronology_.hosts(side_.database, view_);
-        std::vector<Question> questions;
+        std::vector<DecisionInput> inputs;
         for (auto const host : hosts)
             for (auto const& identifier : identifiers_) {
-                questions.push_back(sender_);
-                questions.back().at = host;
-                questions.back().identifier = identifier;
+                inputs.push_back(sender_);
+                inputs.back().at = host;
+                inputs.back().identifier = identifier;
             }
-        return questions;
+        return inputs;
     }
 
-    static Question at_next(Question question, Way const& way, InstanceNumber next) {
-        question.origin.reset();
-        question.at = next;
-        question.identifier = way.decided.carried;
-        return question;
+    static DecisionInput at_next(DecisionInput input, DecisionResult const& decision, InstanceNumber next) {
+        input.origin.reset();
+        input.at = next;
+        input.identifier = decision.decided.carried;
+        return input;
     }
 
     // Deliveries do not show whether a request is pending, so both cases count.
-    std::vector<Way> ways(Question question) {
-        auto result = *decisions_.ways(question, view_);
+    std::vector<DecisionResult> results(DecisionInput input) {
+        auto result = *decisions_.results(input, view_);
         if (std::none_of(result.begin(), result.end(), requests_route)) return result;
-        question.pending = question.service;
-        auto const while_pending = decisions_.ways(question, view_);
+        input.pending = input.service;
+        auto const while_pending = decisions_.results(input, view_);
         result.insert(result.end(), while_pending->begin(), while_pending->end());
         return result;
     }
 
-    [[nodiscard]] std::optional<DatabaseNumber> receiver(Way const& way, InstanceNumber instance) const {
-        auto const* deliver = std::get_if<Deliver>(&way.outcome);
+    [[nodiscard]] std::optional<DatabaseNumber> receiver(DecisionResult const& decision,
+                                                         InstanceNumber instance) const {
+        auto const* deliver = std::get_if<Deliver>(&decision.outcome);
         if (deliver == nullptr) return std::nullopt;
         auto const database = network().database({instance, deliver->database});
         return !initiator_ || database == initiator_ ? database : std::nullopt;
@@ -87,14 +88,14 @@ private:
 
     // ---- possible deliveries
 
-    void spread() {
+    void find_arrivals() {
         std::erase_if(in_transit_,
                       [&](auto const& one) { return network().instance(one.first.at).reach == Reach::down; });
-        for (auto const& [question, sent] : std::map(in_transit_)) follow(question, sent);
+        for (auto const& [input, sent] : std::map(in_transit_)) follow(input, sent);
         if (side_ < network().incarnation(side_.database)) return;
         for (std::size_t known = 0; known != identifiers_.size();) {
             known = identifiers_.size();
-            for (auto const& question : at_sender()) follow(question, phase_);
+            for (auto const& input : at_sender()) follow(input, phase_);
             if (!initiator_) add_pins();
         }
     }
@@ -107,18 +108,17 @@ private:
                 identifiers_.insert(identifier);
     }
 
-    void follow(Question const& question, std::size_t sent) {
-        auto const instance = decisions_.location(question, view_);
-        for (auto const& way : ways(question)) {
-            if (question.origin && !initiator_)
-                identifiers_.insert(decisions_.kept(question.identifier, way));
-            if (auto const database = receiver(way, instance)) arrive(*database, instance, sent);
-            if (!question.origin && std::holds_alternative<Drop>(way.outcome))
+    void follow(DecisionInput const& input, std::size_t sent) {
+        auto const instance = decisions_.location(input, view_);
+        for (auto const& decision : results(input)) {
+            if (input.origin && !initiator_) identifiers_.insert(decisions_.kept(input.identifier, decision));
+            if (auto const database = receiver(decision, instance)) arrive(*database, instance, sent);
+            if (!input.origin && std::holds_alternative<Drop>(decision.outcome))
                 paths_.never_dropped_in_transit_from = phase_ + 1;
-            auto const next = decisions_.next_instances(way, instance, view_);
+            auto const next = decisions_.next_instances(decision, instance, view_);
             for (auto const& one : next) {
                 if (!may_accept(one, next)) continue;
-                auto const there = at_next(question, way, one.instance.value_or(0));
+                auto const there = at_next(input, decision, one.instance.value_or(0));
                 auto const [known, is_new] = in_transit_.emplace(there, sent);
                 if (!is_new && sent <= known->second) continue;
                 known->second = sent;
@@ -138,28 +138,29 @@ private:
 
     // ---- required deliveries
 
-    void assess() {
+    void find_guarantees() {
         forwards_.clear();
         auto const next_phase = phase_ + 1;
-        for (auto const& question : at_sender()) {
-            auto const instance = decisions_.location(question, view_);
-            auto const all = ways(question);
+        for (auto const& input : at_sender()) {
+            auto const instance = decisions_.location(input, view_);
+            auto const all = results(input);
             if (all.empty()) paths_.works_from = next_phase;
-            for (auto const& way : all) {
-                auto const next = decisions_.next_instances(way, instance, view_);
-                bool const is_delay = std::holds_alternative<Delay>(way.outcome);
-                if (receiver(way, instance)) paths_.never_local_from = next_phase;
-                auto const count = forwards(question, way);
+            for (auto const& decision : all) {
+                auto const next = decisions_.next_instances(decision, instance, view_);
+                bool const is_delay = std::holds_alternative<Delay>(decision.outcome);
+                if (receiver(decision, instance)) paths_.never_local_from = next_phase;
+                auto const count = forwards(input, decision);
                 // Any forwarder may discard the message (FORWARD-2).
-                if (count > 0U) paths_.leakproof_from = next_phase;
+                if (count > 0U) paths_.lossless_from = next_phase;
                 if (is_within_limit(count)) continue;
                 paths_.works_from = next_phase;
                 if (is_delay) paths_.never_delayed_from = next_phase;
-                bool const is_discarded = std::holds_alternative<Forward>(way.outcome) && !is_within_limit(1);
+                bool const is_discarded =
+                    std::holds_alternative<Forward>(decision.outcome) && !is_within_limit(1);
                 if (is_discarded || (!is_delay && next.empty())) paths_.never_dropped_from = next_phase;
                 if (std::any_of(next.begin(), next.end(),
                                 [&](auto const& one) { return may_accept(one, next); }))
-                    paths_.leakproof_from = next_phase;
+                    paths_.lossless_from = next_phase;
             }
         }
     }
@@ -169,27 +170,28 @@ private:
     }
 
     // The maximum number of forwards before delivery, or nothing if delivery is not guaranteed.
-    std::optional<std::size_t> forwards(Question const& question, Way const& way) {
-        auto const instance = decisions_.location(question, view_);
-        if (receiver(way, instance)) return 0;
-        auto const next = decisions_.next_instances(way, instance, view_);
+    std::optional<std::size_t> forwards(DecisionInput const& input, DecisionResult const& decision) {
+        auto const instance = decisions_.location(input, view_);
+        if (receiver(decision, instance)) return 0;
+        auto const next = decisions_.next_instances(decision, instance, view_);
         if (!decisions_.is_passable(next)) return std::nullopt;
         std::size_t most = 0;
         for (auto const& one : next) {
-            auto const rest = one.accepts ? forwards(at_next(question, way, one.instance.value_or(0))) : most;
+            auto const rest =
+                one.accepts ? forwards(at_next(input, decision, one.instance.value_or(0))) : most;
             if (!rest) return std::nullopt;
             most = std::max(most, *rest);
         }
-        return std::holds_alternative<Forward>(way.outcome) ? most + 1 : most;
+        return std::holds_alternative<Forward>(decision.outcome) ? most + 1 : most;
     }
 
-    std::optional<std::size_t> forwards(Question const& question) {
-        // Reaching a question that is still being evaluated means that the routes loop.
-        auto const [known, is_new] = forwards_.try_emplace(question);
+    std::optional<std::size_t> forwards(DecisionInput const& input) {
+        // Reaching an input that is still being evaluated means that the routes loop.
+        auto const [known, is_new] = forwards_.try_emplace(input);
         if (!is_new) return known->second;
         std::size_t most = 0;
-        for (auto const& way : ways(question)) {
-            auto const count = forwards(question, way);
+        for (auto const& decision : results(input)) {
+            auto const count = forwards(input, decision);
             if (!count) return std::nullopt;
             most = std::max(most, *count);
         }
@@ -199,7 +201,7 @@ private:
     Chronology const& chronology_;
     Decisions& decisions_;
     ProfileOverTime const& profile_;
-    Question const& sender_;
+    DecisionInput const& sender_;
     Incarnation side_;
     std::optional<DatabaseNumber> initiator_;
     std::set<std::optional<BrokerIdentifier>> identifiers_;
@@ -207,10 +209,10 @@ private:
     std::set<InstanceNumber> principals_;
     // The copies that may be waiting in transit, each with the last phase in which it can have left the
     // sender.
-    std::map<Question, std::size_t> in_transit_;
-    std::map<Question, std::optional<std::size_t>> forwards_;
+    std::map<DecisionInput, std::size_t> in_transit_;
+    std::map<DecisionInput, std::optional<std::size_t>> forwards_;
     std::size_t phase_ = 0;
-    View view_;
+    NetworkView view_;
     Paths paths_;
 };
 
@@ -226,11 +228,11 @@ bool Paths::can_reach(Incarnation database, std::size_t sent, std::size_t by) co
 }
 
 bool Paths::may_drop(std::size_t from) const {
-    return from < never_dropped_from || from < std::min(leakproof_from, never_dropped_in_transit_from);
+    return from < never_dropped_from || from < std::min(lossless_from, never_dropped_in_transit_from);
 }
 
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-                 Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
+                 DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
     return PathFinder(chronology, decisions, profile, sender, side, initiator).find();
 }
 

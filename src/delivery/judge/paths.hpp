@@ -31,7 +31,7 @@ struct Paths {
     /// An attempt may fail to deliver the message.
     std::size_t works_from = 0;
     /// The message may leave its sender and not be delivered.
-    std::size_t leakproof_from = 0;
+    std::size_t lossless_from = 0;
     /// An instance that the message can have reached would drop it.
     std::size_t never_dropped_in_transit_from = 0;
     /// The sender may drop the message, delay it, or deliver it on its own instance.
@@ -43,6 +43,6 @@ struct Paths {
 /// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply counts
 /// as delivered only in `initiator`.
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-                 Question const& sender, Incarnation side, std::optional<DatabaseNumber> initiator);
+                 DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator);
 
 }  // namespace ssbroute::delivery::validation

@@ -16,11 +16,12 @@ RequestLog::RequestLog(Chronology const& chronology)
 }
 
 Request const& RequestLog::add(InstanceNumber instance, ServiceName const& service, UtcTime at,
-                               std::size_t floor) {
-    if (auto const* previous = latest(instance, service)) floor = std::max(floor, previous->first_end + 1);
+                               std::size_t preceding_events) {
+    if (auto const* previous = latest(instance, service))
+        preceding_events = std::max(preceding_events, previous->first_end + 1);
     auto const ends = chronology_.request_ends(instance, service);
     auto const first = std::partition_point(ends.begin(), ends.end(), [&](std::size_t event) {
-        return event < floor || time_of(event) < chronology_.earliest(at);
+        return event < preceding_events || time_of(event) < chronology_.earliest(at);
     });
     auto const last = std::partition_point(
         first, ends.end(), [&](std::size_t event) { return time_of(event) <= chronology_.latest(at); });
@@ -44,9 +45,9 @@ bool RequestLog::is_certainly_pending(Request const& request, UtcTime at) const 
 
 std::vector<std::optional<ServiceName>> RequestLog::pending(InstanceNumber instance,
                                                             ServiceName const& service, UtcTime at,
-                                                            std::size_t floor) const {
+                                                            std::size_t preceding_events) const {
     auto const may_be_pending = [&](Request const& request) {
-        return floor <= request.last_end && chronology_.earliest(at) <= time_of(request.last_end);
+        return preceding_events <= request.last_end && chronology_.earliest(at) <= time_of(request.last_end);
     };
     std::vector<std::optional<ServiceName>> result;
     if (auto const* own = latest(instance, service); own != nullptr && may_be_pending(*own)) {

@@ -26,17 +26,18 @@ class RequestLog {
 public:
     explicit RequestLog(Chronology const& chronology);
 
-    /// Records a `request-route` step that follows at least `floor` events.
-    Request const& add(InstanceNumber instance, ServiceName const& service, UtcTime at, std::size_t floor);
+    /// Records a `request-route` step that follows at least `preceding_events` events.
+    Request const& add(InstanceNumber instance, ServiceName const& service, UtcTime at,
+                       std::size_t preceding_events);
     /// The latest request for the service, or null.
     [[nodiscard]] Request const* latest(InstanceNumber instance, ServiceName const& service) const;
     /// The time of `first_end` or `last_end`.
     [[nodiscard]] UtcTime time_of(std::size_t end) const;
     [[nodiscard]] bool is_certainly_pending(Request const& request, UtcTime at) const;
-    /// The values that `Question::pending` may have at that time.
+    /// The values that `DecisionInput::pending` may have at that time.
     [[nodiscard]] std::vector<std::optional<ServiceName>> pending(InstanceNumber instance,
                                                                   ServiceName const& service, UtcTime at,
-                                                                  std::size_t floor) const;
+                                                                  std::size_t preceding_events) const;
     /// When the last request for any other service has certainly ended, if there was one.
     [[nodiscard]] std::optional<UtcTime> end_of_others(InstanceNumber instance,
                                                        ServiceName const& service) const;

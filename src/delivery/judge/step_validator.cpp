@@ -5,9 +5,9 @@
 #include <iterator>
 #include <utility>
 
+#include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/history_state.hpp"
-#include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/obligations.hpp"
 #include "delivery/judge/omitted_retries.hpp"
 
@@ -21,20 +21,20 @@ int urgency(Copies const& copies) {
     return copies.is_senders() ? 1 : 0;
 }
 
-// The ids of the rules that permit the moves but not the wrong step. A rule that is rarely applied is the
-// likeliest to have been overlooked, so those come first.
-std::vector<std::string_view> rules_behind(std::vector<Move> const& moves, Observation const& wrong,
-                                           bool ignores_pin) {
+// The ids of the rules that permit the candidates but not the wrong step. A rule that is rarely applied is
+// the likeliest to have been overlooked, so those come first.
+std::vector<std::string_view> rules_behind(std::vector<CandidateStep> const& candidates,
+                                           Observation const& wrong, bool ignores_pin) {
     auto const member = entry(wrong.kind).object;
     bool const is_arrival =
         member == "database" || member == "identifier" || wrong.kind == ObservationKind::acknowledge;
     RuleSet routing;
     RuleOverTimeSet over_time;
-    for (auto const& move : moves) {
-        routing |= move.step.rules;
-        if (is_arrival || (move.effect != Effect::receive && move.effect != Effect::acknowledge))
-            over_time |= move.step.rules_over_time;
-        if (move.partner) over_time.insert(RuleOverTime::mirror_2);
+    for (auto const& candidate : candidates) {
+        routing |= candidate.step.rules;
+        if (is_arrival || (candidate.effect != Effect::receive && candidate.effect != Effect::acknowledge))
+            over_time |= candidate.step.rules_over_time;
+        if (candidate.partner) over_time.insert(RuleOverTime::mirror_2);
     }
     if (ignores_pin) over_time.insert(RuleOverTime::ack_1);
     if (wrong.kind == ObservationKind::discard || wrong.kind == ObservationKind::go_round)
@@ -68,39 +68,39 @@ bool gives_up_expired(Chronology const& time, MessageKey key, Observation const&
 // Checks one step of a known message at a known instance.
 class StepCheck {
 public:
-    StepCheck(Ledger& ledger, MessageRecord& message, InstanceNumber instance, Observation const& step)
-        : ledger_(ledger), time_(ledger.chronology), message_(message), instance_(instance), step_(step) {}
+    StepCheck(HistoryState& state, MessageRecord& message, InstanceNumber instance, Observation const& step)
+        : state_(state), time_(state.chronology), message_(message), instance_(instance), step_(step) {}
 
     std::optional<Violation> run() {
-        if (auto violation = settle_here()) return violation;
+        if (auto violation = check_deadlines_here()) return violation;
         if (gives_up_expired(time_, message_.key, step_) && is_at_sender()) {
-            ledger_.side(message_).has_logged_expiry = true;
+            state_.side(message_).has_logged_expiry = true;
             // Only a `drop` can also be the outcome of a decision.
             if (step_.kind != ObservationKind::drop) return std::nullopt;
         }
         if (auto const held = held_here()) return release(held->first, held->second);
         if (step_.kind == ObservationKind::delay && is_first_attempt())
-            assume_delay(ledger_, message_, step_.at);
-        if (take_move() || needs_no_copy()) return std::nullopt;
+            assume_delay(state_, message_, step_.at);
+        if (accept_candidate() || needs_no_copy()) return std::nullopt;
         if (is_first_attempt()) {
-            assume_end_of_delay(ledger_, message_, step_.at);
-            if (take_move()) return std::nullopt;
+            assume_end_of_delay(state_, message_, step_.at);
+            if (accept_candidate()) return std::nullopt;
         }
         if (step_.part == Part::acknowledgement) {
             for (auto& copies : message_.copies)
-                assume_arrival(ledger_, message_, copies, instance_, step_.at);
-            record_acknowledge_events(ledger_, message_, time_.latest(step_.at));
-            if (take_move()) return std::nullopt;
-            record_optional_acknowledgements(ledger_, message_, step_.at);
-            if (take_move()) return std::nullopt;
+                assume_arrival(state_, message_, copies, instance_, step_.at);
+            record_acknowledge_events(state_, message_, time_.latest(step_.at));
+            if (accept_candidate()) return std::nullopt;
+            record_optional_acknowledgements(state_, message_, step_.at);
+            if (accept_candidate()) return std::nullopt;
         }
         if (step_.part == Part::message &&
             (step_.kind == ObservationKind::deliver || step_.kind == ObservationKind::duplicate)) {
             // The message may have been held, without a step, before its database failed over or moved here.
             for (auto& copies : message_.copies)
-                if (!is_here(copies)) assume_arrival(ledger_, message_, copies, instance_, step_.at);
+                if (!is_here(copies)) assume_arrival(state_, message_, copies, instance_, step_.at);
             if (auto const held = held_here()) return release(held->first, held->second);
-            if (take_move()) return std::nullopt;
+            if (accept_candidate()) return std::nullopt;
         }
         auto violation = explain();
         if (repeats_unlogged_hold()) return std::nullopt;
@@ -109,11 +109,10 @@ public:
 
 private:
     [[nodiscard]] bool is_here(Copies const& copies) const {
-        return copies.origin ? ledger_.may_be_at(*copies.origin, instance_, step_.at)
-                             : copies.at == instance_;
+        return copies.origin ? state_.may_be_at(*copies.origin, instance_, step_.at) : copies.at == instance_;
     }
     [[nodiscard]] bool is_at_sender() const {
-        return ledger_.may_be_at(message_.sender.database, instance_, step_.at);
+        return state_.may_be_at(message_.sender.database, instance_, step_.at);
     }
     [[nodiscard]] bool is_first_attempt() const {
         return step_.part == Part::message &&
@@ -123,62 +122,67 @@ private:
     }
 
     // Only this instance's log is known to be complete up to the step.
-    std::optional<Violation> settle_here() {
-        auto const settle_all = [&](bool of_message) -> std::optional<Violation> {
+    std::optional<Violation> check_deadlines_here() {
+        auto const check_all = [&](bool of_message) -> std::optional<Violation> {
             for (auto& copies : message_.copies)
                 if ((copies.part == Part::message) == of_message && is_here(copies))
-                    if (auto violation = settle(ledger_, message_, copies, step_.at)) return violation;
+                    if (auto violation = check_deadlines(state_, message_, copies, step_.at))
+                        return violation;
             return std::nullopt;
         };
-        if (auto violation = settle_all(true)) return violation;
-        if (step_.part == Part::acknowledgement) record_acknowledge_events(ledger_, message_, step_.at);
-        return settle_all(false);
+        if (auto violation = check_all(true)) return violation;
+        if (step_.part == Part::acknowledgement) record_acknowledge_events(state_, message_, step_.at);
+        return check_all(false);
     }
 
-    [[nodiscard]] std::vector<Move> moves_here() const {
-        std::vector<Move> result;
+    [[nodiscard]] std::vector<CandidateStep> candidates_here() const {
+        std::vector<CandidateStep> result;
         for (auto& copies : message_.copies) {
             if (copies.part != step_.part || copies.is_empty() || !is_here(copies)) continue;
             if (copies.waiting == 0 && time_.latest(step_.at) < copies.fresh.begin()->first) continue;
-            auto moves = moves_of(ledger_, message_, copies, instance_, step_.at);
-            std::copy_if(std::make_move_iterator(moves.begin()), std::make_move_iterator(moves.end()),
-                         std::back_inserter(result), [&](Move const& one) { return one.at == instance_; });
+            auto candidates = candidate_steps(state_, message_, copies, instance_, step_.at);
+            std::copy_if(std::make_move_iterator(candidates.begin()),
+                         std::make_move_iterator(candidates.end()), std::back_inserter(result),
+                         [&](CandidateStep const& one) { return one.at == instance_; });
         }
         return result;
     }
 
-    bool take_move() {
-        auto moves = moves_here();
-        std::erase_if(moves, [&](Move const& one) { return one.objection || !one.matches(step_); });
-        if (moves.empty()) return false;
+    bool accept_candidate() {
+        auto candidates = candidates_here();
+        std::erase_if(candidates,
+                      [&](CandidateStep const& one) { return one.broken_rule || !one.matches(step_); });
+        if (candidates.empty()) return false;
         // An event at the very end of the tolerance window is used only if nothing else explains the step.
-        auto const is_far_ahead = [&](Move const& one) {
+        auto const is_far_ahead = [&](CandidateStep const& one) {
             return one.view.version > 0 && time_.time_of(one.view.version - 1) == time_.latest(step_.at);
         };
-        if (step_.at < time_.latest(step_.at) && !std::all_of(moves.begin(), moves.end(), is_far_ahead))
-            std::erase_if(moves, is_far_ahead);
-        auto const rank = [](Move const& one) {
+        if (step_.at < time_.latest(step_.at) &&
+            !std::all_of(candidates.begin(), candidates.end(), is_far_ahead))
+            std::erase_if(candidates, is_far_ahead);
+        auto const rank = [](CandidateStep const& one) {
             return std::pair(urgency(*one.copies), !one.is_alternative);
         };
-        std::iter_swap(moves.begin(),
-                       std::max_element(moves.begin(), moves.end(), [&](Move const& one, Move const& other) {
-                           return rank(one) < rank(other);
-                       }));
-        record_step(ledger_, message_, moves, step_, Logged::yes);
+        std::iter_swap(candidates.begin(),
+                       std::max_element(candidates.begin(), candidates.end(),
+                                        [&](CandidateStep const& one, CandidateStep const& other) {
+                                            return rank(one) < rank(other);
+                                        }));
+        record_step(state_, message_, candidates, step_, Logged::yes);
         return true;
     }
 
     // Of two copies that arrive together, the first may have been held without a step.
     bool repeats_unlogged_hold() {
         if (step_.kind != ObservationKind::duplicate) return false;
-        for (auto& copies : message_.copies) assume_arrival(ledger_, message_, copies, instance_, step_.at);
-        return take_move();
+        for (auto& copies : message_.copies) assume_arrival(state_, message_, copies, instance_, step_.at);
+        return accept_candidate();
     }
 
     // ---- steps that use no copy
 
     // If the step delivers a held message, returns the database that holds it.
-    [[nodiscard]] std::optional<std::pair<Incarnation, View>> held_here() const {
+    [[nodiscard]] std::optional<std::pair<Incarnation, NetworkView>> held_here() const {
         if (step_.kind != ObservationKind::deliver || step_.part != Part::message) return std::nullopt;
         for (auto const view : time_.views(step_.at, message_.key.event)) {
             auto const& network = time_.network(view);
@@ -193,70 +197,70 @@ private:
         return std::nullopt;
     }
 
-    std::optional<Violation> release(Incarnation database, View view) {
+    std::optional<Violation> release(Incarnation database, NetworkView view) {
         if (time_.has_expired(message_.key, step_.at))
             return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
-        auto const due = ledger_.predecessor_delivered(message_, database).value_or(step_.at);
+        auto const due = state_.predecessor_delivered(message_, database).value_or(step_.at);
         auto const order = id(RuleOverTime::order_1);
         if (due == never())
             return Violation{{order}, "an earlier message has not been delivered in this database"};
         if (message_.receipt(database)->is_certain && time_.after_grace(database.database, due) < step_.at)
             return Violation{{order},
                              fmt::format("the delivery of the held message was due at {}", due.text())};
-        record_release(ledger_, message_, database, view);
+        record_release(state_, message_, database, view);
         return std::nullopt;
     }
 
     bool needs_no_copy() {
         auto const kind = step_.kind;
         if (gives_up(step_))
-            return is_at_sender() && ledger_.end_of_sender(message_) <= time_.latest(step_.at);
+            return is_at_sender() && state_.end_of_sender(message_) <= time_.latest(step_.at);
         if (kind == ObservationKind::drop || kind == ObservationKind::discard)
-            return time_.earliest(step_.at) <= std::exchange(message_.answer_delayed, std::nullopt);
+            return time_.earliest(step_.at) <= std::exchange(message_.response_delayed, std::nullopt);
         if (kind == ObservationKind::acknowledge)
             return step_.part == Part::acknowledgement && message_.is_acknowledged() && is_at_sender();
-        return entry(kind).object == "address" && ledger_.partners.accept_late_answer(instance_, step_);
+        return entry(kind).object == "address" && state_.partners.accept_late_answer(instance_, step_);
     }
 
     // ---- reporting
 
     Violation explain() {
-        auto violation = objection();
-        auto const suggest_moves_of = [&](auto const& is_wanted) {
+        auto violation = reason_for_rejection();
+        auto const suggest_steps_of = [&](auto const& is_wanted) {
             if (!violation.instead.empty()) return;
             for (auto& copies : message_.copies)
                 if (is_wanted(copies))
-                    suggest(ledger_, message_, moves_of(ledger_, message_, copies, copies.at, step_.at),
+                    suggest(state_, message_, candidate_steps(state_, message_, copies, copies.at, step_.at),
                             violation.instead);
         };
         // Copies that await their first step explain more than the possible retries do.
-        suggest_moves_of([](Copies const& one) { return !one.fresh.empty(); });
-        suggest_moves_of([&](Copies const& one) { return is_here(one); });
-        suggest_moves_of([](Copies const&) { return true; });
+        suggest_steps_of([](Copies const& one) { return !one.fresh.empty(); });
+        suggest_steps_of([&](Copies const& one) { return is_here(one); });
+        suggest_steps_of([](Copies const&) { return true; });
         return violation;
     }
 
-    [[nodiscard]] Violation objection() const {
-        auto const moves = moves_here();
-        for (auto const& move : moves)
-            if (move.objection && move.matches(step_))
-                return {{id(move.objection->rule)}, std::string(move.objection->reason)};
+    [[nodiscard]] Violation reason_for_rejection() const {
+        auto const candidates = candidates_here();
+        for (auto const& candidate : candidates)
+            if (candidate.broken_rule && candidate.matches(step_))
+                return {{id(candidate.broken_rule->rule)}, std::string(candidate.broken_rule->reason)};
         if (step_.kind == ObservationKind::expire && !gives_up_expired(time_, message_.key, step_))
             return {{id(RuleOverTime::loop_2)}, "the conversation's lifetime is not over"};
         if (step_.kind == ObservationKind::error && step_.part == Part::message)
             return {{id(RuleOverTime::forward_2)},
                     "the conversation has not ended for a sender at this instance"};
-        if (moves.empty()) return missing_copy();
+        if (candidates.empty()) return missing_copy();
         if (step_.kind == ObservationKind::request_route)
             return {{id(Rule::match_4), id(RuleOverTime::dynamic_1)},
                     "matching does not end at MATCH-4, or a request is already pending"};
 
-        return {rules_behind(moves, step_, ignores_pin()), "no permitted decision leads to this step"};
+        return {rules_behind(candidates, step_, ignores_pin()), "no permitted decision leads to this step"};
     }
 
     // Whether the step would be permitted if the conversation were not pinned.
     [[nodiscard]] bool ignores_pin() const {
-        auto& conversation = ledger_.conversation(message_);
+        auto& conversation = state_.conversation(message_);
         auto const& given = time_.timeline().conversations()[message_.conversation].to_broker_instance;
         auto pinned = std::exchange(conversation.identifiers, {given});
         auto unpinned = message_;
@@ -265,9 +269,10 @@ private:
             for (auto& header : copies.headers)
                 if (header.identifier == conversation.pin.pinned()) header.identifier = given;
         }
-        auto const moves = StepCheck(ledger_, unpinned, instance_, step_).moves_here();
+        auto const candidates = StepCheck(state_, unpinned, instance_, step_).candidates_here();
         conversation.identifiers = std::move(pinned);
-        return std::any_of(moves.begin(), moves.end(), [&](Move const& one) { return one.matches(step_); });
+        return std::any_of(candidates.begin(), candidates.end(),
+                           [&](CandidateStep const& one) { return one.matches(step_); });
     }
 
     [[nodiscard]] Violation missing_copy() const {
@@ -288,7 +293,7 @@ private:
             "no copy of the message is at the instance"};
     }
 
-    Ledger& ledger_;
+    HistoryState& state_;
     Chronology const& time_;
     MessageRecord& message_;
     InstanceNumber instance_;
@@ -298,10 +303,10 @@ private:
 class StepValidator final : public Validator {
 public:
     StepValidator(Timeline const& timeline, ProfileOverTime const& profile, Seconds tolerance)
-        : ledger_(timeline, profile, tolerance) {}
+        : state_(timeline, profile, tolerance) {}
 
     std::optional<Violation> accept(Observation const& step) override {
-        auto const& chronology = ledger_.chronology;
+        auto const& chronology = state_.chronology;
         auto const key = chronology.message(step.message);
         auto const instance = chronology.instance(step.instance);
         if (auto violation = check_names(chronology, step, key, instance)) return violation;
@@ -312,33 +317,33 @@ public:
                              "no target at this instance can have sent the message"};
         }
         if (step.kind == ObservationKind::request_route)
-            if (auto violation = settle_delayed(*instance, step)) return violation;
-        auto violation = StepCheck(ledger_, *message, *instance, step).run();
+            if (auto violation = check_delayed(*instance, step)) return violation;
+        auto violation = StepCheck(state_, *message, *instance, step).run();
         message->copies.remove_if([](Copies const& one) { return one.is_empty(); });
         return violation;
     }
 
     std::optional<Violation> finish() override {
         // Arrivals that were left out come first, because they create targets and acknowledgements.
-        for (auto& [key, message] : ledger_.messages)
+        for (auto& [key, message] : state_.messages)
             if (auto violation = finish_copies(message)) return violation;
         if (auto violation = finish_unmentioned_messages()) return violation;
-        for (auto& [key, message] : ledger_.messages) {
-            if (auto violation = missing_release(ledger_, message)) return violation;
-            if (auto violation = missing_expiry(ledger_, message)) return violation;
+        for (auto& [key, message] : state_.messages) {
+            if (auto violation = missing_release(state_, message)) return violation;
+            if (auto violation = missing_expiry(state_, message)) return violation;
         }
         return std::nullopt;
     }
 
 private:
     MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, UtcTime at) {
-        if (auto const found = ledger_.messages.find(key); found != ledger_.messages.end())
+        if (auto const found = state_.messages.find(key); found != state_.messages.end())
             return &found->second;
         auto const add = [&]() -> MessageRecord* {
-            for (auto const& [sender, last] : ledger_.senders(key).possible)
-                if (ledger_.chronology.send(key).sent_by == SentBy::initiator ||
-                    ledger_.may_be_at(sender.database, instance, at))
-                    return &ledger_.add_message(key, sender, last);
+            for (auto const& [sender, last] : state_.senders(key).possible)
+                if (state_.chronology.send(key).sent_by == SentBy::initiator ||
+                    state_.may_be_at(sender.database, instance, at))
+                    return &state_.add_message(key, sender, last);
             return nullptr;
         };
         if (auto* message = add()) return message;
@@ -347,65 +352,66 @@ private:
     }
 
     // A request must not excuse the earlier requests that other messages failed to make.
-    std::optional<Violation> settle_delayed(InstanceNumber instance, Observation const& request) {
-        for (auto& [key, message] : ledger_.messages)
+    std::optional<Violation> check_delayed(InstanceNumber instance, Observation const& request) {
+        for (auto& [key, message] : state_.messages)
             for (auto& copies : message.copies)
                 if (copies.is_delayed() && copies.at == instance &&
-                    ledger_.question(message, copies).service.text() == request.object)
-                    if (auto violation = settle(ledger_, message, copies, request.at)) return violation;
+                    state_.decision_input(message, copies).service.text() == request.object)
+                    if (auto violation = check_deadlines(state_, message, copies, request.at))
+                        return violation;
         return std::nullopt;
     }
 
     // The sender of a reply may have been reached only by a held message that was not logged, even one that
     // another target has received.
     void assume_target(MessageKey reply, InstanceNumber instance) {
-        auto const& chronology = ledger_.chronology;
+        auto const& chronology = state_.chronology;
         auto const conversation = chronology.send(reply).conversation;
         auto const at = chronology.time_of(reply.event);
-        if (ledger_.end_of(conversation) < chronology.earliest(at)) return;
+        if (state_.end_of(conversation) < chronology.earliest(at)) return;
         for (auto const event : chronology.dialog(conversation).initiator_sends)
-            for (auto next = ledger_.messages.lower_bound({event, 1});
-                 next != ledger_.messages.end() && next->first.event == event; ++next)
+            for (auto next = state_.messages.lower_bound({event, 1});
+                 next != state_.messages.end() && next->first.event == event; ++next)
                 for (auto& copies : next->second.copies)
-                    assume_arrival(ledger_, next->second, copies, instance, chronology.latest(at));
+                    assume_arrival(state_, next->second, copies, instance, chronology.latest(at));
     }
 
     // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.
     [[nodiscard]] bool rejects_reply(MessageKey key, Observation const& step) const {
-        auto const& time = ledger_.chronology;
+        auto const& time = state_.chronology;
         return gives_up_expired(time, key, step) ||
-               (gives_up(step) && ledger_.has_ended_side(time.send(key).conversation, time.latest(step.at)));
+               (gives_up(step) && state_.has_ended_side(time.send(key).conversation, time.latest(step.at)));
     }
 
     std::optional<Violation> finish_copies(MessageRecord& message) {
         for (auto& copies : message.copies)
             if (copies.part == Part::message)
-                if (auto violation = settle(ledger_, message, copies, std::nullopt)) return violation;
-        record_acknowledge_events(ledger_, message, never());
+                if (auto violation = check_deadlines(state_, message, copies, std::nullopt)) return violation;
+        record_acknowledge_events(state_, message, never());
         for (auto& copies : message.copies)
             if (copies.part != Part::message)
-                if (auto violation = settle(ledger_, message, copies, std::nullopt)) return violation;
+                if (auto violation = check_deadlines(state_, message, copies, std::nullopt)) return violation;
         return std::nullopt;
     }
 
     // The first unmentioned message of an event stands for the rest, which may be too many to list.
     std::optional<Violation> finish_unmentioned_messages() {
-        auto const& chronology = ledger_.chronology;
+        auto const& chronology = state_.chronology;
         auto const& events = chronology.timeline().events();
         for (std::size_t event = 0; event < events.size(); ++event) {
             if (!std::holds_alternative<SendMessage>(events[event].kind)) continue;
             MessageKey key{event, 1};
-            while (ledger_.messages.contains(key)) ++key.number;
+            while (state_.messages.contains(key)) ++key.number;
             if (chronology.last_message_of(event) < key) continue;
-            auto const senders = ledger_.senders(key);
+            auto const senders = state_.senders(key);
             if (!senders.is_certain) continue;
             auto const& [sender, at] = senders.possible.back();
-            if (auto violation = finish_copies(ledger_.add_message(key, sender, at))) return violation;
+            if (auto violation = finish_copies(state_.add_message(key, sender, at))) return violation;
         }
         return std::nullopt;
     }
 
-    Ledger ledger_;
+    HistoryState state_;
 };
 
 }  // namespace

@@ -74,7 +74,7 @@ Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& pr
         checker.emplace(*timeline, profile, options);
     };
     auto const accept_step = [&](delivery::Observation const& step) {
-        if (!judged.wrong && !checker->hear(step)) judged.wrong = step;
+        if (!judged.wrong && !checker->accept_step(step)) judged.wrong = step;
         is_too_long = kept.size() == most_kept_steps;
         if (!is_too_long) kept.push_back(step);
         return !judged.wrong || !is_too_long;

@@ -102,7 +102,7 @@ TEST(OneAnswer, TheOracleTheSimulatorAndTheJudgeAgreeUnderEveryReading) {
                 if (judged.verdict != delivery::Check::Verdict::permitted) RC_FAIL(judged.reason);
             }
             for (auto const& step : conceivable_steps(deployment))
-                RC_ASSERT(delivery::Judge(timeline, profile).hear(step) ==
+                RC_ASSERT(delivery::Judge(timeline, profile).accept_step(step) ==
                           expected.contains(first_step(History{step})));
         }
     }));
