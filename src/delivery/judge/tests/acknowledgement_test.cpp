@@ -1,0 +1,93 @@
+// Acknowledgements and pinning (ACK-1).
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, LetsAReplyCarryTheAcknowledgementThatPins) {
+    set_up({route_to("store")}, {send(0, "m"), event(0, LinkReach{at_shop, at_store, Reach::down}),
+                                 event(5, LinkReach{at_shop, at_store, Reach::up}),
+                                 event(10, SendMessage{"r", 0, SentBy::target})});
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const lost = joined({direct(0), {answer(0, "store", Kind::drop)}});
+    History const replied = {
+        step(10, "store", "r", Kind::send, "shop"), step(10, "shop", "r", Kind::deliver, "Shop"),
+        answer(10, "shop", Kind::send, "store", "r"), answer(10, "store", Kind::acknowledge, "", "r")};
+    auto const pinned = [](Seconds when) {
+        return History{answer(when, "store", Kind::send, "shop"), answer(when, "shop", Kind::pin, guid_1)};
+    };
+    EXPECT_EQ(verdict(joined({lost, replied, pinned(10)})), "permitted");
+    EXPECT_EQ(verdict(joined({lost, replied, pinned(20)})), "7 ACK-1");
+    EXPECT_EQ(verdict(joined({lost, replied, {pinned(10).back()}})), "7 ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsAnAcknowledgeStepInAdditionToThePin) {
+    set_up({route_to("store")}, {send(0, "m"), event(5, Acknowledge{"m"})});
+    auto const sent = joined({direct(0), {answer(5, "store", Kind::send, "shop")}});
+    auto const announced = joined({sent, {answer(6, "shop", Kind::acknowledge)}});
+    EXPECT_EQ(verdict(joined({announced, {answer(6, "shop", Kind::pin, guid_1)}})), "permitted");
+    EXPECT_EQ(verdict(joined({announced, {answer(7, "shop", Kind::pin, guid_1)}})), "4 ACK-1");
+    EXPECT_THAT(suggestions(joined({sent, {answer(5, "shop", Kind::refuse, guid_1)}})),
+                ElementsAre("pin ACK-1"));
+}
+
+TEST_F(ValidatorTest, AcceptsAPinStepForALaterAcknowledgement) {
+    set_up({route_to("store")}, {send(0, "first"), send(0, "m"), event(5, Acknowledge{"first"}),
+                                 event(10, Acknowledge{"m"}), send(20, "n")});
+    auto const sent =
+        joined({direct(0, "first"),
+                direct(0),
+                {answer(5, "store", Kind::send, "shop", "first"),
+                 answer(5, "shop", Kind::pin, guid_1, "first"), answer(10, "store", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(joined({sent, {answer(10, "shop", Kind::pin, guid_1)}, direct(20, "n")})), "permitted");
+    auto const wrong = joined({sent, {answer(10, "shop", Kind::pin, guid_2)}});
+    EXPECT_EQ(verdict(wrong), "7 ACK-1");
+    EXPECT_THAT(suggestions(wrong), ElementsAre("acknowledge ACK-1"));
+}
+
+TEST_F(ValidatorTest, AcceptsADuplicateStepForARepeatedAcknowledgement) {
+    set_up({route_to("store")}, {send(0, "m"), event(5, Acknowledge{"m"}), event(10, Acknowledge{"m"})});
+    EXPECT_EQ(verdict(joined(
+                  {direct(0),
+                   {answer(5, "store", Kind::send, "shop"), answer(5, "shop", Kind::pin, guid_1),
+                    answer(10, "store", Kind::send, "shop"), answer(10, "shop", Kind::duplicate, "Shop")}})),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, RejectsAPinByTheAcknowledgementOfAReply) {
+    set_up({route_to("store")},
+           {send(0, "first"), event(5, SendMessage{"m", 0, SentBy::target}), event(10, Acknowledge{"m"})});
+    auto const sent =
+        joined({direct(0, "first"),
+                {step(5, "store", "m", Kind::send, "shop"), step(5, "shop", "m", Kind::deliver, "Shop"),
+                 answer(10, "shop", Kind::send, "store")}});
+    EXPECT_EQ(verdict(joined({sent, {answer(10, "store", Kind::acknowledge)}})), "permitted");
+    EXPECT_EQ(verdict(joined({sent, {answer(10, "store", Kind::pin, guid_3)}})), "5 ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsASeparateAcknowledgementAfterACarriedOne) {
+    set_up({route_to("store")}, {send(0, "m"), event(10, SendMessage{"r", 0, SentBy::target})});
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const history =
+        joined({direct(0),
+                {step(10, "store", "r", Kind::send, "shop"), step(10, "shop", "r", Kind::deliver, "Shop"),
+                 answer(10, "shop", Kind::send, "store", "r"),
+                 answer(10, "store", Kind::acknowledge, "", "r"), answer(10, "store", Kind::send, "shop"),
+                 answer(10, "shop", Kind::pin, guid_1), answer(20, "store", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(history), "permitted");
+    EXPECT_EQ(verdict(joined({history, {answer(30, "store", Kind::send, "shop")}})), "9 ACK-1");
+}
+
+TEST_F(ValidatorTest, BlamesThePinForAnArrivalThatIgnoresIt) {
+    set_up({route_to("store")}, {send(0, "m"), restore(5), send(10, "n")});
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const pinned =
+        joined({direct(0), {answer(0, "store", Kind::send, "shop"), answer(0, "shop", Kind::pin, guid_1)}});
+    EXPECT_EQ(verdict(joined({pinned, direct(10, "n", Kind::hold)})), "5 ACK-1");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

@@ -1,0 +1,90 @@
+// The level `deliveries`.
+#include <gtest/gtest.h>
+#include <vector>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, DoesNotListTheMessagesOfAHugeEvent) {
+    SendMessage many{"m"};
+    many.count = 1'000'000'000;
+    set_up({route_to("store")}, {event(0, many)});
+    EXPECT_EQ(verdict(direct(0, "m-999999999", Kind::hold)), "missing SEND-1");
+    EXPECT_EQ(deliveries({delivery(0, "m-1")}), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesAreExactlyOnceAndInOrder) {
+    set_up({route_to("store")}, {send(0, "m"), send(5, "n")});
+    EXPECT_EQ(deliveries({delivery(0), delivery(5, "n")}), "permitted");
+    EXPECT_EQ(deliveries({delivery(5, "n"), delivery(5)}), "0 ORDER-1");
+    EXPECT_EQ(deliveries({delivery(0), delivery(5)}), "1 ORDER-1");
+    EXPECT_EQ(deliveries({delivery(0), delivery(0, "n")}), "1 SEND-1");
+    EXPECT_EQ(deliveries({delivery(0)}), "missing ACK-1");
+    EXPECT_EQ(deliveries({step(0, "spare", "m", Kind::deliver, "Parts")}), "0 LOCATE-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesThroughAForwarderAreRequiredOnlyWithResends) {
+    set_up({route_to("hub")}, {send(0, "m"), end(300)});
+    EXPECT_EQ(deliveries({}), "permitted");
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesNeedAPathThatIsOpenInOrder) {
+    auto const link = [](Seconds when, InstanceNumber other, Reach reach) {
+        return event(when, LinkReach{at_hub, other, reach});
+    };
+    // The two links are never up together, but the hub can hold the message.
+    set_up({route_to("hub")}, {link(0, at_store, Reach::down), send(0, "m"), link(10, at_shop, Reach::down),
+                               link(20, at_store, Reach::up), end(300)});
+    EXPECT_EQ(deliveries({delivery(30)}), "permitted");
+    EXPECT_EQ(deliveries({delivery(5)}), "0 SEND-1");
+    set_up({route_to("hub")}, {link(0, at_shop, Reach::down), send(0, "m"), link(10, at_store, Reach::down),
+                               link(20, at_shop, Reach::up), end(300)});
+    EXPECT_EQ(deliveries({delivery(30)}), "0 SEND-1");
+    EXPECT_EQ(deliveries({}), "permitted");
+}
+
+TEST_F(ValidatorTest, DeliveriesAreRequiredAfterAQuietPeriod) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), up(100, at_store), end(249)});
+    EXPECT_EQ(deliveries({}), "permitted");
+    parts.events.push_back(end(250));
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+    parts.conversations[0].lifetime = 200;
+    EXPECT_EQ(deliveries({}), "permitted");
+    EXPECT_EQ(deliveries({delivery(210)}), "0 LOOP-2");
+}
+
+TEST_F(ValidatorTest, DeliveriesAreExcusedByAnErrorOnlyIfAnInstanceCanDropTheMessage) {
+    profile.prefer(ReadingOverTime::unroutable_forward, 1);
+    parts.parameters.resend_after = {60};
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), up(100, at_store), end(300)});
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+    // The mirror has no service to deliver to.
+    set_up({route_to("spare")},
+           {send(0, "m"), event(100, RouteAltered{{at_shop, "Shop"}, route_to("store")}), end(300)});
+    EXPECT_EQ(deliveries({}), "permitted");
+}
+
+TEST_F(ValidatorTest, DeliveriesWaitForARequestOnlyWithDynamicRouting) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    std::vector const events = {send(0, "m"), event(100, RouteCreated{{at_shop, "Shop"}, route_to("store")}),
+                                end(300)};
+    set_up({}, events);
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+    set_up({dynamic_route()}, events);
+    EXPECT_EQ(deliveries({}), "permitted");
+}
+
+TEST_F(ValidatorTest, DeliveriesCannotBeLostAtAMirrorThatWasNeverThePrincipal) {
+    profile.prefer(ReadingOverTime::role_given_up, 1);
+    profile.prefer(ReadingOverTime::unroutable_forward, 1);
+    set_up({mirrored_route()}, {down(0, at_store), send(0, "m"), up(100, at_store), end(300)});
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

@@ -1,0 +1,214 @@
+// Lifetimes, errors and new broker identifiers, which end a side.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, DiscardsAMessageAfterItsLifetime) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), up(30, at_store), end(300)});
+    parts.conversations[0].lifetime = 10;
+    History const held = {step(0, "shop", "m", Kind::send, "hub"),
+                          step(0, "hub", "m", Kind::unreachable, "store")};
+    EXPECT_EQ(verdict(joined({held, {step(60, "hub", "m", Kind::discard, "too old")}})), "permitted");
+    EXPECT_EQ(verdict(joined({held, {step(60, "hub", "m", Kind::drop)}})), "permitted");
+    EXPECT_EQ(verdict(joined({held, {step(5, "hub", "m", Kind::discard, "lifetime")}})), "2 LOOP-2");
+    auto const forwarded = joined({held, {step(60, "hub", "m", Kind::forward, "store")}});
+    EXPECT_EQ(verdict(forwarded), "2 LOOP-2");
+    EXPECT_THAT(suggestions(forwarded), ElementsAre("discard LOOP-2"));
+
+    auto const expired = joined({held, {step(60, "hub", "m", Kind::expire)}});
+    EXPECT_EQ(verdict(expired), "permitted");
+    EXPECT_EQ(verdict(joined({expired, {step(60, "hub", "m", Kind::discard)}})), "3 FORWARD-2");
+    EXPECT_EQ(verdict(joined({expired, {delivery(60)}})), "3 FORWARD-2");
+    EXPECT_EQ(verdict(joined({held, {step(60, "spare", "m", Kind::expire)}})), "2 FORWARD-2");
+}
+
+TEST_F(ValidatorTest, RejectsAnArrivalAfterTheLifetimeAndTheTolerance) {
+    set_up({route_to("store")}, {send(0, "m"), send(10, "n"), send(10, "o")});
+    parts.conversations[0].lifetime = 10;
+    auto const arrives = [&](Seconds when, std::string const& message, Kind kind) {
+        return verdict(joined(
+            {direct(0),
+             {step(11, "shop", message, Kind::send, "store"), step(when, "store", message, kind, "Parts")}}));
+    };
+    EXPECT_EQ(arrives(11, "n", Kind::deliver), "permitted");
+    EXPECT_EQ(arrives(12, "n", Kind::deliver), "3 LOOP-2");
+    EXPECT_EQ(arrives(11, "o", Kind::hold), "permitted");
+    EXPECT_EQ(arrives(12, "o", Kind::hold), "3 LOOP-2");
+}
+
+TEST_F(ValidatorTest, AcknowledgesAReplyToEitherIdentifierOfARestoredTarget) {
+    auto const identified = [](auto const& guid, std::string const& name) {
+        return route(name).to("OrderParts").with(guid).at(address_of(name));
+    };
+    set_up({identified(guid_1, "store")},
+           {send(0, "first"), event(10, SendMessage{"m", 0, SentBy::target}), restore(20),
+            event(20, RouteCreated{{at_shop, "Shop"}, identified(guid_2, "spare")}),
+            event(20, RouteCreated{{at_shop, "Shop"}, route_to("hub")}), down(25, at_store),
+            down(25, at_spare), down(25, at_hub), event(30, Acknowledge{"m"}), end(300)});
+    auto const acknowledged_to = [&](std::string const& name) {
+        return verdict(
+            joined({direct(0, "first"),
+                    {step(10, "store", "m", Kind::send, "shop"), step(10, "shop", "m", Kind::deliver, "Shop"),
+                     answer(30, "shop", Kind::unreachable, name)}}));
+    };
+    EXPECT_EQ(acknowledged_to("store"), "permitted");
+    EXPECT_EQ(acknowledged_to("spare"), "permitted");
+    EXPECT_EQ(acknowledged_to("hub"), "4 MATCH-1");
+}
+
+TEST_F(ValidatorTest, StopsASenderThatHasReceivedAnError) {
+    profile.prefer(ReadingOverTime::unroutable_forward, 1);
+    set_up({route_to("hub")}, {send(0, "m"), send(10, "n")});
+    // The hub routes the message to itself and does not have the service (LOCATE-4).
+    parts.instances[at_hub] = forwarder("hub", {route("Local"), return_route()});
+    History error = {step(0, "hub", "m", Kind::send, "shop"), step(0, "shop", "m", Kind::error)};
+    for (auto& one : error) one.part = Part::error;
+    auto const ended =
+        joined({{step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::drop)}, error});
+    EXPECT_EQ(verdict(joined({ended, {step(10, "shop", "n", Kind::error)}})), "permitted");
+    EXPECT_EQ(verdict(joined({ended, {step(10, "shop", "n", Kind::send, "hub")}})), "4 ACK-1");
+}
+
+TEST_F(ValidatorTest, RepeatsADeliveryThatCoincidedWithARestoreOnlyOnce) {
+    set_up({route_to("store")}, {send(0, "m"), restore(0), end(10)});
+    parts.parameters.resend_after = {4};
+    EXPECT_EQ(verdict(joined({direct(0), direct(4)})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), direct(4, "m", Kind::duplicate)})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), direct(4), direct(8)})), "5 ORDER-1");
+}
+
+TEST_F(ValidatorTest, HoldsAMessageWhosePredecessorCoincidedWithARestore) {
+    set_up({route_to("store")}, {send(0, "m"), restore(0), send(3, "n"), end(10)});
+    parts.parameters.resend_after = {4};
+    auto const held = joined({direct(0), direct(3, "n", Kind::hold)});
+    EXPECT_EQ(verdict(joined({direct(0), direct(3, "n")})), "permitted");
+    EXPECT_EQ(verdict(held), "permitted");
+    EXPECT_EQ(verdict(joined({held, direct(4), {delivery(4, "n")}})), "permitted");
+    EXPECT_EQ(verdict(joined({held, {delivery(4, "n")}})), "4 ORDER-1");
+}
+
+TEST_F(ValidatorTest, AnUnloggedHoldOfAResentMessageStartsANewTarget) {
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n"), restore(10),
+                                 event(30, SendMessage{"reply", 0, SentBy::target}), end(40)});
+    parts.parameters.resend_after = {20};
+    auto const before = joined({direct(0), direct(0, "n")});
+    History const reply = {step(30, "store", "reply", Kind::send, "shop"),
+                           step(30, "shop", "reply", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({before, {step(20, "shop", "n", Kind::send, "store")}, reply})), "permitted");
+    EXPECT_EQ(verdict(joined({before, reply})), "4 ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsAnUnloggedTargetRejectAReplyAfterTheLifetime) {
+    set_up({route_to("store")}, {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
+                                 event(30, SendMessage{"reply", 0, SentBy::target})});
+    auto const rejected_as = [&](Kind kind, Seconds lifetime) {
+        parts.conversations.front().lifetime = lifetime;
+        return verdict({step(0, "shop", "m", Kind::unreachable, "store"),
+                        step(10, "shop", "n", Kind::send, "store"), step(30, "store", "reply", kind)});
+    };
+    for (auto const kind : {Kind::expire, Kind::error, Kind::discard, Kind::drop}) {
+        EXPECT_EQ(rejected_as(kind, 20), "permitted") << entry(kind).word;
+        EXPECT_THAT(rejected_as(kind, 40), StartsWith("2 ")) << entry(kind).word;
+    }
+}
+
+TEST_F(ValidatorTest, RequiresARestoredTargetToStartANewSequence) {
+    auto const reply = [](Seconds when, std::string name) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target});
+    };
+    std::vector events = {send(0, "m"),    down(5, at_shop), reply(10, "lost"),
+                          up(20, at_shop), send(30, "n"),    reply(40, "next")};
+    auto const arrives = [&](Kind second_message, Kind second_reply) {
+        return verdict(joined({direct(0),
+                               {step(10, "store", "lost", Kind::unreachable, "shop")},
+                               direct(30, "n", second_message),
+                               {step(40, "store", "next", Kind::send, "shop"),
+                                step(40, "shop", "next", second_reply, "Shop")}}));
+    };
+    set_up({route_to("store")}, events);
+    EXPECT_EQ(arrives(Kind::deliver, Kind::deliver), "6 ORDER-1");
+
+    events.insert(events.begin() + 3, restore(15));
+    set_up({route_to("store")}, events);
+    EXPECT_EQ(arrives(Kind::hold, Kind::deliver), "permitted");
+    EXPECT_EQ(arrives(Kind::hold, Kind::hold), "6 ORDER-1");
+}
+
+TEST_F(ValidatorTest, NeitherRequiresNorAcceptsTheAcknowledgementOfARemovedSide) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const late = joined({direct(0), {answer(20, "store", Kind::send, "shop")}});
+    set_up({route_to("store")}, {send(0, "m"), restore(10), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), {answer(10, "store", Kind::drop)}})), "permitted");
+    EXPECT_EQ(verdict(late), "2 ACK-1");
+
+    set_up({route_to("store")}, {send(0, "m"), restore(100), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, AnAcknowledgementAfterTheLifetimeIsOptional) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    parts.conversations[0].lifetime = 10;
+    auto const late = joined({direct(0), {answer(20, "store", Kind::send, "shop")}});
+    set_up({route_to("store")}, {send(0, "m"), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    EXPECT_EQ(verdict(late), "permitted");
+    set_up({route_to("store")}, {send(0, "m"), restore(15), end(300)});
+    EXPECT_EQ(verdict(late), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsALateLocalAcknowledgementUnlessItsSideIsRemoved) {
+    set_up({}, {send(0, "m")});
+    parts.instances = {instance(
+        "shop", {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route("Local")}),
+                 target(guid_1).routing_by({route("Local")})})};
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    parts.conversations[0].lifetime = 10;
+    auto const delivered = step(0, "shop", "m", Kind::deliver, "Parts");
+    EXPECT_EQ(verdict({delivered, answer(5, "shop", Kind::pin, guid_1)}), "permitted");
+    EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "permitted");
+
+    parts.events.push_back(event(15, IdentifierChanged{{at_shop, "Parts"}, BrokerIdentifier(guid_2)}));
+    EXPECT_EQ(verdict({delivered, answer(20, "shop", Kind::pin, guid_1)}), "1 ACK-1");
+}
+
+TEST_F(ValidatorTest, DoesNotCountARemovedAcknowledgementAgainstAForwardersMemory) {
+    set_up({route_to("store")},
+           {send(0, "m"), restore(10),
+            event(20, RouteAltered{{at_store, "Parts"}, route("Back").to("Orders").at(address_of("hub"))})});
+    parts.instances = {
+        parts.instances[at_shop],
+        forwarder("store", {route("Local"), return_route()}, {target(guid_1).routing_by({return_route()})}),
+        forwarder("hub", {catch_all_route()})};
+    parts.parameters = {.resend_after = {60}};
+    EXPECT_EQ(
+        verdict(joined({direct(0),
+                        {answer(10, "store", Kind::drop)},
+                        direct(120),
+                        {answer(120, "store", Kind::send, "hub"), answer(120, "hub", Kind::forward, "store"),
+                         answer(120, "store", Kind::drop)}})),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, RejectsAReplyThatLeavesAfterItsSideWasRemoved) {
+    set_up({route_to("store")},
+           {send(0, "m"), down(5, at_shop), event(10, SendMessage{"r", 0, SentBy::target}), restore(15),
+            up(20, at_shop), send(30, "n")});
+    auto const history =
+        joined({direct(0),
+                {step(10, "store", "r", Kind::unreachable, "shop")},
+                direct(30, "n", Kind::hold),
+                {step(70, "store", "r", Kind::send, "shop"), step(70, "shop", "r", Kind::deliver, "Shop")}});
+    EXPECT_EQ(verdict(history), "5 ACK-1");
+    EXPECT_EQ(deliveries(history), "6 SEND-1");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

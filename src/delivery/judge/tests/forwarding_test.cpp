@@ -1,0 +1,93 @@
+// Copies at a forwarder (FORWARD-2, LOOP-2).
+#include <gtest/gtest.h>
+#include <string>
+#include <utility>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, RequiresAForwarderToPassOnWhatItHolds) {
+    History const held = {step(0, "shop", "m", Kind::send, "hub"),
+                          step(0, "hub", "m", Kind::unreachable, "store")};
+    auto const passed_on = joined({held, {step(60, "hub", "m", Kind::forward, "store"), delivery(60)}});
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), up(30, at_store), end(300)});
+    EXPECT_EQ(verdict(passed_on), "permitted");
+    EXPECT_EQ(verdict(held), "missing FORWARD-2");
+
+    set_up({route_to("hub")},
+           {down(0, at_store), send(0, "m"), down(10, at_hub), up(20, at_hub), up(30, at_store), end(300)});
+    EXPECT_EQ(verdict(passed_on), "2 FORWARD-2");
+    EXPECT_EQ(verdict(held), "permitted");
+}
+
+TEST_F(ValidatorTest, LetsAForwarderDiscardACopyThatIsThenResent) {
+    set_up({route_to("hub")}, {send(0, "m"), end(200)});
+    parts.parameters.resend_after = {60};
+    auto const discarded = [](Seconds when, std::string because = "memory") {
+        return History{step(when, "shop", "m", Kind::send, "hub"),
+                       step(when, "hub", "m", Kind::discard, std::move(because))};
+    };
+    History const forwarded = {step(120, "shop", "m", Kind::send, "hub"),
+                               step(120, "hub", "m", Kind::forward, "store"), delivery(120)};
+    EXPECT_EQ(verdict(joined({discarded(0), discarded(60), forwarded, discarded(180)})), "permitted");
+    EXPECT_EQ(verdict(joined({discarded(0), discarded(60), discarded(120)})), "5 FORWARD-2");
+    EXPECT_EQ(verdict(discarded(0)), "missing ACK-1");
+    EXPECT_EQ(verdict(discarded(0, "forward count")), "1 LOOP-2");
+}
+
+TEST_F(ValidatorTest, LetsAForwarderGiveUpForAsLongAsTheNextHopIsDown) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), end(200)});
+    parts.parameters.resend_after = {100};
+    auto const given_up = [](Seconds when) {
+        return History{step(when, "shop", "m", Kind::send, "hub"),
+                       step(when, "hub", "m", Kind::unreachable, "store"),
+                       step(when, "hub", "m", Kind::drop)};
+    };
+    EXPECT_EQ(verdict(joined({given_up(0), given_up(100), given_up(200)})), "permitted");
+}
+
+TEST_F(ValidatorTest, DoesNotCountAnEarlyMessageAgainstAForwardersMemory) {
+    set_up({route_to("hub")}, {down(0, at_hub), send(0, "m"), up(5, at_hub), send(10, "n"),
+                               event(20, RouteAltered{{at_hub, "msdb"}, route_to("store")}), end(110)});
+    parts.instances[at_hub] = forwarder("hub", {route("Out").to("OrderParts")}, {target(guid_2)});
+    parts.parameters.resend_after = {100};
+    auto const discarded = [](Seconds when) {
+        return History{step(when, "shop", "n", Kind::send, "hub"), step(when, "hub", "n", Kind::discard)};
+    };
+    EXPECT_EQ(
+        verdict(joined({{step(0, "shop", "m", Kind::unreachable, "hub")}, discarded(10), discarded(110)})),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, RejectsAForwardBeyondTheLimit) {
+    set_up({route_to("hub")}, {send(0, "m")});
+    History const forwarded = {step(0, "shop", "m", Kind::send, "hub"),
+                               step(0, "hub", "m", Kind::forward, "store"), delivery(0)};
+    parts.parameters.forward_limit = 1;
+    EXPECT_EQ(verdict(forwarded), "permitted");
+    parts.parameters.forward_limit = 0;
+    EXPECT_EQ(verdict(forwarded), "1 LOOP-2");
+}
+
+TEST_F(ValidatorTest, MergesACopyOnlyWithOneThatWasHeldAtItsArrival) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"), down(10, at_hub), up(15, at_hub), end(40)});
+    parts.parameters.resend_after = {60};
+    auto const sent = [](Seconds when) { return step(when, "shop", "m", Kind::send, "hub"); };
+    auto const blocked = [](Seconds when) { return step(when, "hub", "m", Kind::unreachable, "store"); };
+    EXPECT_EQ(verdict({sent(0), blocked(0), sent(5), sent(20), blocked(20)}), "permitted");
+    EXPECT_EQ(verdict({sent(0), blocked(0), sent(5), sent(20)}), "missing FORWARD-2");
+}
+
+TEST_F(ValidatorTest, MergesACopyWithOneThatArrivedAsTheForwarderStarted) {
+    set_up({route_to("hub")}, {down(0, at_store), down(0, at_hub), up(10, at_hub), send(10, "m"), end(40)});
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(
+        verdict({step(10, "shop", "m", Kind::send, "hub"), step(10, "hub", "m", Kind::unreachable, "store"),
+                 step(20, "shop", "m", Kind::send, "hub")}),
+        "permitted");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

@@ -1,0 +1,135 @@
+// Mirrored routes and databases (MIRROR-2 to MIRROR-6).
+#include <algorithm>
+#include <gtest/gtest.h>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, KnowsTheLastPrincipalOfARouteThatWasJustAltered) {
+    profile.prefer(ReadingOverTime::role_given_up, 1);
+    set_up({mirrored_route()}, {down(0, at_store), send(0, "m"), up(3, at_store),
+                                event(3, RouteAltered{{at_shop, "Shop"}, mirrored_route()}),
+                                event(20, RoleChanged{at_store, MirrorRole::mirror}), send(30, "n")});
+    EXPECT_EQ(
+        verdict(joined(
+            {{step(0, "shop", "m", Kind::no_answer, "store"), step(4, "shop", "m", Kind::claims, "store")},
+             direct(4),
+             {step(30, "shop", "n", Kind::denies, "store"), step(30, "shop", "n", Kind::denies, "spare"),
+              step(30, "shop", "n", Kind::send, "store"), step(30, "store", "n", Kind::drop)}})),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsOneAcknowledgementForArrivalsAtBothPartners) {
+    set_up({route_to("store")}, {send(0, "m"), event(2, RoleChanged{at_spare, MirrorRole::principal}),
+                                 event(2, RouteAltered{{at_shop, "Shop"}, route_to("spare")}), end(300)});
+    parts.parameters = {};
+    History const unanswered = joined(
+        {direct(0),
+         {step(4, "shop", "m", Kind::send, "spare"), step(4, "spare", "m", Kind::duplicate, "Parts")}});
+    EXPECT_EQ(
+        verdict(joined(
+            {unanswered, {answer(4, "spare", Kind::send, "shop"), answer(4, "shop", Kind::pin, guid_1)}})),
+        "permitted");
+    EXPECT_EQ(verdict(unanswered), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsAReplyWaitAtEitherOfTwoPrincipals) {
+    auto const reply = event(10, SendMessage{"r", 0, SentBy::target});
+    auto const with_two_principals = [&](std::vector<Event> events) {
+        set_up({route_to("store")}, std::move(events));
+        parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
+    };
+    with_two_principals({send(0, "m"), down(5, at_spare), reply, end(300)});
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    parts.conversations.front().lifetime = 50;
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    parts.conversations.front().lifetime.reset();
+
+    with_two_principals({send(0, "m"), down(5, at_spare), reply, up(20, at_spare), end(300)});
+    EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
+
+    // The deadline counts from the first step, because the reply may have been at the spare until then.
+    with_two_principals({send(0, "m"), down(5, at_spare), reply,
+                         event(200, RoleChanged{at_store, MirrorRole::principal}), end(300)});
+    parts.events.insert(parts.events.begin(), event(0, RouteAltered{{at_store, "Parts"},
+                                                                    route("Back")
+                                                                        .to("Orders")
+                                                                        .with(guid_3)
+                                                                        .at(address_of("shop"))
+                                                                        .mirrored_at(address_of("hub"))}));
+    parts.instances[at_shop].role = MirrorRole::principal;
+    EXPECT_EQ(
+        verdict(joined(
+            {direct(0),
+             {step(200, "store", "r", Kind::denies, "hub"), step(200, "store", "r", Kind::claims, "shop"),
+              step(200, "store", "r", Kind::send, "shop"), step(200, "shop", "r", Kind::deliver, "Shop")}})),
+        "permitted");
+
+    // The failed attempt shows that the reply is at the store.
+    with_two_principals(
+        {send(0, "m"), down(5, at_spare), down(5, at_shop), reply, up(20, at_shop), end(300)});
+    EXPECT_EQ(verdict(joined({direct(0), {step(10, "store", "r", Kind::unreachable, "shop")}})),
+              "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsARetryThatQueriesBothPartners) {
+    set_up({mirrored_route()}, {send(0, "m"), down(10, at_store), send(20, "n"), up(30, at_store), end(300)});
+    auto const query = [](Seconds when, Kind kind, std::string name) {
+        return step(when, "shop", "n", kind, std::move(name));
+    };
+    auto const lost = joined({{step(0, "shop", "m", Kind::claims, "store")},
+                              direct(0),
+                              {query(20, Kind::unreachable, "store"), query(20, Kind::denies, "spare")}});
+    EXPECT_EQ(
+        verdict(joined(
+            {lost, {query(40, Kind::claims, "store"), query(40, Kind::denies, "spare")}, direct(40, "n")})),
+        "permitted");
+    // Queries that lead nowhere do not postpone the deadline.
+    EXPECT_EQ(verdict(joined({lost, {query(100, Kind::denies, "spare"), query(160, Kind::denies, "spare")}})),
+              "missing MIRROR-6");
+}
+
+TEST_F(ValidatorTest, ForgetsThePrincipalWhenTheRouteIsAltered) {
+    set_up({mirrored_route()},
+           {send(0, "m"), event(1, RouteAltered{{at_shop, "Shop"}, mirrored_route()}), send(2, "n")});
+    auto const used = joined({{step(0, "shop", "m", Kind::claims, "store")}, direct(0)});
+    EXPECT_EQ(verdict(joined({used, direct(2, "n")})), "3 MIRROR-2");
+    EXPECT_EQ(verdict(joined({used, {step(2, "shop", "n", Kind::claims, "store")}, direct(2, "n")})),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsTheMirrorsLateAnswerOnlyOnce) {
+    set_up({mirrored_route()}, {send(0, "m")});
+    auto const denial = step(0, "shop", "m", Kind::denies, "spare");
+    auto const used = joined({{step(0, "shop", "m", Kind::claims, "store")}, direct(0), {denial}});
+    EXPECT_EQ(verdict(used), "permitted");
+    EXPECT_NE(verdict(joined({used, {denial}})), "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsAQueryToTheMirrorOnlyIfThePrincipalWasUnavailableSinceItsLastMessage) {
+    auto const with = [&](Event const& failure, Event const& recovery) {
+        std::vector events = {failure, recovery, send(10, "m"), send(60, "n")};
+        std::stable_sort(events.begin(), events.end(),
+                         [](Event const& a, Event const& b) { return a.at < b.at; });
+        set_up({mirrored_route()}, events);
+        return verdict(joined({{step(10, "shop", "m", Kind::claims, "store")},
+                               direct(10),
+                               {step(60, "shop", "n", Kind::denies, "spare")},
+                               direct(60, "n")}));
+    };
+    EXPECT_EQ(with(down(20, at_store), up(30, at_store)), "permitted");
+    EXPECT_EQ(with(event(20, RoleChanged{at_spare, MirrorRole::principal}),
+                   event(30, RoleChanged{at_store, MirrorRole::principal})),
+              "permitted");
+    EXPECT_EQ(with(down(20, at_spare), up(30, at_spare)), "3 MIRROR-3");
+    EXPECT_EQ(with(down(0, at_store), up(10, at_store)), "3 MIRROR-3");
+    EXPECT_EQ(with(down(70, at_store), up(80, at_store)), "3 MIRROR-3");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

@@ -1,0 +1,181 @@
+// Steps that a history may omit, and that the judge infers.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <vector>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, RequiresAnAcknowledgementForADuplicateThatIsNotLogged) {
+    set_up({route_to("store")}, {send(0, "m"), end(10)});
+    parts.parameters = {};
+    History const repeated =
+        joined({direct(0),
+                {answer(0, "store", Kind::send, "shop"), step(0, "shop", "m", Kind::send, "store"),
+                 answer(0, "shop", Kind::pin, guid_1)}});
+    EXPECT_EQ(verdict(joined({repeated, {answer(0, "store", Kind::send, "shop")}})), "permitted");
+    auto const late = joined({direct(0), {step(4, "shop", "m", Kind::send, "store")}});
+    EXPECT_EQ(verdict(late), "missing ACK-1");
+    EXPECT_EQ(verdict(joined({repeated, {step(4, "shop", "m", Kind::send, "store")}})), "5 ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsTheOtherPrincipalAcknowledgeAnUnloggedDuplicate) {
+    set_up({route_to("store")}, {send(0, "m"), end(10)});
+    parts.parameters = {};
+    parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
+    History const history =
+        joined({direct(0),
+                {answer(0, "spare", Kind::send, "shop"), step(0, "shop", "m", Kind::send, "store"),
+                 answer(0, "shop", Kind::pin, guid_1), answer(0, "spare", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(history), "permitted");
+    EXPECT_EQ(verdict(joined({history, {answer(0, "spare", Kind::send, "shop")}})), "6 ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsALateAcknowledgementOfAnUnloggedLocalResend) {
+    set_up({}, {send(0, "m"), end(300)});
+    parts.parameters = {};
+    parts.instances = {instance(
+        "shop", {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route("Local")}),
+                 target(guid_1).routing_by({route("Local")})})};
+    parts.events.insert(
+        parts.events.end() - 1,
+        event(25, RouteCreated{{at_shop, "Parts"}, route("Back").to("Orders").at(address_of("nowhere"))}));
+    auto const repeated_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), answer(20, "shop", Kind::pin, guid_1),
+                        answer(when, "shop", Kind::drop)});
+    };
+    EXPECT_EQ(repeated_at(110), "permitted");
+    EXPECT_EQ(repeated_at(112), "2 ACK-1");
+    parts.parameters.resend_after = {};
+    EXPECT_EQ(repeated_at(110), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, JudgesAnUnloggedLocalHoldByTheIdentifierAtItsTime) {
+    auto const with_second_message = [&](Seconds sent_at, History const& first_attempt) {
+        set_up({}, {send(0, "m"), send(sent_at, "n"), down(40, at_store)});
+        parts.parameters = {};
+        parts.instances[at_shop] = instance(
+            "shop", {database("Shop")
+                         .identified_by(guid_3)
+                         .offering({"Orders"})
+                         .routing_by({route("There").to("OrderParts").with(guid_1).at(address_of("store")),
+                                      route("Here").to("OrderParts").with(guid_2)}),
+                     target(guid_2).routing_by({route("Local")})});
+        return verdict(
+            joined({direct(0),
+                    first_attempt,
+                    {answer(20, "store", Kind::send, "shop"), answer(20, "shop", Kind::pin, guid_1),
+                     answer(30, "shop", Kind::refuse, guid_2, "n")}}));
+    };
+    EXPECT_EQ(with_second_message(10, {}), "permitted");
+    EXPECT_EQ(with_second_message(10, direct(10, "n")), "permitted");
+    EXPECT_EQ(with_second_message(25, {}), "4 SEND-1");
+}
+
+TEST_F(ValidatorTest, InfersAnUnloggedHoldAtARetryBetweenTwoChanges) {
+    auto const acknowledged_at = [&](Seconds when) {
+        set_up({}, {send(0, "m"), send(0, "n"), event(10, RouteCreated{{at_shop, "Shop"}, route("Local")}),
+                    event(20, RouteDropped{{at_shop, "Shop"}, "Local"}), end(200)});
+        parts.parameters = {};
+        parts.instances = {instance("shop", {database("Shop").identified_by(guid_3).offering({"Orders"}),
+                                             target(guid_1).routing_by({return_route()})})};
+        return verdict({step(0, "shop", "m", Kind::delay), step(0, "shop", "n", Kind::delay),
+                        answer(when, "shop", Kind::pin, guid_1, "n")});
+    };
+    // The pin lets MATCH-6 deliver the first message, which these histories leave out.
+    EXPECT_EQ(acknowledged_at(30), "missing DELAY-1");
+    EXPECT_EQ(acknowledged_at(120), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, CountsAnUnloggedHoldAsTheFirstSideReached) {
+    set_up({route_to("store")},
+           {down(0, at_store), send(0, "first"), up(5, at_store), send(10, "m"),
+            event(15, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), event(30, Acknowledge{"m"})});
+    parts.parameters.resend_after = {10};
+    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    EXPECT_EQ(verdict({step(0, "shop", "first", Kind::unreachable, "store"),
+                       step(10, "shop", "m", Kind::send, "store"), step(20, "shop", "m", Kind::send, "depot"),
+                       step(20, "depot", "m", Kind::hold, "Parts"), answer(30, "store", Kind::send, "shop"),
+                       answer(30, "shop", Kind::pin, guid_1)}),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, AnUnloggedHeldMessageSurvivesAFailover) {
+    set_up({route_to("store")}, {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
+                                 event(20, RoleChanged{at_spare, MirrorRole::principal}),
+                                 event(20, RouteAltered{{at_shop, "Shop"}, route_to("spare")}), end(30)});
+    History const before = {step(0, "shop", "m", Kind::unreachable, "store"),
+                            step(10, "shop", "n", Kind::send, "store"),
+                            step(25, "shop", "m", Kind::send, "spare")};
+    auto const first = step(25, "spare", "m", Kind::deliver, "Parts");
+    auto const second = step(25, "spare", "n", Kind::deliver, "Parts");
+    EXPECT_EQ(verdict(joined({before, {first, second}})), "permitted");
+    EXPECT_EQ(verdict(joined({before, {second, first}})), "3 ORDER-1");
+
+    parts.parameters.resend_after = {15};
+    History const resent = {step(25, "shop", "n", Kind::send, "spare"),
+                            step(25, "spare", "n", Kind::duplicate, "Parts")};
+    EXPECT_EQ(verdict(joined({before, resent, {first, second}})), "permitted");
+}
+
+// Only a held message may be delivered this long after its arrival.
+TEST_F(ValidatorTest, InfersAHoldOnlyWithinTheToleranceOfThePredecessorsDelivery) {
+    auto const with_predecessor_at = [&](Seconds when) {
+        set_up({route_to("store")}, {send(when, "m"), send(10, "n"), end(100)});
+        return verdict(
+            joined({direct(when), {step(10, "shop", "n", Kind::send, "store"), delivery(50, "n")}}));
+    };
+    EXPECT_EQ(with_predecessor_at(10), "permitted");
+    EXPECT_EQ(with_predecessor_at(9), "permitted");
+    EXPECT_EQ(with_predecessor_at(8), "3 FORWARD-2");
+}
+
+TEST_F(ValidatorTest, AnOmittedRetryCanDelayTheConversation) {
+    std::vector events = {send(0, "m"), event(5, RouteDropped{{at_shop, "Shop"}, "Out"}),
+                          event(15, RouteCreated{{at_shop, "Shop"}, route_to("store")}), send(30, "n")};
+    History const delayed = {step(30, "shop", "n", Kind::delay)};
+    auto const acknowledged = [](Seconds when) {
+        return History{answer(when, "store", Kind::send, "shop"), answer(when, "shop", Kind::pin, guid_1)};
+    };
+    set_up({route_to("store")}, events);
+    EXPECT_THAT(verdict(joined({direct(0), delayed})), StartsWith("2 "));
+
+    parts.parameters.resend_after = {10};
+    EXPECT_EQ(verdict(joined({direct(0), delayed})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), direct(30, "n")})), "permitted");
+    EXPECT_THAT(verdict(joined({direct(0), direct(20, "m", Kind::duplicate), delayed})), StartsWith("4 "));
+
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    EXPECT_EQ(verdict(joined({direct(0), acknowledged(20), delayed})), "permitted");
+    EXPECT_THAT(verdict(joined({direct(0), acknowledged(2), delayed})), StartsWith("4 "));
+}
+
+TEST_F(ValidatorTest, AnOmittedRetryCanEndADelayOnlyIfItCanFail) {
+    auto const with_outage_of = [&](InstanceNumber stopped) {
+        set_up({},
+               {send(0, "m"), down(5, stopped), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}),
+                up(20, stopped), send(30, "n")});
+        return verdict(joined({{step(0, "shop", "m", Kind::delay)}, direct(30, "n", Kind::hold)}));
+    };
+    EXPECT_EQ(with_outage_of(at_store), "permitted");
+    EXPECT_EQ(with_outage_of(at_hub), "1 DELAY-1");
+}
+
+TEST_F(ValidatorTest, InfersAnOmittedHoldAtAListenersFailover) {
+    set_up({route_to("listener")},
+           {down(0, at_store), send(0, "m"), up(5, at_store), send(10, "n"),
+            event(10, RoleChanged{at_spare, MirrorRole::principal}), event(30, Acknowledge{"n"})});
+    for (auto const replica : {at_store, at_spare})
+        parts.instances[replica].mirrored_databases.front().listener = Address(address_of("listener"));
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::unreachable, "listener"),
+                 step(10, "shop", "n", Kind::send, "listener"), step(20, "shop", "m", Kind::send, "listener"),
+                 step(20, "spare", "m", Kind::deliver, "Parts"), answer(30, "spare", Kind::send, "shop", "n"),
+                 answer(30, "shop", Kind::pin, guid_1, "n"), step(40, "spare", "n", Kind::deliver, "Parts")}),
+        "permitted");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

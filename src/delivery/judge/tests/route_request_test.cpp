@@ -1,0 +1,210 @@
+// Requests to the dynamic routing service (DYNAMIC-1).
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+TEST_F(ValidatorTest, DoesNotExcuseAMissingRequestWithALaterOne) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(30), event(600, SendMessage{"other", 1})});
+    add_second_conversation();
+    auto const later = route_request(600, "shop", "other");
+    EXPECT_EQ(verdict({step(0, "shop", "m", Kind::delay), later}), "1 DYNAMIC-1");
+    EXPECT_EQ(verdict({route_request(0), later}), "1 DYNAMIC-1");
+    EXPECT_EQ(verdict({route_request(0), route_request(90), step(600, "shop", "other", Kind::delay)}),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, DiscardsACopyThatWaitsForARequestOnlyForItsLifetime) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({route_to("hub")}, {send(0, "m"), end(30)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
+    parts.parameters.forward_limit = 0;
+    parts.conversations[0].lifetime = 20;
+    auto const discarded_at = [&](Seconds when, Kind kind = Kind::discard) {
+        return verdict(
+            {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"), step(when, "hub", "m", kind)});
+    };
+    EXPECT_EQ(discarded_at(10), "2 DYNAMIC-1");
+    EXPECT_EQ(discarded_at(20), "permitted");
+    EXPECT_EQ(discarded_at(20, Kind::drop), "permitted");
+}
+
+TEST_F(ValidatorTest, RestartsTheTimeoutAtTheEndOfAFruitlessRequest) {
+    set_up({dynamic_route(), catch_all_route()}, {send(0, "m"), request_ended(30), end(200)});
+    auto const requested_at = [&](Seconds when) {
+        return verdict({route_request(0), step(30, "shop", "m", Kind::delay), route_request(when)});
+    };
+    EXPECT_EQ(requested_at(180), "permitted");
+    EXPECT_EQ(requested_at(181), "2 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, EnforcesWaitingForTheEndOfARequest) {
+    set_up({dynamic_route()},
+           {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}), end(300)});
+    History const waiting = {step(0, "shop", "m", Kind::delay), route_request(0)};
+    EXPECT_EQ(verdict(joined({waiting, direct(60)})), "permitted");
+    EXPECT_EQ(verdict(waiting), "missing DELAY-1");
+    EXPECT_EQ(verdict({waiting.front()}), "missing DYNAMIC-1");
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    EXPECT_EQ(verdict(joined({waiting, direct(60)})), "2 DYNAMIC-1");
+    EXPECT_EQ(verdict(waiting), "permitted");
+}
+
+TEST_F(ValidatorTest, DoesNotResumeAMessageWhoseDatabaseIsAwayWhenTheRequestEnds) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    auto const with_request_ending_at = [&](Seconds when) {
+        std::vector events = {send(0, "m"), event(10, DatabaseMoved{{at_shop, "Shop"}, at_hub}),
+                              event(30, DatabaseMoved{{at_hub, "Shop"}, at_shop}), end(400)};
+        events.insert(events.begin() + (when < 30 ? 2 : 3), request_ended(when));
+        set_up({dynamic_route()}, std::move(events));
+        return verdict({route_request(0)});
+    };
+    EXPECT_EQ(with_request_ending_at(20), "permitted");
+    EXPECT_EQ(with_request_ending_at(40), "missing DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, StopsWaitingWhenTheRequestEnds) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({dynamic_route()},
+           {send(0, "m"), event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")}), request_ended(30)});
+    EXPECT_EQ(verdict(joined({{route_request(0)}, direct(30)})), "permitted");
+    EXPECT_EQ(verdict(joined({{route_request(0)}, direct(28)})), "1 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, DoesNotWaitForARequestThatWasMadeAfterTheDelay) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({dynamic_route(), catch_all_route()},
+           {send(0, "m"), request_ended(30), event(30, SendMessage{"other", 1})});
+    add_second_conversation();
+    EXPECT_EQ(verdict(joined({{route_request(0), route_request(30, "shop", "other")}, direct(30)})),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, RoutesANewCopyWhileAnOlderOneWaitsForARequest) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({route_to("hub")}, {send(0, "m"), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
+    parts.parameters.resend_after = {10};
+    History const waiting = {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub")};
+    History const passed_on = {step(10, "hub", "m", Kind::forward, "store"), delivery(10)};
+    EXPECT_EQ(verdict(joined({waiting, {step(10, "shop", "m", Kind::send, "hub")}, passed_on})), "permitted");
+    EXPECT_EQ(verdict(joined({waiting, passed_on})), "2 DYNAMIC-1");
+}
+
+// While the request is pending, a new decision takes the catch-all route.
+TEST_F(ValidatorTest, AcceptsTheDelayOfARequestWithinTheTolerance) {
+    set_up({route_to("hub")}, {send(0, "m"), end(10)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), catch_all_route()});
+    auto const delayed_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"),
+                        step(when, "hub", "m", Kind::delay)});
+    };
+    EXPECT_EQ(delayed_at(0), "permitted");
+    EXPECT_EQ(delayed_at(1), "permitted");
+    EXPECT_THAT(delayed_at(2), StartsWith("2 "));
+}
+
+TEST_F(ValidatorTest, DoesNotExcuseADelayWithTheRequestOfAnotherConversation) {
+    set_up({dynamic_route(), catch_all_route()}, {send(0, "m"), event(0, SendMessage{"other", 1})});
+    add_second_conversation();
+    EXPECT_EQ(verdict(joined({{route_request(0)}, direct(0, "other")})), "permitted");
+    EXPECT_THAT(verdict({route_request(0), step(0, "shop", "other", Kind::delay)}), StartsWith("1 "));
+}
+
+TEST_F(ValidatorTest, RepeatsAFruitlessRequestAfterTheTimeout) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(10), end(300)});
+    EXPECT_EQ(verdict({route_request(0), route_request(70)}), "permitted");
+    EXPECT_EQ(verdict({route_request(0), route_request(10)}), "1 DYNAMIC-1");
+    EXPECT_EQ(verdict({route_request(0)}), "missing DYNAMIC-1");
+    profile.prefer(ReadingOverTime::fruitless_request, 1);
+    EXPECT_EQ(verdict({route_request(0), route_request(10)}), "permitted");
+    EXPECT_EQ(verdict({route_request(0), route_request(70)}), "1 DYNAMIC-1");
+}
+
+// A retry may come early, and the failed attempt at the end of the request need not be logged.
+TEST_F(ValidatorTest, AcceptsARequestOneSecondAfterAFruitlessOne) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(10), end(20)});
+    EXPECT_EQ(verdict({route_request(0), route_request(11)}), "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsARequestAtATimeoutThatCoincidesWithTheEndOfAFruitlessOne) {
+    set_up({dynamic_route()}, {send(5, "m"), request_ended(65)});
+    EXPECT_EQ(verdict({route_request(5), route_request(65)}), "permitted");
+
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(11), end(20)});
+    parts.parameters.match_again_after = 1;
+    EXPECT_EQ(verdict({route_request(0), route_request(11)}), "permitted");
+    parts.parameters.match_again_after = 2;
+    EXPECT_EQ(verdict({route_request(0), route_request(11)}), "1 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, AcceptsAnEarlyRetryThatCoincidesWithTheEndOfAFruitlessRequest) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(70)});
+    auto const after_retry_at = [&](Seconds when) {
+        return verdict({route_request(0), step(when, "shop", "m", Kind::delay), route_request(70)});
+    };
+    EXPECT_EQ(after_retry_at(7), "permitted");
+    EXPECT_EQ(after_retry_at(60), "2 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, AcceptsADelayAfterItsRequestWhileAnotherCopyWaits) {
+    set_up({route_to("hub")},
+           {down(0, at_store), send(0, "m"), event(5, RouteDropped{{at_hub, "msdb"}, "Out"}), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {route_to("store"), dynamic_route(), catch_all_route()});
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::unreachable, "store"),
+                 step(10, "shop", "m", Kind::send, "hub"), route_request(10, "hub"),
+                 step(10, "hub", "m", Kind::delay)}),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, LetsANewCopyRepeatAFruitlessRequest) {
+    set_up({route_to("hub")}, {send(0, "m"), request_ended(10, at_hub), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
+    parts.parameters.resend_after = {10};
+    History const waiting = {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub")};
+    auto const resent = joined({waiting, {step(9, "shop", "m", Kind::send, "hub")}});
+    EXPECT_EQ(verdict(joined({resent, {route_request(10, "hub")}})), "permitted");
+    EXPECT_EQ(verdict(joined({resent, {step(9, "hub", "m", Kind::delay), route_request(10, "hub")}})),
+              "permitted");
+    EXPECT_EQ(verdict(joined({waiting, {route_request(10, "hub")}})), "2 DYNAMIC-1");
+}
+
+// The hub holds two copies. The first waits for a retry, not for the request that the second one made.
+TEST_F(ValidatorTest, LetsTheRetryOfAnotherCopyRepeatAFruitlessRequest) {
+    set_up({route_to("hub")}, {down(0, at_store), send(0, "m"),
+                               event(5, RouteDropped{{at_hub, "msdb"}, "Out"}), request_ended(30, at_hub)});
+    parts.instances[at_hub] = forwarder("hub", {route_to("store"), dynamic_route()});
+    parts.parameters.resend_after = {10};
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::unreachable, "store"),
+                 step(10, "shop", "m", Kind::send, "hub"), route_request(10, "hub"),
+                 route_request(30, "hub")}),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, ResumesAConversationOnlyIfARequestEndsAfterItsDelay) {
+    auto const resumed = [&](Seconds delayed_at, std::vector<Event> events) {
+        events.push_back(send(10, "n"));
+        set_up({}, std::move(events));
+        auto& shop = parts.instances[at_shop].instance;
+        shop = with_pending_requests(shop, {ServiceName("OrderParts")});
+        return verdict(joined({{step(delayed_at, "shop", "m", Kind::delay)},
+                               direct(10, "n", Kind::hold),
+                               direct(10),
+                               {delivery(10, "n")}}));
+    };
+    auto const created = event(10, RouteCreated{{at_shop, "Shop"}, route_to("store")});
+    EXPECT_EQ(resumed(0, {send(0, "m"), created, request_ended(10)}), "permitted");
+    EXPECT_EQ(resumed(10, {send(10, "m"), created, request_ended(10)}), "permitted");
+    EXPECT_EQ(resumed(5, {request_ended(0), send(5, "m"), created}), "1 DELAY-1");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test

@@ -1,0 +1,129 @@
+// Conversations that reach two targets (ACK-1).
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+// The first message reaches the store and the second the depot. Both reply at 30 seconds.
+class TwoRepliesTest : public ValidatorTest {
+public:
+    void set_up_replies(std::vector<Event> const& before, std::vector<Event> const& after = {}) {
+        std::vector events = {send(0, "m"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}),
+                              send(10, "n")};
+        events.insert(events.end(), before.begin(), before.end());
+        events.insert(events.end(), {reply(30, "own", at_store), reply(30, "other", at_hub)});
+        events.insert(events.end(), after.begin(), after.end());
+        set_up({route_to("store")}, std::move(events));
+        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    }
+    static Event reply(Seconds when, std::string name, InstanceNumber from) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target, Endpoint{from, "Parts"}});
+    }
+    static Observation other(Kind kind, std::string object = {}) {
+        return step(30, "shop", "other", kind, std::move(object));
+    }
+
+    Event acknowledgement = event(20, Acknowledge{"m"});
+    History sent =
+        joined({direct(0),
+                {step(10, "shop", "n", Kind::send, "depot"), step(10, "depot", "n", Kind::hold, "Parts")}});
+    History pinned =
+        joined({sent, {answer(20, "store", Kind::send, "shop"), answer(20, "shop", Kind::pin, guid_1)}});
+    History replies = {step(30, "store", "own", Kind::send, "shop"),
+                       step(30, "depot", "other", Kind::send, "shop")};
+    Observation own = step(30, "shop", "own", Kind::deliver, "Shop");
+};
+
+TEST_F(TwoRepliesTest, LetsAPinnedInitiatorRejectOnlyAnotherTargetsReply) {
+    set_up_replies({acknowledgement});
+    for (auto const& arrival : {other(Kind::deliver, "Shop"), other(Kind::drop), other(Kind::stray, "Shop"),
+                                other(Kind::refuse, guid_2)})
+        EXPECT_EQ(verdict(joined({pinned, replies, {own, arrival}})), "permitted")
+            << entry(arrival.kind).word;
+    EXPECT_THAT(verdict(joined({pinned, replies, {step(30, "shop", "own", Kind::drop)}})), StartsWith("8 "));
+    EXPECT_THAT(suggestions(joined({pinned, replies, {own, other(Kind::delay)}})),
+                ElementsAre("deliver ORDER-1"));
+}
+
+TEST_F(TwoRepliesTest, RequiresAnUnpinnedInitiatorToAcceptBothReplies) {
+    set_up_replies({});
+    EXPECT_EQ(verdict(joined({sent, replies, {own, other(Kind::deliver, "Shop")}})), "permitted");
+    EXPECT_THAT(verdict(joined({sent, replies, {own, other(Kind::drop)}})), StartsWith("7 "));
+}
+
+TEST_F(TwoRepliesTest, LetsTheNextTargetFinishTheBurstOfARefusedOne) {
+    set_up_replies({event(20, Acknowledge{"n"})},
+                   {event(40, SendMessage{"burst", 0, SentBy::target, std::nullopt, 2}), end(50)});
+    History const pinned_to_depot = {answer(20, "depot", Kind::send, "shop", "n"),
+                                     answer(20, "shop", Kind::pin, guid_2, "n")};
+    History const burst = {
+        step(40, "store", "burst-1", Kind::send, "shop"), step(40, "shop", "burst-1", Kind::refuse, guid_1),
+        step(40, "depot", "burst-2", Kind::send, "shop"), step(40, "shop", "burst-2", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({sent, pinned_to_depot, replies, {own, other(Kind::deliver, "Shop")}, burst})),
+              "permitted");
+}
+
+TEST_F(TwoRepliesTest, KeepsTheConversationWithTheFirstTargetAfterARefusal) {
+    set_up_replies({acknowledgement}, {reply(40, "more", at_store), end(50)});
+    auto const refused = joined({pinned, replies, {own, other(Kind::refuse, guid_2)}});
+    History const more = {step(40, "store", "more", Kind::send, "shop"),
+                          step(40, "shop", "more", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({refused, more})), "permitted");
+    EXPECT_EQ(verdict(refused), "missing SEND-1");
+}
+
+TEST_F(TwoRepliesTest, DoesNotCountARejectedReplyAgainstAForwardersMemory) {
+    set_up_replies(
+        {acknowledgement},
+        {event(40, RouteCreated{{at_shop, "msdb"}, route("On").to("Orders").at(address_of("spare"))}),
+         event(40, BrokerChanged{{at_shop, "Shop"}, Broker::disabled}), end(130)});
+    parts.instances[at_shop] = forwarder(
+        "shop", {route("Local")},
+        {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({route_to("store")})});
+    parts.parameters.resend_after = {100};
+    History const again = {step(130, "depot", "other", Kind::send, "shop"),
+                           step(130, "shop", "other", Kind::discard)};
+    EXPECT_EQ(verdict(joined({pinned, replies, {own, other(Kind::drop)}, again})), "permitted");
+}
+
+TEST_F(ValidatorTest, DoesNotConsultSecondAcknowledgementForTheFirstOne) {
+    set_up({route_to("store")}, {send(0, "m"), event(5, Acknowledge{"m"})});
+    ReadingSet consulted = 0;
+    profile.consulted = &consulted;
+    EXPECT_EQ(
+        verdict(joined(
+            {direct(0), {answer(5, "store", Kind::send, "shop"), answer(5, "shop", Kind::pin, guid_1)}})),
+        "permitted");
+    profile.consulted = nullptr;
+    EXPECT_EQ(consulted & bit(ReadingOverTime::second_acknowledgement), 0U);
+}
+
+TEST_F(ValidatorTest, StopsARefusedTargetFromResending) {
+    set_up({route_to("store")},
+           {send(0, "first"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(10, "m"),
+            event(15, SendMessage{"r", 0, SentBy::target, Endpoint{at_hub, "Parts"}}),
+            event(20, Acknowledge{"first"}), event(30, Acknowledge{"m"}), end(40)});
+    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    parts.parameters.resend_after = {60};
+    auto const resent_at = [&](Seconds when) {
+        return verdict(joined(
+            {direct(0, "first"),
+             {step(10, "shop", "m", Kind::send, "depot"), step(10, "depot", "m", Kind::hold, "Parts"),
+              step(15, "depot", "r", Kind::send, "shop"), step(15, "shop", "r", Kind::deliver, "Shop"),
+              answer(20, "store", Kind::send, "shop", "first"),
+              answer(20, "shop", Kind::pin, guid_1, "first"), answer(30, "depot", Kind::send, "shop"),
+              answer(30, "shop", Kind::refuse, guid_2), step(when, "depot", "r", Kind::send, "shop")}}));
+    };
+    EXPECT_EQ(resent_at(31), "permitted");
+    EXPECT_EQ(resent_at(32), "10 ACK-1");
+}
+
+}  // namespace
+}  // namespace ssbroute::validator_test
