@@ -7,8 +7,10 @@ endif
 delivery_library = static_library(
     'ssbroute-delivery',
     files(
+        'judge/acknowledgement_log.cpp',
         'judge/candidate_steps.cpp',
         'judge/chronology.cpp',
+        'judge/covered_messages.cpp',
         'judge/decisions.cpp',
         'judge/delivery_validator.cpp',
         'judge/effects.cpp',
@@ -54,6 +56,7 @@ delivery_tests = executable(
     files(
         'judge/judge_test.cpp',
         'judge/tests/acknowledgement_test.cpp',
+        'judge/tests/cumulative_acknowledgement_test.cpp',
         'judge/tests/deliveries_test.cpp',
         'judge/tests/ending_test.cpp',
         'judge/tests/forwarding_test.cpp',

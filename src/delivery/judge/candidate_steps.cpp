@@ -217,7 +217,7 @@ private:
         auto const party = is_message() ? state_.dialog(message_).initiator : message_.sender;
         bool const is_stray = !is_to_target && database.database != party.database;
         auto end = is_message() ? state_.end_of(message_.conversation) : state_.end_of_sender(message_);
-        if (is_to_target) end = std::min(end, refusal_of(database));
+        if (is_to_target) end = std::min(end, state_.refusal_of(message_.conversation, database));
 
         if (is_to_target || (is_message() && database == party)) add_receipt(name, database);
         if (!is_stray && is_message() && !is_to_target) add_rejected_reply();
@@ -232,12 +232,6 @@ private:
             candidate.is_optional = candidate.is_alternative = !is_stray;
         }
         for (auto i = first; i < candidates_.size(); ++i) candidates_[i].database = database;
-    }
-
-    [[nodiscard]] UtcTime refusal_of(Incarnation target) const {
-        auto const& refused = state_.conversation(message_).refused;
-        auto const found = refused.find(target);
-        return found == refused.end() ? never() : found->second;
     }
 
     // Part of ORDER-1. The steps of a message that reaches its database.
@@ -346,8 +340,7 @@ private:
     }
 
     [[nodiscard]] bool has_sender_ended() const {
-        return state_.side(message_).has_error || is_removed(message_.sender) ||
-               (message_.sent_by == SentBy::target && refusal_of(message_.sender) < time_.earliest(at_));
+        return state_.side(message_).has_error || is_removed(message_.sender);
     }
     [[nodiscard]] bool is_removed(Incarnation side) const {
         return side < time_.incarnation(side.database, view_);

@@ -59,6 +59,12 @@ bool may_answer_local_resend(HistoryState const& state, MessageRecord const& mes
            at.after_seconds(-grace) <= message.acknowledged_at;
 }
 
+// When the candidate's acknowledgement left its database, or leaves it in this step.
+LogPosition departure_of(HistoryState const& state, CandidateStep const& candidate) {
+    return candidate.copies->origin ? LogPosition{candidate.step.at, state.step_number}
+                                    : candidate.header.left;
+}
+
 class StepRecorder {
 public:
     StepRecorder(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
@@ -75,7 +81,11 @@ public:
                      copies_.fresh.begin()->first <= state.chronology.latest(step.at)) {}
 
     void record() {
-        if (candidate_.effect == Effect::announce_pin) return;
+        if (candidate_.effect == Effect::announce_pin) {
+            // The `pin` is still due, but the acknowledgement of another message may supply it.
+            record_acknowledged(state_, message_, step_.at);
+            return;
+        }
         if (copies_.origin) copies_.at = candidate_.at;
         if (was_fresh_) copies_.start_waiting(step_.at);
         if (copies_.origin && copies_.part == Part::acknowledgement) {
@@ -84,6 +94,7 @@ public:
             for (auto const& one : candidates_)
                 if (one.copies->origin == copies_.origin) merge_fresh_copies(*one.copies);
         }
+        record_acknowledgement_departure();
         if (copies_.is_senders()) record_at_sender();
         record_partners();
         if (makes_progress(candidate_.effect))
@@ -105,6 +116,14 @@ private:
     }
     [[nodiscard]] bool is_delay() const {
         return step_.kind == ObservationKind::delay || step_.kind == ObservationKind::request_route;
+    }
+
+    void record_acknowledgement_departure() {
+        if (copies_.part != Part::acknowledgement) return;
+        for (auto const& one : candidates_)
+            if (one.copies->origin)
+                state_.side(message_).acknowledgements[one.header.acknowledger].record_departure(
+                    departure_of(state_, one));
     }
 
     void record_at_sender() {
@@ -289,7 +308,9 @@ private:
                     there.last_arrival = step_.at;
                 }
             }
-            there.add(one.header);
+            auto header = one.header;
+            header.left = departure_of(state_, one);
+            there.add(header);
         }
     }
 
@@ -325,7 +346,8 @@ private:
         // An arrival of a waiting copy that was not logged may have happened at any time.
         auto const arrived =
             logged_ == Logged::no && !was_fresh_ ? std::min(copies_.last_seen, step_.at) : step_.at;
-        Receipt const receipt{database, candidate_.at, arrived, is_certain};
+        Receipt receipt{database, candidate_.at, arrived, is_certain};
+        if (logged_ == Logged::yes) receipt.step = state_.step_number;
         auto& receipts = message_.receipts;
         auto known = std::find_if(receipts.begin(), receipts.end(),
                                   [&](Receipt const& one) { return one.database == database; });
@@ -382,17 +404,8 @@ private:
             conversation.pin.acknowledge(candidate_.header.acknowledged_as, SecondAcknowledgement::ignored);
             identify({conversation.pin.carried()});
         }
-        message_.acknowledged_at = std::min(message_.acknowledged_at, step_.at);
-        for (auto& one : message_.copies) {
-            if (!one.is_senders()) continue;
-            if (one.is_delayed() || first_omitted_retry(state_, message_, one, step_.at, Effect::delay)) {
-                auto& side = state_.side(message_);
-                if (one.is_delayed()) --side.delayed_messages;
-                side.delayed_at = side.delayed_at.value_or(step_.at);
-                side.may_resume_silently = true;
-            }
-            one = {one.part, one.origin, one.at};
-        }
+        record_acknowledgement_arrival(state_, message_, candidates_);
+        record_acknowledged(state_, message_, step_.at);
     }
 
     void end_with_error() {
@@ -417,6 +430,33 @@ private:
 void record_step(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
                  Observation const& step, Logged logged) {
     StepRecorder(state, message, candidates, step, logged).record();
+}
+
+void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& message,
+                                    std::vector<CandidateStep> const& candidates) {
+    for (auto const& one : candidates) {
+        bool const counts =
+            one.step.kind == ObservationKind::acknowledge || one.step.kind == ObservationKind::pin;
+        if (!counts || one.broken_rule) continue;
+        auto& log = state.side(message).acknowledgements[one.header.acknowledger];
+        auto const left = departure_of(state, one);
+        if (one.copies->origin) log.record_departure(left);
+        log.record_arrival(left, one.step.at);
+    }
+}
+
+void record_acknowledged(HistoryState& state, MessageRecord& message, UtcTime at) {
+    message.acknowledged_at = std::min(message.acknowledged_at, at);
+    for (auto& one : message.copies) {
+        if (!one.is_senders()) continue;
+        if (one.is_delayed() || first_omitted_retry(state, message, one, at, Effect::delay)) {
+            auto& side = state.side(message);
+            if (one.is_delayed()) --side.delayed_messages;
+            side.delayed_at = side.delayed_at.value_or(at);
+            side.may_resume_silently = true;
+        }
+        one = {one.part, one.origin, one.at};
+    }
 }
 
 void record_release(HistoryState& state, MessageRecord& message, Incarnation database, NetworkView view) {

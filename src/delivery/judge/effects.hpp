@@ -14,6 +14,14 @@ namespace ssbroute::delivery::validation {
 void record_step(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
                  Observation const& step, Logged logged);
 
+/// Records that an acknowledgement of the message reaches the sender, for each of the candidates that is an
+/// `acknowledge` or `pin` step. It can then cover other messages. No copy is consumed.
+void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& message,
+                                    std::vector<CandidateStep> const& candidates);
+
+/// Removes the message from its sender's queue.
+void record_acknowledged(HistoryState& state, MessageRecord& message, UtcTime at);
+
 /// Records the delivery of a message that was held back.
 void record_release(HistoryState& state, MessageRecord& message, Incarnation database, NetworkView view);
 

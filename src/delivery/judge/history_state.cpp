@@ -15,6 +15,7 @@ void Copies::add(Header const& header) {
     }
     same->fewest = std::min(same->fewest, header.fewest);
     same->most = std::max(same->most, header.most);
+    same->left = std::max(same->left, header.left);
 }
 
 void Copies::start_waiting(UtcTime now) {
@@ -71,7 +72,11 @@ Senders HistoryState::senders(MessageKey key) const {
             continue;
         if (receipt.database < chronology.incarnation(receipt.database.database, {key.event, at})) continue;
         auto const end = end_of_target(send.conversation, receipt.database);
-        if (chronology.latest(at) < receipt.arrived || end < chronology.earliest(at)) continue;
+        if (chronology.latest(at) < receipt.arrived) continue;
+        if (end < chronology.earliest(at)) {
+            result.refused.emplace_back(receipt.database, receipt.at);
+            continue;
+        }
         result.possible.emplace_back(receipt.database, receipt.at);
         result.is_certain = precedes(receipt, event, key.event) && chronology.latest(at) < end;
         if (result.is_certain) break;
@@ -103,6 +108,8 @@ std::optional<MessageKey> HistoryState::predecessor(MessageRecord const& message
             continue;
         }
         auto const from = senders(key);
+        // A refused target that sends this message had not ended at the earlier event either.
+        if (!from.refused.empty() && from.refused.front().first == message.sender) return key;
         if (from.is_certain && from.possible.size() == 1 && from.possible.front().first == message.sender)
             return key;
     }
@@ -134,10 +141,14 @@ UtcTime HistoryState::end_of(std::size_t conversation) const {
         {facts.expires, chronology.end_of(facts.initiator), conversations_[conversation].failed_at});
 }
 
-UtcTime HistoryState::end_of_target(std::size_t conversation, Incarnation target) const {
+UtcTime HistoryState::refusal_of(std::size_t conversation, Incarnation target) const {
     auto const& refused = conversations_[conversation].refused;
     auto const found = refused.find(target);
-    return std::min(chronology.end_of(target), found == refused.end() ? never() : found->second);
+    return found == refused.end() ? never() : found->second;
+}
+
+UtcTime HistoryState::end_of_target(std::size_t conversation, Incarnation target) const {
+    return std::min(chronology.end_of(target), refusal_of(conversation, target));
 }
 
 bool HistoryState::has_ended_side(std::size_t conversation, UtcTime at) const {

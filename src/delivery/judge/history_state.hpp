@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "delivery/judge/acknowledgement_log.hpp"
 #include "delivery/judge/chronology.hpp"
 #include "delivery/judge/decisions.hpp"
 #include "delivery/judge/partner_log.hpp"
@@ -28,6 +29,8 @@ struct Header {
     /// The range of its forward count.
     ForwardingCount fewest = {};
     ForwardingCount most = {};
+    /// For an acknowledgement in transit, when it left its database. The latest, if there are several copies.
+    LogPosition left = {};
 };
 
 /// An obligation to try a message again.
@@ -87,6 +90,8 @@ struct Receipt {
     std::optional<UtcTime> delivered = std::nullopt;
     /// The delivery coincided with a restore, so the database's other incarnation may have had it instead.
     bool is_delivery_in_doubt = false;
+    /// The number of the step that logged it, or 0.
+    std::size_t step = 0;
 };
 
 struct MessageRecord {
@@ -125,8 +130,11 @@ struct SideRecord {
     bool may_resume_silently = false;
     /// When one of its messages last left. That message may carry acknowledgements.
     std::optional<UtcTime> last_departure = std::nullopt;
+    /// An error has reached the side. For a refused target, only its own steps show that.
     bool has_error = false;
     bool has_logged_expiry = false;
+    /// The acknowledgements of its messages, by the database that sent them.
+    std::map<Incarnation, AcknowledgementLog> acknowledgements = {};
 
     [[nodiscard]] bool may_be_delayed() const { return delayed_at || delayed_messages > 0; }
 };
@@ -156,6 +164,8 @@ struct Senders {
     std::vector<std::pair<Incarnation, InstanceNumber>> possible;
     /// True if the message was certainly sent.
     bool is_certain = false;
+    /// Refused targets, each of which sends the message instead if it has not ended yet.
+    std::vector<std::pair<Incarnation, InstanceNumber>> refused = {};
 };
 
 class HistoryState {
@@ -192,6 +202,8 @@ public:
     // The end of a conversation.
     /// When the conversation ends for at least one side.
     [[nodiscard]] UtcTime end_of(std::size_t conversation) const;
+    /// When the initiator refused the target, which may end at any later time, or never.
+    [[nodiscard]] UtcTime refusal_of(std::size_t conversation, Incarnation target) const;
     /// When a target is refused or restored.
     [[nodiscard]] UtcTime end_of_target(std::size_t conversation, Incarnation target) const;
     /// Whether the conversation has ended for the initiator or any target by then.
@@ -218,6 +230,8 @@ public:
     PartnerLog partners;
     /// The broker has matched a message before its timeout, so its next attempt may come at any time.
     bool matches_early = false;
+    /// The number of the current step, from 1.
+    std::size_t step_number = 0;
     /// The messages that the history has mentioned.
     std::map<MessageKey, MessageRecord> messages;
 

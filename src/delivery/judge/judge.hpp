@@ -16,7 +16,8 @@ class Validator;
 }
 
 /// Validates a history in one pass, without a search and without running the simulator. Memory grows with the
-/// number of messages, not with the number of steps. The timeline must outlive the judge.
+/// number of messages and of the instants at which acknowledgements leave. The timeline must outlive the
+/// judge.
 class Judge {
 public:
     Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options = {});

@@ -96,7 +96,7 @@ private:
             copies_.start_waiting(arrival);
             return std::nullopt;
         }
-        if (may_be_down(arrival) || is_excused(arrival)) {
+        if (may_be_down(arrival) || is_excused(arrival) || may_be_replaced(arrival)) {
             copies_.start_waiting(arrival);
             if (copies_.is_senders()) copies_.retry = {Retry::After::failure, arrival};
             return std::nullopt;
@@ -128,6 +128,17 @@ private:
         auto const side = time_.incarnation(*copies_.origin, time_.view_at(arrival));
         return state_.end_of_receiver(message_, side) <= first_step_deadline() ||
                arrival.after_seconds(grace) < time_.after_grace(side.database, arrival);
+    }
+
+    // Whether the acknowledgement of another message may have been sent in place of this one.
+    [[nodiscard]] bool may_be_replaced(UtcTime arrival) const {
+        if (!copies_.origin || copies_.part != Part::acknowledgement) return false;
+        auto& logs = state_.side(message_).acknowledgements;
+        return std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
+            return one.database.database == *copies_.origin &&
+                   logs[one.database].may_replace({arrival, one.step}, first_step_deadline(),
+                                                  time_.earliest(message_.acknowledged_at));
+        });
     }
 
     [[nodiscard]] bool may_be_down(UtcTime arrival) const {

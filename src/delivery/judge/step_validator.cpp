@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "delivery/judge/candidate_steps.hpp"
+#include "delivery/judge/covered_messages.hpp"
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/history_state.hpp"
 #include "delivery/judge/obligations.hpp"
@@ -92,7 +93,7 @@ public:
             record_acknowledge_events(state_, message_, time_.latest(step_.at));
             if (accept_candidate()) return std::nullopt;
             record_optional_acknowledgements(state_, message_, step_.at);
-            if (accept_candidate()) return std::nullopt;
+            if (accept_candidate() || accept_covered()) return std::nullopt;
         }
         if (step_.part == Part::message &&
             (step_.kind == ObservationKind::deliver || step_.kind == ObservationKind::duplicate)) {
@@ -211,10 +212,26 @@ private:
         return std::nullopt;
     }
 
+    bool accept_covered() {
+        if (step_.kind != ObservationKind::acknowledge || !is_at_sender() ||
+            !is_covered(state_, message_, instance_, step_.at))
+            return false;
+        record_acknowledged(state_, message_, step_.at);
+        return true;
+    }
+
+    bool accept_giving_up() {
+        auto const latest = time_.latest(step_.at);
+        if (!is_at_sender() || latest < state_.end_of_sender(message_)) return false;
+        if (message_.sent_by == SentBy::target &&
+            state_.refusal_of(message_.conversation, message_.sender) <= latest)
+            state_.side(message_).has_error = true;
+        return true;
+    }
+
     bool needs_no_copy() {
         auto const kind = step_.kind;
-        if (gives_up(step_))
-            return is_at_sender() && state_.end_of_sender(message_) <= time_.latest(step_.at);
+        if (gives_up(step_)) return accept_giving_up();
         if (kind == ObservationKind::drop || kind == ObservationKind::discard)
             return time_.earliest(step_.at) <= std::exchange(message_.response_delayed, std::nullopt);
         if (kind == ObservationKind::acknowledge)
@@ -306,6 +323,7 @@ public:
         : state_(timeline, profile, tolerance) {}
 
     std::optional<Violation> accept(Observation const& step) override {
+        ++state_.step_number;
         auto const& chronology = state_.chronology;
         auto const key = chronology.message(step.message);
         auto const instance = chronology.instance(step.instance);
@@ -340,7 +358,9 @@ private:
         if (auto const found = state_.messages.find(key); found != state_.messages.end())
             return &found->second;
         auto const add = [&]() -> MessageRecord* {
-            for (auto const& [sender, last] : state_.senders(key).possible)
+            auto senders = state_.senders(key);
+            senders.possible.insert(senders.possible.end(), senders.refused.begin(), senders.refused.end());
+            for (auto const& [sender, last] : senders.possible)
                 if (state_.chronology.send(key).sent_by == SentBy::initiator ||
                     state_.may_be_at(sender.database, instance, at))
                     return &state_.add_message(key, sender, last);
@@ -404,7 +424,7 @@ private:
             while (state_.messages.contains(key)) ++key.number;
             if (chronology.last_message_of(event) < key) continue;
             auto const senders = state_.senders(key);
-            if (!senders.is_certain) continue;
+            if (!senders.is_certain || !senders.refused.empty()) continue;
             auto const& [sender, at] = senders.possible.back();
             if (auto violation = finish_copies(state_.add_message(key, sender, at))) return violation;
         }

@@ -130,6 +130,12 @@ def acknowledge_once(broker: Broker, message: Message, recipient: Side) -> bool:
     return broker.parameters.acknowledgements == "at-once" and count(message, "acknowledgements") > 1
 
 
+def acknowledge_all(broker: Broker, copy: Copy) -> None:
+    for message in list(copy.message.sender.unacknowledged):
+        broker.log(replace(copy, message=message), "acknowledge")
+        broker.dequeue(message)
+
+
 def acknowledge_at_forwarder(broker: Broker, copy: Copy, outcome: Json, decision: router.Decision) -> None:
     if copy.part == "message" and not copy.is_queued:
         broker.dequeue(copy.message)
@@ -154,8 +160,8 @@ bug("pin-lost-at-move", "ACK-1", "The pinned identifier does not move with the i
 bug("pin-is-shared", "MATCH-2 MATCH-3", "New conversations use the identifier that another one pinned.", pin=then(pin_all))
 bug("last-acknowledgement-pins", "ACK-1", "A second target's acknowledgement replaces the pinned identifier.",
     reject_second_target=lambda broker, _, copy, target, identifier: broker.pin(copy, identifier))
-bug("refused-target-continues", "ACK-1", "A refused target keeps sending.",
-    reject_second_target=lambda broker, _, copy, target, identifier: broker.log(copy, "refuse", identifier=identifier))
+bug("acknowledgement-covers-everything", "ACK-1", "An acknowledgement also covers messages that have not arrived.",
+    receive_acknowledgement=then(acknowledge_all))
 bug("forwarder-acknowledges", "ACK-1", "A message counts as acknowledged once a forwarder has it.", transmit=then(acknowledge_at_forwarder))
 
 

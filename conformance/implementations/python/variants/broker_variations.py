@@ -146,6 +146,47 @@ def acknowledge_late(broker: Broker, acknowledge: Callable[[Message, Side], None
         broker.wait(broker.in_transit.pop(), after_20_seconds(broker))
 
 
+def note_covered(broker: Broker, attempt: Callable[..., None], copy: Copy, **options: bool) -> None:
+    """An acknowledgement covers the messages that its database has when it leaves."""
+    if copy.part == "acknowledgement" and copy.origin:
+        vars(copy)["covered"] = [one for one in copy.message.sender.unacknowledged if copy.recipient in one.recipients]
+    attempt(copy, **options)
+
+
+def pass_covered_on(broker: Broker, transmit: Callable[..., bool], copy: Copy, *given: Any) -> bool:
+    before = len(broker.in_transit)
+    has_left = transmit(copy, *given)
+    if len(broker.in_transit) > before:
+        vars(broker.in_transit[before])["covered"] = vars(copy).get("covered")
+    return has_left
+
+
+def acknowledge_covered(broker: Broker, receive: Callable[[Copy], None], copy: Copy) -> None:
+    """Logs the covered messages in the order of their sequence numbers, around the acknowledgement's own step."""
+    def acknowledge(messages: list[Message]) -> None:
+        for message in messages:
+            broker.log(replace(copy, message=message), "acknowledge")
+            broker.dequeue(message)
+
+    assert copy.recipient
+    identifier, sender = copy.recipient.identifier, copy.message.sender
+    is_second = (sender.role == "initiator" and copy.conversation.is_pinned and identifier is not None
+                 and not same_identifier(identifier, copy.conversation.to_identifier))
+    covered = [] if is_second else vars(copy)["covered"]
+    acknowledge([one for one in sender.unacknowledged if one in covered and one.sequence < copy.message.sequence])
+    receive(copy)
+    acknowledge([one for one in sender.unacknowledged if one in covered])
+
+
+CUMULATIVE: dict[str, Replacement] = {"attempt": note_covered, "transmit": pass_covered_on, "receive_acknowledgement": acknowledge_covered}
+
+
+def acknowledge_together(broker: Broker, acknowledge: Callable[[Message, Side], None], message: Message, recipient: Side) -> None:
+    if not any(one.part == "acknowledgement" and one.origin and one.recipient is recipient and one.message.sender is message.sender
+               for one in broker.waiting):
+        acknowledge_late(broker, acknowledge, message, recipient)
+
+
 def release_late(broker: Broker, _: Any, copy: Copy, side: Side, inbox: Inbox) -> None:
     """Delivers one message. A copy with the part "held" is the timer for the next one."""
     if copy.message.sequence != inbox.next_sequence:
@@ -204,6 +245,13 @@ VARIATIONS = {
                                  retry_later=when(lambda broker, copy: copy.origin is None, discarded("send error"))),
     "messages-carry-acknowledgements": Change("Each message also acknowledges the last one that its sender received.",
                                               transmit=acknowledge_with_message),
+    "acknowledges-cumulatively": Change("An acknowledgement covers every message that had arrived when it left.", **CUMULATIVE),
+    "acknowledges-together": Change("One acknowledgement is sent for all messages that arrive within 20 seconds.",
+                                    acknowledge=acknowledge_together, **CUMULATIVE),
+    "refused-target-continues": Change("The error for a refused target is lost, so that target keeps sending.",
+                                       reject_second_target=when(lambda broker, *_: broker.profile["second-acknowledgement"] == "refused",
+                                                                 lambda broker, _, copy, target, identifier:
+                                                                 broker.log(copy, "refuse", identifier=identifier))),
 
     # Arrival
     "discards-early-messages": Change("A message that arrives out of order is discarded.", receive=when(is_early, discard_early)),

@@ -76,6 +76,19 @@ TEST_F(ValidatorTest, StopsASenderThatHasReceivedAnError) {
     EXPECT_EQ(verdict(joined({ended, {step(10, "shop", "n", Kind::send, "hub")}})), "4 ACK-1");
 }
 
+TEST_F(ValidatorTest, LetsATargetGiveUpOneMessageAndSendAnotherAfterTheInitiatorHasEnded) {
+    auto const reply = [](Seconds when, std::string name) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target});
+    };
+    set_up({route_to("store")},
+           {send(0, "m"), event(5, IdentifierChanged{{at_shop, "Shop"}, BrokerIdentifier(guid_2)}),
+            down(5, at_shop), reply(10, "r"), reply(20, "s")});
+    EXPECT_EQ(verdict(joined({direct(0),
+                              {step(10, "store", "r", Kind::error),
+                               step(20, "store", "s", Kind::unreachable, "shop")}})),
+              "permitted");
+}
+
 TEST_F(ValidatorTest, RepeatsADeliveryThatCoincidedWithARestoreOnlyOnce) {
     set_up({route_to("store")}, {send(0, "m"), restore(0), end(10)});
     parts.parameters.resend_after = {4};

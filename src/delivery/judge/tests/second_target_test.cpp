@@ -105,24 +105,75 @@ TEST_F(ValidatorTest, DoesNotConsultSecondAcknowledgementForTheFirstOne) {
     EXPECT_EQ(consulted & bit(ReadingOverTime::second_acknowledgement), 0U);
 }
 
-TEST_F(ValidatorTest, StopsARefusedTargetFromResending) {
-    set_up({route_to("store")},
-           {send(0, "first"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(10, "m"),
-            event(15, SendMessage{"r", 0, SentBy::target, Endpoint{at_hub, "Parts"}}),
-            event(20, Acknowledge{"first"}), event(30, Acknowledge{"m"}), end(40)});
-    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+// The depot sends reply r, and is refused at second 30.
+class RefusedTargetTest : public ValidatorTest {
+public:
+    RefusedTargetTest() {
+        set_up({route_to("store")},
+               {send(0, "first"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(10, "m"),
+                reply(15, "r"), event(20, Acknowledge{"first"}), event(30, Acknowledge{"m"})});
+        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    }
+    static Event reply(Seconds when, std::string name) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target, Endpoint{at_hub, "Parts"}});
+    }
+    static History sent(Seconds when, std::string const& name, Kind arrival) {
+        return {step(when, "depot", name, Kind::send, "shop"), step(when, "shop", name, arrival, "Shop")};
+    }
+
+    History refused = joined(
+        {direct(0, "first"),
+         {step(10, "shop", "m", Kind::send, "depot"), step(10, "depot", "m", Kind::hold, "Parts")},
+         sent(15, "r", Kind::deliver),
+         {answer(20, "store", Kind::send, "shop", "first"), answer(20, "shop", Kind::pin, guid_1, "first"),
+          answer(30, "depot", Kind::send, "shop"), answer(30, "shop", Kind::refuse, guid_2)}});
+};
+
+TEST_F(RefusedTargetTest, MayResendOrStopAtAnyTime) {
     parts.parameters.resend_after = {60};
-    auto const resent_at = [&](Seconds when) {
-        return verdict(joined(
-            {direct(0, "first"),
-             {step(10, "shop", "m", Kind::send, "depot"), step(10, "depot", "m", Kind::hold, "Parts"),
-              step(15, "depot", "r", Kind::send, "shop"), step(15, "shop", "r", Kind::deliver, "Shop"),
-              answer(20, "store", Kind::send, "shop", "first"),
-              answer(20, "shop", Kind::pin, guid_1, "first"), answer(30, "depot", Kind::send, "shop"),
-              answer(30, "shop", Kind::refuse, guid_2), step(when, "depot", "r", Kind::send, "shop")}}));
+    parts.events.insert(parts.events.end(), {event(31, RouteDropped{{at_shop, "Shop"}, "Out"}), end(600)});
+    EXPECT_EQ(verdict(refused), "permitted");
+    EXPECT_EQ(verdict(joined({refused, sent(75, "r", Kind::duplicate)})), "permitted");
+    EXPECT_EQ(verdict(joined({refused, sent(500, "r", Kind::duplicate)})), "permitted");
+}
+
+TEST_F(RefusedTargetTest, MaySendOrRejectANewMessage) {
+    parts.events.insert(parts.events.end(), {reply(40, "s"), reply(50, "t"), end(60)});
+    auto const rejects = [](Seconds when, std::string name) {
+        return History{step(when, "depot", std::move(name), Kind::error)};
     };
-    EXPECT_EQ(resent_at(31), "permitted");
-    EXPECT_EQ(resent_at(32), "10 ACK-1");
+    EXPECT_EQ(verdict(refused), "permitted");
+    EXPECT_EQ(verdict(joined({refused, sent(40, "s", Kind::deliver), sent(50, "t", Kind::deliver)})),
+              "permitted");
+    EXPECT_EQ(verdict(joined({refused, sent(40, "s", Kind::deliver), rejects(50, "t")})), "permitted");
+    EXPECT_EQ(verdict(joined({refused, rejects(40, "s"), rejects(50, "t")})), "permitted");
+    EXPECT_EQ(verdict(joined({refused, rejects(40, "s"), sent(50, "t", Kind::hold)})), "11 ACK-1");
+}
+
+TEST_F(RefusedTargetTest, KeepsItsSequenceWhileItContinues) {
+    parts.events.insert(parts.events.end(),
+                        {down(35, at_hub), reply(40, "s"), up(45, at_hub), reply(50, "t"), end(60)});
+    EXPECT_EQ(verdict(joined({refused, sent(50, "t", Kind::hold)})), "permitted");
+    EXPECT_EQ(verdict(joined({refused, sent(50, "t", Kind::deliver)})), "11 ORDER-1");
+}
+
+TEST_F(TwoRepliesTest, LetsARefusedTargetOrTheNextOneSendAReplyWithoutASender) {
+    set_up_replies({event(20, Acknowledge{"n"})},
+                   {event(40, SendMessage{"more", 0, SentBy::target}), end(50)});
+    auto const refused =
+        joined({sent,
+                {answer(20, "depot", Kind::send, "shop", "n"), answer(20, "shop", Kind::pin, guid_2, "n")},
+                replies,
+                {step(30, "shop", "own", Kind::refuse, guid_1), other(Kind::deliver, "Shop")}});
+    auto const sent_by = [&](std::string name, Kind arrival) {
+        return verdict(joined({refused,
+                               {step(40, std::move(name), "more", Kind::send, "shop"),
+                                step(40, "shop", "more", arrival, "Shop")}}));
+    };
+    EXPECT_EQ(sent_by("store", Kind::hold), "permitted");
+    EXPECT_EQ(sent_by("depot", Kind::deliver), "permitted");
+    EXPECT_EQ(sent_by("spare", Kind::deliver), "10 ACK-1");
+    EXPECT_EQ(verdict(refused), "permitted");
 }
 
 }  // namespace

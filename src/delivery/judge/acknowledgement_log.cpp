@@ -1,0 +1,33 @@
+#include "delivery/judge/acknowledgement_log.hpp"
+
+#include <algorithm>
+
+namespace ssbroute::delivery::validation {
+
+void AcknowledgementLog::record_departure(LogPosition left) {
+    departures_.insert_or_assign(left.at, Departure{left.step, never()});
+}
+
+void AcknowledgementLog::record_arrival(LogPosition left, UtcTime at) {
+    departures_.at(left.at).arrived = at;
+    // An omitted arrival is recorded late, so it need not be the last one.
+    last_arrival_ = std::max(last_arrival_, std::optional(std::pair(at, left)));
+}
+
+// Part of ACK-1. An acknowledgement can cover every message that had reached the database when it left.
+bool AcknowledgementLog::covers(LogPosition received, UtcTime since) const {
+    return last_arrival_ && since <= last_arrival_->first && received < last_arrival_->second;
+}
+
+// Part of ACK-1. An acknowledgement that arrived covers only the messages that the sender logged. One that
+// was lost may have covered any.
+bool AcknowledgementLog::may_replace(LogPosition received, UtcTime deadline, UtcTime acknowledged) const {
+    for (auto next = departures_.lower_bound(received.at); next != departures_.end(); ++next) {
+        auto const& [at, departure] = *next;
+        if (deadline < at) return false;
+        if (received < LogPosition{at, departure.step} && acknowledged <= departure.arrived) return true;
+    }
+    return false;
+}
+
+}  // namespace ssbroute::delivery::validation

@@ -1,0 +1,48 @@
+// The acknowledgements that one database has sent to one side of a conversation.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "delivery/timeline/timeline.hpp"
+
+namespace ssbroute::delivery::validation {
+
+/// When a step happened. Its number in the history, from 1, orders the steps of one instant.
+struct LogPosition {
+    UtcTime at = never();
+    /// 0 for a step that was not logged.
+    std::size_t step = 0;
+
+    friend auto operator<=>(LogPosition const&, LogPosition const&) = default;
+};
+
+/// In each function, `received` is when a message reached the database.
+class AcknowledgementLog {
+public:
+    void record_departure(LogPosition left);
+    /// Records that an acknowledgement reached the sender, and was neither refused nor ignored.
+    void record_arrival(LogPosition left, UtcTime at);
+
+    /// Whether the last acknowledgement covers the message, and arrived at `since` or later.
+    [[nodiscard]] bool covers(LogPosition received, UtcTime since) const;
+    /// Whether an acknowledgement that left by `deadline` may have replaced the message's own.
+    /// `acknowledged` is when the sender logged the message as acknowledged, or `never`.
+    [[nodiscard]] bool may_replace(LogPosition received, UtcTime deadline, UtcTime acknowledged) const;
+
+private:
+    struct Departure {
+        std::size_t step;
+        UtcTime arrived;
+    };
+
+    /// The last departure of each instant.
+    std::map<UtcTime, Departure> departures_;
+    /// When the last acknowledgement arrived, and when it had left.
+    std::optional<std::pair<UtcTime, LogPosition>> last_arrival_;
+};
+
+}  // namespace ssbroute::delivery::validation
