@@ -93,6 +93,7 @@ conformance_tests = executable(
         'results/known_failures_test.cpp',
         'results/majority_test.cpp',
         'runner/implementation_test.cpp',
+        'runner/required_timelines_test.cpp',
         'timelines/timeline_verdict_test.cpp',
         'verdicts/decision_verdict_test.cpp',
         'verdicts/evidence_test.cpp',
