@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <functional>
 #include <set>
 #include <utility>
 
@@ -28,9 +29,11 @@ template <typename Case>
 class Search {
 public:
     using Number = std::size_t;
+    using Draw = std::function<Case(std::uint64_t seed)>;
 
-    Search(FuzzOptions const& options, Stop const& stop, FuzzWatcher const& watcher)
-        : options_(options),
+    Search(Draw draw, FuzzOptions const& options, Stop const& stop, FuzzWatcher const& watcher)
+        : draw_(std::move(draw)),
+          options_(options),
           watcher_(watcher),
           shrinker_(options.command, options.limits, stop, options.subject),
           more_seeds_(options.seed) {
@@ -46,15 +49,13 @@ public:
         ++drawn_;
         return number;
     }
-    [[nodiscard]] std::string question(Number number) const {
-        return Case::draw(seed_of(number), options_.with_optional).question();
-    }
+    [[nodiscard]] std::string question(Number number) const { return draw_(seed_of(number)).question(); }
     void put(Number number, OrFault<Response> const& answer, double /*seconds*/) {
         if (!answer && !answer.error().was_asked) {
             result_.abandoned = answer.error().why;
             return;
         }
-        auto drawn = Case::draw(seed_of(number), options_.with_optional);
+        auto drawn = draw_(seed_of(number));
         result_.asked = std::max(result_.asked, number + 1);
         auto [judgement, evidence] = drawn.assess(options_.declared, answer);
         if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;
@@ -134,6 +135,7 @@ private:
         return true;
     }
 
+    Draw draw_;
     FuzzOptions const& options_;
     FuzzWatcher const& watcher_;
     Implementation shrinker_;
@@ -150,9 +152,9 @@ private:
 };
 
 template <typename Case>
-FuzzResult search_with(Implementation& implementation, FuzzOptions const& options, Stop const& stop,
-                       FuzzWatcher const& watcher) {
-    Search<Case> search(options, stop, watcher);
+FuzzResult search_with(typename Search<Case>::Draw draw, Implementation& implementation,
+                       FuzzOptions const& options, Stop const& stop, FuzzWatcher const& watcher) {
+    Search<Case> search(std::move(draw), options, stop, watcher);
     ask_all(search, implementation);
     return std::move(search).result();
 }
@@ -163,10 +165,15 @@ OrFault<FuzzResult> fuzz(FuzzOptions const& options, Stop const& stop, FuzzWatch
     Implementation implementation(options.command, options.limits, stop, options.subject);
     auto const started = implementation.start();
     if (!started) return tl::unexpected(started.error());
+    auto const identity = started->value_or(Identity{});
+    auto const timeline = [&](std::uint64_t seed) { return FuzzedTimeline::draw(seed, identity.parameters); };
+    auto const scenario = [&](std::uint64_t seed) {
+        return FuzzedScenario::draw(seed, options.with_optional);
+    };
     auto result = options.subject == Subject::timeline
-                      ? search_with<FuzzedTimeline>(implementation, options, stop, watcher)
-                      : search_with<FuzzedScenario>(implementation, options, stop, watcher);
-    if (*started) result.implementation = **started;
+                      ? search_with<FuzzedTimeline>(timeline, implementation, options, stop, watcher)
+                      : search_with<FuzzedScenario>(scenario, implementation, options, stop, watcher);
+    result.implementation = identity;
     return result;
 }
 

@@ -6,6 +6,7 @@
 #include "conformance/derived/request_json.hpp"
 #include "conformance/generation/drawing.hpp"
 #include "conformance/generation/timelines/timelines.hpp"
+#include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 #include "text/phrases.hpp"
@@ -64,9 +65,13 @@ OrderedJson FuzzedScenario::group(Judgement const& judgement) const {
             {"cases", OrderedJson::array({std::move(one)})}};
 }
 
-FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, bool /*with_optional*/) {
+FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, DeclaredParameters const& parameters) {
     generation::SeededDice dice(seed);
-    return {seed, generation::draw_timeline(dice)};
+    auto drawn = generation::draw_timeline(dice);
+    if (parameters.empty()) return {seed, std::move(drawn)};
+    return {
+        seed,
+        formats::read_timeline(adapted(formats::Json(formats::write_timeline(drawn)), parameters)).value()};
 }
 
 std::string FuzzedTimeline::question() const { return formats::to_line(formats::write_timeline(timeline)); }

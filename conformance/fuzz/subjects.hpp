@@ -8,6 +8,7 @@
 
 #include "conformance/generation/padded_scenario.hpp"
 #include "conformance/generation/scenario_parts.hpp"
+#include "conformance/protocol/declared_parameters.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
 
@@ -35,7 +36,8 @@ struct FuzzedTimeline {
     std::uint64_t seed;
     delivery::Timeline timeline;
 
-    static FuzzedTimeline draw(std::uint64_t seed, bool with_optional);
+    /// Shrinking keeps the parameters and the quiet period, and adds no events.
+    static FuzzedTimeline draw(std::uint64_t seed, DeclaredParameters const& parameters);
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
     [[nodiscard]] std::vector<FuzzedTimeline> simpler() const;

@@ -129,10 +129,12 @@ Expected<Identity> read_greeting(std::string_view line) {
     auto const value = formats::parse_json(line);
     if (!value) return tl::unexpected(value.error());
     auto const used = without_defaults(*value, {"protocol"});
-    ObjectReader reader(used, {"protocol", "implementation", "version", "level"});
+    ObjectReader reader(used, {"protocol", "implementation", "version", "level", "parameters"});
     reader.made("protocol", reader.require("protocol"), read_version);
     Identity identity{reader.required_text("implementation"), reader.required_text("version"),
                       reader.made("level", reader.find("level"), read_level).value_or(Level::steps)};
+    identity.parameters = reader.made("parameters", reader.find("parameters"), read_declared_parameters)
+                              .value_or(DeclaredParameters{});
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return identity;
 }

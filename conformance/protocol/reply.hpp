@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "conformance/protocol/declared_parameters.hpp"
 #include "conformance/protocol/level.hpp"
 #include "delivery/timeline/observation.hpp"
 #include "formats/json/json_text.hpp"
@@ -27,6 +28,7 @@ struct Identity {
     std::string name;
     std::string version;
     Level level = Level::steps;
+    DeclaredParameters parameters = {};
 };
 
 /// What the implementation does with the message.

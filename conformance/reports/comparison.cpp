@@ -27,6 +27,28 @@ std::string name_of(Report const& report) {
                                  has_only_deliveries ? " (deliveries only)" : ""));
 }
 
+// One line for each implementation that declares parameters.
+std::vector<std::string> parameter_lines(std::span<Report const> reports) {
+    std::vector<std::string> lines;
+    for (auto const& report : reports)
+        if (auto const parameters = parameters_text(report); !parameters.empty())
+            lines.push_back(fmt::format("declared parameters of {}: {}", name_of(report), parameters));
+    return lines;
+}
+
+// Implementations with different parameters were sent different timelines.
+std::string questions_html(ComparedCase const& compared, CaseReport const& last,
+                           std::span<Report const> reports) {
+    auto const suite = reports.front().suite;
+    if (parameter_lines(reports).empty()) return question_html(last, suite);
+    std::string text;
+    for (std::size_t i = 0; i < reports.size(); ++i)
+        if (auto const* one = compared.reports[i])
+            text += fmt::format("<h4>Sent to {}</h4>\n{}", escaped(name_of(reports[i])),
+                                question_html(*one, suite));
+    return text;
+}
+
 std::string outcomes_text(OrderedJson const& values) {
     std::vector<Outcome> outcomes;
     for (auto const& value : values)
@@ -117,6 +139,7 @@ std::string comparison_text(std::span<Report const> reports) {
         }
         text += padded_line.substr(0, padded_line.find_last_not_of(' ') + 1) + "\n";
     }
+    for (auto const& line : parameter_lines(reports)) text += line + "\n";
     return text;
 }
 
@@ -141,12 +164,14 @@ std::string comparison_html(std::span<Report const> reports) {
             if (auto const* one = compared.reports[i])
                 sections +=
                     fmt::format("<p>{}: {}</p>\n", escaped(name_of(reports[i])), escaped(one->explanation));
-        sections += question_html(*asked, reports.front().suite) + "</div></details>\n";
+        sections += questions_html(compared, *asked, reports) + "</div></details>\n";
     }
     rows += "<tr><td></td>";
     for (auto const& report : reports) rows += fmt::format("<td>{}</td>", counts(report));
+    std::string parameters;
+    for (auto const& line : parameter_lines(reports)) parameters += fmt::format("<p>{}</p>\n", escaped(line));
     return page("Implementations compared", "<h1>Implementations compared</h1>\n" + table(rows + "</tr>\n") +
-                                                "<h2>Cases</h2>\n" + sections);
+                                                parameters + "<h2>Cases</h2>\n" + sections);
 }
 
 }  // namespace ssbroute::conformance

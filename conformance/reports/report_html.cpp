@@ -27,9 +27,11 @@ std::string heading(Report const& report, Summary const& summary) {
         result = summary.count(Verdict::unsupported) + summary.count(Verdict::differs) == report.cases.size()
                      ? badge("open", "nothing tested")
                      : badge("good", "passed");
-    auto const level = report.suite == Suite::timelines
-                           ? fmt::format("<p>Level: {}</p>\n", level_in_words(report.implementation.level))
-                           : "";
+    auto level = report.suite == Suite::timelines
+                     ? fmt::format("<p>Level: {}</p>\n", level_in_words(report.implementation.level))
+                     : "";
+    if (auto const parameters = parameters_text(report); !parameters.empty())
+        level += fmt::format("<p>Declared parameters: <code>{}</code></p>\n", escaped(parameters));
     return fmt::format("<h1>{} {} {}</h1>\n{}", escaped(report.implementation.name),
                        escaped(report.implementation.version), result, level);
 }

@@ -108,6 +108,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
     if (report.selection)
         value["selection"] = {{"filter", report.selection->filters}, {"corpus", report.selection->corpus}};
     if (report.suite == Suite::timelines) value["level"] = level_id(report.implementation.level);
+    if (!parameters_text(report).empty()) value["parameters"] = Json(report.implementation.parameters);
     if (report.is_strict) value["strict"] = true;
     if (report.requires_optional) value["requires_optional"] = true;
     for (std::size_t i = 0; i < verdicts.size(); ++i)
@@ -314,6 +315,7 @@ Expected<Report> read_report(Json const& value) {
                                 "cases",
                                 "timeline_profile",
                                 "level",
+                                "parameters",
                                 "warnings",
                                 "requires_optional",
                                 "notes"});
@@ -324,6 +326,9 @@ Expected<Report> read_report(Json const& value) {
         reader.made("implementation", reader.require("implementation"), read_identity).value_or(Identity{});
     report.implementation.level =
         reader.made("level", reader.find("level"), read_level).value_or(Level::steps);
+    report.implementation.parameters =
+        reader.made("parameters", reader.find("parameters"), read_declared_parameters)
+            .value_or(DeclaredParameters{});
     report.suite_version = reader.required_text("suite_version");
     report.platform = reader.required_text("platform");
     report.command = reader.required_text("command");

@@ -106,6 +106,8 @@ std::string junit_report(Report const& report, Summary const& summary) {
     add_property(properties, "suite_version", report.suite_version);
     if (report.suite == Suite::timelines)
         add_property(properties, "level", std::string(level_id(report.implementation.level)));
+    if (auto const parameters = parameters_text(report); !parameters.empty())
+        add_property(properties, "parameters", parameters);
     add_property(properties, "platform", report.platform);
     add_property(properties, "reproduce", report.reproduce);
     for (auto const& warning : report.warnings) add_property(properties, "warning", warning);

@@ -46,6 +46,8 @@ std::string tap_report(Report const& report, Summary const& summary) {
     auto text = fmt::format("TAP version 13\n1..{}\n", count);
     if (report.suite == Suite::timelines)
         text += diagnostic(fmt::format("level: {}", level_in_words(report.implementation.level)));
+    if (auto const parameters = parameters_text(report); !parameters.empty())
+        text += diagnostic("declared parameters: " + parameters);
     std::size_t number = 0;
     for (auto const& check : report.checks) {
         bool const held = check.held == Held::yes;

@@ -56,6 +56,7 @@ std::string difference(Report const& a, Report const& b) {
         a.implementation.version != b.implementation.version)
         return "the implementation";
     if (a.implementation.level != b.implementation.level) return "the level";
+    if (a.implementation.parameters != b.implementation.parameters) return "the set of declared parameters";
     if (a.shard.of != b.shard.of) return "the number of shards";
     if (a.requires_optional != b.requires_optional) return "--optional";
     if (a.repeat != b.repeat) return "the number of repetitions";
@@ -153,6 +154,11 @@ Summary summarize(Report const& report) {
     if (report.suite == Suite::decisions) summary.smallest_failure = smallest_failure(report);
     summary.unsupported = reasons_of(report);
     return summary;
+}
+
+std::string parameters_text(Report const& report) {
+    auto const& parameters = report.implementation.parameters;
+    return report.suite != Suite::timelines || parameters.empty() ? "" : parameters_text(parameters);
 }
 
 bool is_required(Report const& report, CaseReport const& one) {

@@ -195,6 +195,9 @@ struct Summary {
 
 Summary summarize(Report const& report);
 
+/// The declared parameters as JSON on one line. Empty if there are none, or the run had no timelines.
+std::string parameters_text(Report const& report);
+
 /// Whether the case can fail the run.
 bool is_required(Report const& report, CaseReport const& one);
 

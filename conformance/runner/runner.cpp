@@ -169,6 +169,7 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
     auto report = empty_report(cases, options);
     report.implementation = std::move(self_checks->implementation);
     report.checks = std::move(self_checks->checks);
+    for (auto const& one : cases) one.suite_case->adapt_to(report.implementation.parameters);
 
     Questions questions(cases, options);
     run_jobs(questions, options, stop, watch);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/runner/suite_case.hpp"
+#include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
 #include "formats/json/golden_json.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
@@ -31,8 +32,8 @@ constexpr std::string_view canary_timeline = R"({"start": "2026-01-01T00:00:00Z"
     "instances": [{"name": "here", "instance": {"databases": [{"name": "msdb"}]}}],
     "conversations": [], "events": []})";
 
-formats::GoldenTimeline canary_of_timelines() {
-    auto json = formats::parse_json(canary_timeline).value();
+formats::GoldenTimeline canary_of_timelines(DeclaredParameters const& parameters) {
+    auto json = adapted(formats::parse_json(canary_timeline).value(), parameters);
     auto timeline = formats::read_timeline(json).value();
     delivery::Observation const impossible{timeline.start(),
                                            "here",
@@ -63,12 +64,10 @@ Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> con
                         text(**answer))};
 }
 
-OrFault<SelfChecks> run_with(SuiteCase const& canary, Implementation& implementation, Stop const& stop) {
+SelfChecks run_with(SuiteCase const& canary, Implementation& implementation, Identity const& identity,
+                    Stop const& stop) {
     SelfChecks result;
-    auto const started = implementation.start();
-    if (!started) return tl::unexpected(started.error());
-    if (!*started) return result;
-    result.implementation = **started;
+    result.implementation = identity;
     result.checks.push_back({"handshake", Held::yes, "the implementation reports its name and version"});
 
     auto const question = canary.question();
@@ -90,12 +89,17 @@ OrFault<SelfChecks> run_with(SuiteCase const& canary, Implementation& implementa
 OrFault<SelfChecks> run_self_checks(std::string const& command, Implementation::Limits const& limits,
                                     Stop const& stop, Subject subject) {
     Implementation implementation(command, limits, stop, subject);
+    auto const started = implementation.start();
+    if (!started) return tl::unexpected(started.error());
+    auto const& identity = *started;
+    if (!identity) return SelfChecks{};
     if (subject == Subject::timeline) {
-        auto const golden = canary_of_timelines();
-        return run_with(TimelineCase(golden, {}), implementation, stop);
+        auto const golden = canary_of_timelines(identity->parameters);
+        return run_with(TimelineCase(golden, {}), implementation, *identity, stop);
     }
     auto const golden = canary_case();
-    return run_with(DecisionCase(golden, {}, Conventions::required, Traces::left_out), implementation, stop);
+    return run_with(DecisionCase(golden, {}, Conventions::required, Traces::left_out), implementation,
+                    *identity, stop);
 }
 
 }  // namespace ssbroute::conformance

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
 #include "formats/json/answer_json.hpp"
@@ -108,7 +109,13 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 
 TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
                            Conventions conventions)
-    : golden_(under(declared, golden)), declared_(declared), conventions_(conventions) {}
+    : original_(golden), golden_(under(declared, golden)), declared_(declared), conventions_(conventions) {}
+
+void TimelineCase::adapt_to(DeclaredParameters const& parameters) {
+    if (parameters == parameters_) return;
+    parameters_ = parameters;
+    golden_ = under(declared_, adapted(original_, parameters));
+}
 
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
 

@@ -22,6 +22,8 @@ namespace ssbroute::conformance {
 /// Several threads may ask one case at a time.
 class SuiteCase {
 public:
+    /// Adapts the case to an implementation's handshake, before that implementation is asked.
+    virtual void adapt_to(DeclaredParameters const& /*parameters*/) {}
     /// The scenario or timeline, as JSON on one line.
     [[nodiscard]] virtual std::string question() const = 0;
     [[nodiscard]] virtual Judgement judge(Response const& response) const = 0;
@@ -74,12 +76,13 @@ private:
     mutable std::optional<Expectation> expectation_;
 };
 
-/// Conversations over time.
+/// Conversations over time. `golden` must live as long as this.
 class TimelineCase final : public SuiteCase {
 public:
     TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
                  Conventions conventions = Conventions::optional);
 
+    void adapt_to(DeclaredParameters const& parameters) override;
     [[nodiscard]] std::string question() const override;
     [[nodiscard]] std::string_view convention() const override {
         return generation::convention_of(golden_.timeline);
@@ -90,7 +93,9 @@ public:
     [[nodiscard]] CaseReport report() const override;
 
 private:
-    formats::GoldenTimeline golden_;  // under the declared readings
+    formats::GoldenTimeline const& original_;
+    DeclaredParameters parameters_;
+    formats::GoldenTimeline golden_;  // with those parameters, under the declared readings
     PartialProfile declared_;
     Conventions conventions_;
 };

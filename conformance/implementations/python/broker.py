@@ -3,6 +3,7 @@
 
     broker.py                                     one history for each timeline on standard input
     broker.py --deliveries-only                   only the steps that applications see
+    broker.py --parameters JSON                   with timers of its own, which the handshake declares
     broker.py --reading both-claim=neither        the same under another reading
     broker.py --vary merges-copies                different, but still permitted (see variants/broker_variations.py)
     broker.py --deviate resends-only-once         wrong on purpose, to test the suite (see variants/broker_deviations.py)
@@ -22,8 +23,18 @@ IMPLEMENTATION, VERSION = "python broker", "1.0"
 READINGS = router.READINGS | conversations.READINGS
 
 
+def with_own_parameters(timeline: Json, parameters: Json) -> Json:
+    """Like a real broker, this one then obeys neither other timers nor commands to acknowledge."""
+    own = {name: value for name, value in parameters.items() if value is not None}
+    events = [{"at": one["at"], "event": "advance"} if one["event"] == "acknowledge" and own.get("acknowledgements") == "at-once" else one
+              for one in timeline["events"]]
+    return timeline | {"parameters": (timeline.get("parameters") or {}) | own, "events": events}
+
+
 def play(timeline: Json, options: argparse.Namespace) -> list[Json]:
     broker = conversations.Broker
+    if options.parameters:
+        timeline = with_own_parameters(timeline, options.parameters)
     names = options.vary + (random_variations(options.seed, timeline) if options.vary_randomly else [])
     variations = [change for name, change in VARIATIONS.items() if name in names]
     for change in [*variations, *(DEVIATIONS[name].change for name in options.deviate)]:
@@ -37,7 +48,8 @@ def reply(line: bytes, options: argparse.Namespace) -> Json:
     answer = router.reply(line, options)
     if "protocol" in answer:
         level = {"level": "deliveries"} if options.deliveries_only else {}
-        return answer | {"implementation": IMPLEMENTATION, "version": VERSION} | level
+        parameters = {"parameters": options.parameters} if options.parameters else {}
+        return answer | {"implementation": IMPLEMENTATION, "version": VERSION} | level | parameters
     if "unsupported" not in answer:
         return answer
     try:
@@ -49,6 +61,7 @@ def reply(line: bytes, options: argparse.Namespace) -> Json:
 def arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description="Answers timelines and scenarios, one JSON object per line.")
     parser.add_argument("--deliveries-only", action="store_true", help="report only the steps that applications see")
+    parser.add_argument("--parameters", type=json.loads, metavar="JSON", help="declare these parameters, and use them in every timeline")
     parser.add_argument("--reading", action="append", default=[], metavar="ID=ANSWER", help="follow this answer to a reading")
     parser.add_argument("--pick", choices=("first", "last", "random"), default="first", help="the option to take in a granted choice")
     parser.add_argument("--seed", type=int, default=0, metavar="N", help="the seed for --pick random and --vary-randomly")

@@ -57,6 +57,8 @@ std::string totals_text(conformance::FuzzResult const& result, conformance::Subj
         text += fmt::format("\nstopped early: the implementation {}", printable(*result.abandoned));
     if (subject == conformance::Subject::timeline)
         text += fmt::format("\nlevel: {}", conformance::level_in_words(result.implementation.level));
+    if (subject == conformance::Subject::timeline && !result.implementation.parameters.empty())
+        text += "\ndeclared parameters: " + conformance::parameters_text(result.implementation.parameters);
     return text;
 }
 

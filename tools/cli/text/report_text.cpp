@@ -302,6 +302,8 @@ std::string report_text(Report const& report, Summary const& summary) {
     text += counts_text(report.implementation, summary.by_verdict, report.selected);
     if (report.suite == conformance::Suite::timelines)
         text += fmt::format("level: {}\n", conformance::level_in_words(report.implementation.level));
+    if (auto const parameters = parameters_text(report); !parameters.empty())
+        text += fmt::format("declared parameters: {}\n", parameters);
     text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
                         report.cases.size(), summary.count(Verdict::differs));
     if (auto const known = count_known_failures(report); known > 0)

@@ -50,24 +50,6 @@ Expected<SentBy> read_side(Json const& value) {
     return expected("initiator or target", value);
 }
 
-Expected<Parameters> read_parameters(Json const& value) {
-    ObjectReader reader(value, {"match_again_after", "resend_after", "forward_limit", "acknowledgements"});
-    Parameters parameters;
-    parameters.match_again_after =
-        reader.made("match_again_after", reader.find("match_again_after"), read_seconds)
-            .value_or(parameters.match_again_after);
-    if (auto const* resend = reader.find("resend_after"))
-        parameters.resend_after = reader.list("resend_after", resend, read_seconds);
-    auto const limit = [](Json const& one) { return read_integer(one, 0, 255); };
-    if (auto const found = reader.made("forward_limit", reader.find("forward_limit"), limit))
-        parameters.forward_limit = static_cast<std::uint32_t>(*found);
-    parameters.acknowledgements =
-        reader.made("acknowledgements", reader.find("acknowledgements"), read_acknowledgements)
-            .value_or(parameters.acknowledgements);
-    if (reader.fault()) return tl::unexpected(*reader.fault());
-    return parameters;
-}
-
 // The name of a database, or what is to be said of it beside that.
 Expected<MirroredDatabase> read_mirrored_database(Json const& value) {
     if (value.is_string()) return MirroredDatabase{value.get<std::string>()};
@@ -283,6 +265,24 @@ Expected<Event> read_event(Json const& value, Names const& names) {
 }
 
 }  // namespace
+
+Expected<Parameters> read_parameters(Json const& value) {
+    ObjectReader reader(value, {"match_again_after", "resend_after", "forward_limit", "acknowledgements"});
+    Parameters parameters;
+    parameters.match_again_after =
+        reader.made("match_again_after", reader.find("match_again_after"), read_seconds)
+            .value_or(parameters.match_again_after);
+    if (auto const* resend = reader.find("resend_after"))
+        parameters.resend_after = reader.list("resend_after", resend, read_seconds);
+    auto const limit = [](Json const& one) { return read_integer(one, 0, 255); };
+    if (auto const found = reader.made("forward_limit", reader.find("forward_limit"), limit))
+        parameters.forward_limit = static_cast<std::uint32_t>(*found);
+    parameters.acknowledgements =
+        reader.made("acknowledgements", reader.find("acknowledgements"), read_acknowledgements)
+            .value_or(parameters.acknowledgements);
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return parameters;
+}
 
 Expected<Timeline> read_timeline(Json const& value) {
     ObjectReader reader(value, {"start", "parameters", "instances", "conversations", "events"});

@@ -7,6 +7,8 @@
 
 namespace ssbroute::formats {
 
+/// A timeline's `parameters`, with the default for each missing member.
+Expected<delivery::Parameters> read_parameters(Json const& value);
 /// A timeline; an Error's place is the pointer inside it.
 Expected<delivery::Timeline> read_timeline(Json const& value);
 /// The timeline as its format says, with every parameter.
