@@ -16,6 +16,7 @@ import sys
 import tempfile
 import time
 
+import ctest_example
 import estates
 import outages
 import over_time
@@ -236,7 +237,7 @@ def library_lines(build: pathlib.Path) -> list[results.Result]:
 def main():
     groups = {
         "oracle": lambda: oracle_lines(build, arguments.package),
-        "library": lambda: library_lines(build),
+        "library": lambda: library_lines(build) + ctest_example.lines(build),
         "import": lambda: reading_lines(build),
         "simulation": lambda: delivery_lines(build) + [
             line for module in (over_time, outages) for line in module.lines(build / "ssbroute", time_and_memory)],

@@ -1,16 +1,16 @@
-#include <algorithm>
-#include <fmt/format.h>
+#include <chrono>
 #include <ostream>
 #include <ssbroute/testing/core.hpp>
-#include <stdexcept>
-#include <utility>
+#include <string>
+#include <variant>
 
 #include "conformance/derived/built_in_cases.hpp"
-#include "conformance/derived/request_json.hpp"
 #include "conformance/generation/padded_scenario.hpp"
+#include "conformance/testing/judging.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
-#include "conformance/verdicts/expected_steps.hpp"
 #include "conformance/verdicts/generated_case.hpp"
+#include "conformance/verdicts/profile.hpp"
+#include "conformance/verdicts/run_status.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/outcome_words.hpp"
 
@@ -18,41 +18,7 @@ namespace ssbroute {
 namespace {
 
 using namespace conformance;
-using formats::GoldenCase;
-
-// Every reading is declared, so that none is inferred.
-PartialProfile declared(Profile const& profile) {
-    PartialProfile result{.answers = answers_in(delivery::ProfileOverTime{profile})};
-    for (auto const& reading : decision_readings) result.fixed |= reading.mask;
-    return result;
-}
-
-Conventions conventions(OptionalCases optional) {
-    return conventions_required_if(optional == OptionalCases::included);
-}
-
-bool is_selected(GoldenCase const& golden, OptionalCases optional) {
-    return optional == OptionalCases::included || convention_of(golden).empty();
-}
-
-Response response_of(RouterUnderTest const& router, Scenario const& scenario) {
-    try {
-        if (auto outcome = router(scenario)) return OneOutcome{std::move(*outcome)};
-        return Unsupported{};
-    } catch (std::exception const& error) {
-        return Refused{error.what()};
-    } catch (...) {
-        return Refused{"an exception of unknown type"};
-    }
-}
-
-std::string explanation_of(GoldenCase const& golden, Judgement const& judgement, Profile const& profile) {
-    auto const steps = expected_steps(golden.scenario_json, declared(profile));
-    auto text = fmt::format("{}\nExpected steps to {}:\n", judgement.explanation, steps.outcome);
-    for (auto const& step : steps.applied) text += fmt::format("    {:<13}{}\n", step.rule, step.result);
-    for (auto const& route : steps.not_taken) text += fmt::format("    {}\n", route);
-    return text + "Scenario, for `ssbroute decide`:\n" + scenario_to_json(golden.scenario);
-}
+using namespace in_process;
 
 testing_detail::ShrinkableScenario shrinkable(generation::PaddedScenario const& drawn) {
     return {drawn.parts().built(), [drawn] {
@@ -72,6 +38,22 @@ std::string scenario_to_json(Scenario const& scenario) {
     return formats::to_line(formats::write_scenario(scenario));
 }
 
+Expected<Profile> profile_from_json(std::string_view json) {
+    return formats::parse_json(json).and_then(read_profile).map([](PartialProfile const& profile) {
+        return profile_of(profile.answers);
+    });
+}
+
+std::chrono::sys_time<std::chrono::microseconds> to_sys_time(UtcTime time) {
+    // The text is UtcTime's only public view of the fraction.
+    auto const text = time.text();
+    auto const point = text.find('.');
+    auto digits = point == std::string::npos ? "" : text.substr(point + 1, text.find('Z') - point - 1);
+    digits.resize(6, '0');
+    return std::chrono::sys_seconds(std::chrono::seconds(time.unix_seconds())) +
+           std::chrono::microseconds(std::stoi(digits));
+}
+
 std::ostream& operator<<(std::ostream& out, Scenario const& scenario) {
     return out << scenario_to_json(scenario);
 }
@@ -80,18 +62,14 @@ std::ostream& operator<<(std::ostream& out, Outcome const& outcome) { return out
 
 Answer answer(Scenario const& scenario, Profile const& profile) {
     RoutingProcess process(scenario);
-    return answer(process, profile);
+    return answer(process, profile_of(declared(profile).answers));
 }
 
 bool is_permitted(Scenario const& scenario, Outcome const& outcome, Profile const& profile,
                   OptionalCases optional) {
-    // The judge explores the other readings too, which is needed only if the oracle does not list the
-    // outcome.
-    RoutingProcess process(scenario);
-    auto const permitted = answer(process, profile, OtherReadings::left_out).permitted;
-    if (std::find(permitted.begin(), permitted.end(), outcome) != permitted.end()) return true;
-    auto const assessment =
-        assess(scenario, declared(profile), Response(OneOutcome{outcome}), conventions(optional));
+    auto const answers = declared(profile);
+    if (oracle_permits(scenario, outcome, profile)) return true;
+    auto const assessment = assess(scenario, answers, Response(OneOutcome{outcome}), conventions(optional));
     return !is_failure(assessment.judgement.verdict);
 }
 
@@ -112,13 +90,10 @@ std::vector<std::string> golden_case_ids(OptionalCases optional) {
 
 std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnderTest const& router,
                                          Profile const& profile, OptionalCases optional) {
-    auto const family = built_in_family(case_id);
-    if (family.empty()) throw std::invalid_argument("no golden decision has the id " + case_id);
     std::vector<CaseVerdict> results;
-    for (auto const& one : family) {
-        if (!is_selected(one, optional)) continue;
-        auto const judgement =
-            judge_decision(one, response_of(router, one.scenario), declared(profile), conventions(optional));
+    for (auto const& one : selected_family(case_id, optional)) {
+        auto const judgement = judge_decision(one, response_of(router, one.scenario, one.id),
+                                              declared(profile), conventions(optional));
         bool const failed = is_failure(judgement.verdict);
         results.push_back({one.id, std::string(id(judgement.verdict)), failed,
                            failed ? one.id + ": " + explanation_of(one, judgement, profile) : ""});
@@ -129,6 +104,22 @@ std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnder
 testing_detail::ShrinkableScenario testing_detail::random_scenario(std::uint64_t seed,
                                                                    OptionalCases optional) {
     return shrinkable(generation::PaddedScenario::draw(seed, optional == OptionalCases::included));
+}
+
+CaseVerdict testing_detail::run_random_scenario(Scenario const& scenario, TestSubject const& subject) {
+    auto const& options = subject.options;
+    auto const profile = declared(options.profile);
+    auto const response = response_of(subject.router, scenario, "");
+    auto const passing = [](Verdict verdict) { return CaseVerdict{"", std::string(id(verdict))}; };
+    if (auto const* one = std::get_if<OneOutcome>(&response);
+        one != nullptr && oracle_permits(scenario, one->outcome, options.profile))
+        return passing(Verdict::conforms);
+    if (std::holds_alternative<Unsupported>(response) && !options.strict)
+        return passing(Verdict::unsupported);
+    auto const golden = generated_case(scenario);
+    auto const judgement = judge_decision(golden, response, profile, conventions(options.optional));
+    if (!fails_unless_known(judgement.verdict, options.strict, true)) return passing(judgement.verdict);
+    return {"", std::string(id(judgement.verdict)), true, explanation_of(golden, judgement, options.profile)};
 }
 
 }  // namespace ssbroute

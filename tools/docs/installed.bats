@@ -42,6 +42,7 @@ compile() {
     cmake -G Ninja -S "$BATS_TEST_DIRNAME/../../docs/library/example" -B build -Dssbroute_DIR="$libraries/cmake/ssbroute"
     cmake --build build
     RC_PARAMS='seed=1 max_success=2000' run -0 build/router-test
-    [[ $output == *'OK ] Conformance.'*'SKIPPED ] Conformance.'* ]]
+    [[ $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
     [[ $output == *'OK ] Random.AgreesWithTheOracle'* ]]
+    ctest --test-dir build --no-tests=error -R 'examples_2_.*outgoing_order_parts$'
 }

@@ -1,9 +1,12 @@
 // A user's test program with correct and incorrect routers. testing.bats checks what it reports.
+#include <chrono>
+#include <cstdlib>
 #include <gmock/gmock.h>
 #include <rapidcheck/gtest.h>
 #include <ssbroute/testing/gtest.hpp>
 #include <ssbroute/testing/rapidcheck.hpp>
 #include <stdexcept>
+#include <string>
 
 #include "conformance/generation/drawing.hpp"
 
@@ -11,11 +14,7 @@ using namespace ssbroute;
 
 namespace {
 
-Profile dropping_profile() {
-    Profile profile;
-    profile.prefer(Reading::absent_service_outgoing, static_cast<AnswerNumber>(AbsentServiceOutgoing::drop));
-    return profile;
-}
+Profile dropping_profile() { return profile_with(AbsentServiceOutgoing::drop); }
 
 Outcome correct(Scenario const& scenario) { return answer(scenario).permitted.back(); }
 
@@ -34,12 +33,62 @@ Outcome throwing(Scenario const& scenario) {
 
 std::optional<Outcome> declining(Scenario const&) { return std::nullopt; }
 
+// Throws where `error` is tolerated.
+Outcome rejecting_example_3(Scenario const& scenario) {
+    for (auto const& database : scenario.instance().databases())
+        for (auto const* route : database.routes.as_given())
+            if (route->mirror_address && !route->broker_instance)
+                throw std::invalid_argument("no identifier");
+    return correct(scenario);
+}
+
+// Like a router that picks at random, it is wrong in only some calls.
+Outcome intermittent(Scenario const& scenario) {
+    static int calls = 0;
+    return ++calls % 97 == 0 ? Deliver{"no such database"} : correct(scenario);
+}
+
+std::optional<Outcome> rarely_answering(Scenario const& scenario) {
+    static int calls = 0;
+    return ++calls % 50 == 0 ? std::optional(correct(scenario)) : std::nullopt;
+}
+
+std::optional<Outcome> outgoing_only(Scenario const& scenario) {
+    return scenario.origin() != nullptr ? std::optional(correct(scenario)) : std::nullopt;
+}
+
+Outcome crashing(Scenario const& scenario) {
+    static int calls = 0;
+    if (++calls == 3) std::_Exit(3);
+    return correct(scenario);
+}
+
+SuiteOptions listed() { return {.known_failures = "known.txt"}; }
+
 SSBROUTE_CONFORMANCE_SUITE(Correct, correct);
 SSBROUTE_CONFORMANCE_SUITE(WithOptional, correct, Profile(), OptionalCases::included);
 SSBROUTE_CONFORMANCE_SUITE(Declared, dropping, dropping_profile());
 SSBROUTE_CONFORMANCE_SUITE(Undeclared, dropping);
 SSBROUTE_CONFORMANCE_SUITE(Throwing, throwing);
 SSBROUTE_CONFORMANCE_SUITE(Declining, declining);
+
+SSBROUTE_CONFORMANCE_SUITE(EmptyBraces, correct, {});
+SSBROUTE_CONFORMANCE_SUITE(Crashing, crashing);
+SSBROUTE_CONFORMANCE_SUITE(Strict, declining, {.strict = true});
+SSBROUTE_CONFORMANCE_SUITE(ListedCorrect, correct, listed());
+SSBROUTE_CONFORMANCE_SUITE(ListedDeclining, declining, listed());
+SSBROUTE_CONFORMANCE_SUITE(ListedDropping, dropping, listed());
+SSBROUTE_CONFORMANCE_SUITE(ListedRejecting, rejecting_example_3, listed());
+SSBROUTE_CONFORMANCE_SUITE(ListedIntermittent, intermittent, listed());
+
+SSBROUTE_RANDOM_TEST(RandomDeclared, dropping, SuiteOptions{.profile = dropping_profile(), .strict = true});
+SSBROUTE_RANDOM_TEST(RandomRejecting, rejecting_example_3, listed());
+SSBROUTE_RANDOM_TEST(RandomOptional, rejecting_example_3, SuiteOptions{.optional = OptionalCases::included});
+SSBROUTE_RANDOM_TEST(RandomPartial, outgoing_only);
+SSBROUTE_RANDOM_TEST(RandomStrict, outgoing_only, SuiteOptions{.strict = true});
+SSBROUTE_RANDOM_TEST(RandomDeclining, rarely_answering);
+SSBROUTE_RANDOM_TEST(RandomLifetimes, ignoring_lifetimes);
+SSBROUTE_RANDOM_TEST(RandomIntermittent, intermittent);
 
 RC_GTEST_PROP(Lifetimes, AreIgnored, (Scenario const& scenario)) {
     RC_ASSERT(is_permitted(scenario, ignoring_lifetimes(scenario)));
@@ -64,6 +113,35 @@ TEST(Core, RejectsInvalidInput) {
     EXPECT_FALSE(scenario_from_json("{"));
     EXPECT_FALSE(scenario_from_json("{}"));
     EXPECT_THROW(run_golden_case("examples", correct), std::invalid_argument);
+}
+
+TEST(Core, ReadsAProfile) {
+    Profile expected;
+    expected.prefer(Reading::absent_service_outgoing, 1);
+    expected.prefer(Reading::expiry_instant, 1);
+    EXPECT_EQ(profile_with(AbsentServiceOutgoing::drop, ExpiryInstant::live, OnlyRoute::chosen), expected);
+    EXPECT_EQ(
+        profile_from_json(R"({"readings": {"absent-service-outgoing": "drop", "expiry-instant": "live"}})")
+            .value(),
+        expected);
+    EXPECT_EQ(profile_from_json(R"({"readings": {"expiry-instant": "drop"}})").error().where,
+              "/readings/expiry-instant");
+}
+
+TEST(Core, RejectsAnInvalidAnswerNumber) {
+    Profile profile;
+    profile.prefer(Reading::absent_service_outgoing, 2);
+    EXPECT_THROW(is_permitted(forwarding_loop(), correct(forwarding_loop()), profile), std::invalid_argument);
+    EXPECT_THROW(answer(forwarding_loop(), profile), std::invalid_argument);
+}
+
+TEST(Core, ConvertsTimesOfAllYearsWithTheirFraction) {
+    using namespace std::chrono;
+    auto const converted = [](char const* text) { return to_sys_time(UtcTime::parse(text).value()); };
+    EXPECT_TRUE(converted("0000-01-01T00:00:00Z") == sys_days(year(0) / 1 / 1));
+    EXPECT_TRUE(converted("1969-12-31T23:59:59.25Z") == sys_days(year(1970) / 1 / 1) - 750ms);
+    EXPECT_TRUE(converted("2026-06-15T02:00:00.003+02:00") == sys_days(year(2026) / 6 / 15) + 3ms);
+    EXPECT_TRUE(converted("9999-12-31T23:59:59.999999999Z") == sys_days(year(10000) / 1 / 1) - 1us);
 }
 
 RC_GTEST_PROP(Core, RejectsAWrongOutcomeOfAnOptionalScenarioToo, ()) {

@@ -74,3 +74,94 @@ PYTHON
         [ "$(grep -o '"address":' <<<"$output" | wc -l)" -le 2 ]
     done
 }
+
+absent=examples/1-default-configuration/outgoing-service-absent
+mirrored=examples/3-network-route-to-a-mirrored-database/outgoing-order-parts
+
+# one_test SUITE CASE: runs the test of one golden decision, and writes report.xml.
+one_test() { "$SAMPLE_TESTS" --gtest_filter="$1.Decision/${2//[\/-]/_}" --gtest_output=xml:report.xml; }
+list() { printf '%s\n' 'complete decisions edition 6' "$@" >known.txt; }
+property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" report.xml; }
+
+@test "a strict suite fails a declined case" {
+    run -1 one_test Strict $absent
+    [[ $output == *"$absent: expected delay, got unsupported"*'Expected steps'* ]]
+    [ "$(property declined_cases)" -gt 0 ]
+}
+
+@test "a list prints the lines that conform records, and fails when they are no longer needed" {
+    list
+    run -1 one_test ListedDropping $absent
+    [[ $output == *'expected delay, got drop'* ]]
+    # The command of docs/library.md.
+    sed -n 's/.*: add `\(.*\)`, or fix.*/\1/p' <<<"$output" >>known.txt
+    "$SSBROUTE" conform --filter $absent --filter "derived/$absent/*" --profile "$root/spec/profiles/preferred.json" \
+        --impl "$SSBROUTE serve --sample 1 --reading absent-service-outgoing=drop" --update-known recorded.txt
+    diff <(sed 1d known.txt) <(sed 1d recorded.txt)
+    run -0 one_test ListedDropping $absent
+    [[ $output == *"Known failure: violates $absent"*SKIPPED* ]]
+    [ "$(property known_failures)" -gt 0 ]
+    run -1 one_test ListedCorrect $absent
+    [[ $output == *"known.txt:2: remove \`violates $absent\`: the verdict is conforms now"* ]]
+}
+
+@test "a complete list must name the declined cases and the tolerated replies" {
+    list
+    run -1 one_test ListedDeclining $absent
+    [[ $output == *"add \`unsupported $absent\`"* ]]
+    run -1 one_test ListedRejecting $mirrored
+    [[ $output == *"add \`differs $mirrored\`"* ]]
+    list 'unsupported examples/1-*' "differs $mirrored" 'complete timelines' 'violates timelines/a/b'
+    run -0 one_test ListedDeclining $absent
+    run -0 one_test ListedRejecting $mirrored
+    [ "$(property tolerated_replies)" -gt 0 ]
+}
+
+@test "a list that is missing, is malformed or names an unknown case fails" {
+    run -1 one_test ListedCorrect $absent
+    [[ $output == *'Cannot use the list of known failures: known.txt'* ]]
+    list "conforms $absent"
+    run -1 one_test ListedCorrect $absent
+    [[ $output == *'known.txt:2: expected VERDICT CASE'* ]]
+    list "violates derived/$mirrored/mistyped"
+    run -1 one_test ListedCorrect $absent
+    [[ $output == *'known.txt:2: remove'*'there is no such case'* ]]
+}
+
+@test "a listed case is repeated until it fails" {
+    list "violates $absent"
+    run -0 one_test ListedIntermittent $absent
+    [[ $output == *"Known failure: violates $absent"* ]]
+}
+
+@test "SSBROUTE_TRACE names the case on which a router crashed" {
+    SSBROUTE_TRACE=1 run -3 --separate-stderr one_test Crashing $absent
+    # shellcheck disable=SC2154  # run sets it
+    [[ $(tail -n 1 <<<"$stderr") == "derived/$absent/"* ]]
+}
+
+@test "a random test passes declared readings, tolerated replies and a partial router, and counts them" {
+    export RC_PARAMS='seed=1 max_success=300'
+    run -0 sample 'RandomDeclared.*'
+    run -0 "$SAMPLE_TESTS" --gtest_filter='RandomRejecting.*' --gtest_output=xml:report.xml
+    [ "$(property tolerated_replies)" -gt 0 ]
+    run -0 "$SAMPLE_TESTS" --gtest_filter='RandomPartial.*' --gtest_output=xml:report.xml
+    [ "$(property declined_cases)" -gt 0 ]
+    run -1 sample 'RandomOptional.*'
+    [[ $output == *'no identifier'* ]]
+}
+
+@test "a random test fails a router that declines nearly everything, or anything if it is strict" {
+    RC_PARAMS='seed=1 max_success=200' run -1 sample 'RandomDeclining.*'
+    [[ $output == *'of 200 random scenarios, the router declined 196'* ]]
+    run -1 sample 'RandomStrict.*'
+    [[ $output == *'got unsupported'* ]]
+}
+
+@test "a random failure shows both outcomes, the steps and the shrunk scenario" {
+    run -1 sample 'RandomLifetimes.*'
+    [[ $output == *'seed=1'*'expected '*', got '*'Expected steps'*EXPIRY-1*'"lifetime":'* ]]
+    [ "$(grep -o '"address":' <<<"$output" | wc -l)" -le 2 ]
+    run -1 sample 'RandomIntermittent.*'
+    [[ $output == *'got deliver'*'no such database'*'Expected steps'* ]]
+}

@@ -7,3 +7,7 @@ find_package(rapidcheck REQUIRED)
 
 add_executable(router-test router_test.cpp)
 target_link_libraries(router-test ssbroute::testing GTest::gtest_main rapidcheck)
+
+enable_testing()
+include(GoogleTest)
+gtest_discover_tests(router-test WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}" NO_PRETTY_VALUES)

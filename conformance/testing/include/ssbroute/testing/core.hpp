@@ -1,12 +1,14 @@
 // Tests a router against the oracle, in process and without a test framework. Link ssbroute-testing.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <iosfwd>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "../ssbroute.hpp"
@@ -18,12 +20,28 @@ Expected<Scenario> scenario_from_json(std::string_view json);
 /// Writes that JSON, on one line.
 std::string scenario_to_json(Scenario const& scenario);
 
+/// Reads the JSON that `ssbroute conform --profile` accepts. An omitted reading gets its preferred answer.
+Expected<Profile> profile_from_json(std::string_view json);
+
+/// The preferred answers, except for those given, as in `profile_with(AbsentServiceOutgoing::drop)`.
+template <typename... ReadingAnswers>
+Profile profile_with(ReadingAnswers... answers) {
+    Profile profile;
+    (profile.prefer(reading_of<ReadingAnswers>, static_cast<AnswerNumber>(answers)), ...);
+    return profile;
+}
+
+/// The time with its fraction, rounded down to microseconds. Nanoseconds would overflow outside the years
+/// 1678 to 2261.
+std::chrono::sys_time<std::chrono::microseconds> to_sys_time(UtcTime time);
+
 /// Prints the scenario's JSON.
 std::ostream& operator<<(std::ostream& out, Scenario const& scenario);
 /// For example, `send to TCP://a:4022 with mirror_address TCP://b:4022`.
 std::ostream& operator<<(std::ostream& out, Outcome const& outcome);
 
-/// Every permitted and contested outcome.
+/// Every permitted and contested outcome. This and the functions below throw `std::invalid_argument` if the
+/// profile has an answer other than 0 or 1.
 Answer answer(Scenario const& scenario, Profile const& profile = {});
 
 /// `included` corresponds to `ssbroute conform --optional`: it adds the cases and scenarios that depend on
@@ -60,6 +78,16 @@ std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnder
                                          Profile const& profile = {},
                                          OptionalCases optional = OptionalCases::left_out);
 
+/// The optional argument of SSBROUTE_CONFORMANCE_SUITE and SSBROUTE_RANDOM_TEST.
+struct SuiteOptions {
+    Profile profile = {};
+    OptionalCases optional = OptionalCases::left_out;
+    /// Fail on a declined case that is not a known failure, as `ssbroute conform --strict` does.
+    bool strict = false;
+    /// The path of a list of known failures, as for `ssbroute conform --known`. Random tests ignore it.
+    std::string known_failures = {};
+};
+
 // For the framework headers. Not part of the interface.
 namespace testing_detail {
 
@@ -69,6 +97,34 @@ struct ShrinkableScenario {
 };
 
 ShrinkableScenario random_scenario(std::uint64_t seed, OptionalCases optional);
+
+// The arguments of a macro.
+struct TestSubject {
+    explicit TestSubject(RouterUnderTest tested, SuiteOptions given = {})
+        : router(std::move(tested)), options(std::move(given)) {}
+    // A template, so that `{}` as the second argument is not ambiguous.
+    template <typename = void>
+    TestSubject(RouterUnderTest tested, Profile const& profile,
+                OptionalCases optional = OptionalCases::left_out)
+        : router(std::move(tested)), options{profile, optional} {}
+
+    RouterUnderTest router;
+    SuiteOptions options;
+};
+
+struct TestResult {
+    // Empty unless the test fails.
+    std::string failure = {};
+    // Empty unless a test that does not fail is to be reported as skipped.
+    std::string skip_reason = {};
+    std::vector<std::string> notes = {};
+    int declined = 0;
+    int tolerated = 0;
+    int known = 0;
+};
+
+TestResult run_conformance_test(std::string const& case_id, TestSubject const& subject);
+CaseVerdict run_random_scenario(Scenario const& scenario, TestSubject const& subject);
 
 }  // namespace testing_detail
 }  // namespace ssbroute

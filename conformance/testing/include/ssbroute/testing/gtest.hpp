@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <gtest/gtest.h>
+#include <iostream>
 #include <ostream>
 #include <string>
 #include <utility>
@@ -12,26 +13,14 @@
 namespace ssbroute {
 namespace testing_detail {
 
-struct Suite {
-    RouterUnderTest router;
-    Profile profile = {};
-    OptionalCases optional = OptionalCases::left_out;
-
-    void run(std::string const& case_id) const {
-        auto const results = run_golden_case(case_id, router, profile, optional);
-        auto const is_failed = [](CaseVerdict const& one) { return one.failed; };
-        // One bug usually fails many derived cases, so only the first failure is explained.
-        if (auto const first = std::find_if(results.begin(), results.end(), is_failed);
-            first != results.end())
-            GTEST_FAIL() << first->explanation
-                         << "\nFailed cases in this test: " << std::count_if(first, results.end(), is_failed)
-                         << " of " << results.size();
-        auto const is_declined = [](CaseVerdict const& one) { return one.verdict == "unsupported"; };
-        auto const declined = std::count_if(results.begin(), results.end(), is_declined);
-        ::testing::Test::RecordProperty("declined_cases", static_cast<int>(declined));
-        if (is_declined(results.front())) GTEST_SKIP() << "The router declined " << case_id;
-    }
-};
+inline void report_to_gtest(TestResult const& result) {
+    ::testing::Test::RecordProperty("declined_cases", result.declined);
+    ::testing::Test::RecordProperty("tolerated_replies", result.tolerated);
+    ::testing::Test::RecordProperty("known_failures", result.known);
+    for (auto const& note : result.notes) std::cout << "note: " << note << '\n';
+    if (!result.failure.empty()) GTEST_FAIL() << result.failure;
+    if (!result.skip_reason.empty()) GTEST_SKIP() << result.skip_reason;
+}
 
 inline std::string test_name(::testing::TestParamInfo<std::string> const& info) {
     auto name = info.param;
@@ -64,12 +53,16 @@ inline auto IsPermittedFor(Scenario scenario, Profile const& profile = {},
 
 }  // namespace ssbroute
 
-/// SSBROUTE_CONFORMANCE_SUITE(Name, router[, profile[, optional_cases]]) defines the test `Name.Decision/ID`
-/// for each golden decision. ID is the case id with underscores for its slashes and hyphens.
-#define SSBROUTE_CONFORMANCE_SUITE(Name, ...)                                                       \
-    static ::ssbroute::testing_detail::Suite ssbroute_suite_##Name() { return {__VA_ARGS__}; }      \
-    class Name : public ::testing::TestWithParam<std::string> {};                                   \
-    TEST_P(Name, Decision) { ssbroute_suite_##Name().run(GetParam()); }                             \
-    INSTANTIATE_TEST_SUITE_P(                                                                       \
-        , Name, ::testing::ValuesIn(::ssbroute::golden_case_ids(ssbroute_suite_##Name().optional)), \
+/// SSBROUTE_CONFORMANCE_SUITE(Name, router[, options]) defines the test `Name.Decision/ID` for each golden
+/// decision. ID is the case id with underscores for its slashes and hyphens. In place of a `SuiteOptions`, it
+/// also accepts `profile[, optional_cases]`.
+#define SSBROUTE_CONFORMANCE_SUITE(Name, ...)                                                               \
+    static auto ssbroute_suite_##Name() { return ::ssbroute::testing_detail::TestSubject{__VA_ARGS__}; }    \
+    class Name : public ::testing::TestWithParam<std::string> {};                                           \
+    TEST_P(Name, Decision) {                                                                                \
+        ::ssbroute::testing_detail::report_to_gtest(                                                        \
+            ::ssbroute::testing_detail::run_conformance_test(GetParam(), ssbroute_suite_##Name()));         \
+    }                                                                                                       \
+    INSTANTIATE_TEST_SUITE_P(                                                                               \
+        , Name, ::testing::ValuesIn(::ssbroute::golden_case_ids(ssbroute_suite_##Name().options.optional)), \
         ::ssbroute::testing_detail::test_name)

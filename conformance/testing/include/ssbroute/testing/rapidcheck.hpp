@@ -1,7 +1,11 @@
 // Random scenarios for RapidCheck. They are those of `ssbroute fuzz`, and shrink in the same way.
 #pragma once
 
+#include <cstdlib>
 #include <rapidcheck.h>
+#include <sstream>
+#include <string>
+#include <utility>
 
 #include "core.hpp"
 
@@ -19,9 +23,67 @@ inline rc::Gen<Scenario> arbitrary_scenarios(OptionalCases optional = OptionalCa
     };
 }
 
+namespace testing_detail {
+
+// RapidCheck's default of 100 misses most rare bugs. This many take a second or two.
+inline constexpr int default_random_scenarios = 10000;
+// A random test fails unless the router gets at least one in this many scenarios right.
+inline constexpr int max_scenarios_per_answer = 20;
+
+inline rc::detail::TestParams random_test_params() {
+    rc::detail::Configuration defaults = rc::detail::configuration();
+    defaults.testParams.maxSuccess = default_random_scenarios;
+    char const* const given = std::getenv("RC_PARAMS");
+    return rc::detail::configFromString(given != nullptr ? given : "", defaults).testParams;
+}
+
+inline TestResult run_random_test(std::string const& name, TestSubject const& subject) {
+    TestResult result;
+    int conforming = 0;
+    // RapidCheck runs the shrunk scenario once more, and a router that picks at random can pass it then.
+    std::string last_failure;
+    auto const property = [&] {
+        auto one = run_random_scenario(*arbitrary_scenarios(subject.options.optional), subject);
+        if (one.failed) last_failure = std::move(one.explanation);
+        if (!last_failure.empty()) return !one.failed;
+        if (one.verdict == "conforms") ++conforming;
+        if (one.verdict == "unsupported") ++result.declined;
+        if (one.verdict == "differs") ++result.tolerated;
+        return true;
+    };
+    auto const params = random_test_params();
+    auto const checked = rc::detail::checkTestable(property, rc::detail::TestMetadata{name, name}, params);
+
+    auto const scenarios = conforming + result.declined + result.tolerated;
+    std::ostringstream failure;
+    if (!last_failure.empty())
+        failure << "Random scenario " << scenarios + 1 << " of seed=" << params.seed
+                << " fails. After shrinking:\n"
+                << last_failure;
+    else if (!checked.is<rc::detail::SuccessResult>())
+        rc::detail::printResultMessage(checked, failure);
+    else if (conforming == 0 || conforming < scenarios / max_scenarios_per_answer)
+        failure << "Too little was tested: of " << scenarios << " random scenarios, the router declined "
+                << result.declined << " and gave a tolerated reply to " << result.tolerated
+                << ". It must answer at least 1 in " << max_scenarios_per_answer << '.';
+    result.failure = failure.str();
+    return result;
+}
+
+}  // namespace testing_detail
 }  // namespace ssbroute
 
 template <>
 struct rc::Arbitrary<ssbroute::Scenario> {
     static Gen<ssbroute::Scenario> arbitrary() { return ssbroute::arbitrary_scenarios(); }
 };
+
+/// SSBROUTE_RANDOM_TEST(Name, router[, options]) defines the GoogleTest test `Name.AgreesWithTheOracle`,
+/// which judges random scenarios as the conformance suite does. Include <ssbroute/testing/gtest.hpp> too.
+#define SSBROUTE_RANDOM_TEST(Name, ...)                                                                   \
+    static auto ssbroute_random_##Name() { return ::ssbroute::testing_detail::TestSubject{__VA_ARGS__}; } \
+    GTEST_TEST(Name, AgreesWithTheOracle) {                                                               \
+        ::ssbroute::testing_detail::report_to_gtest(                                                      \
+            ::ssbroute::testing_detail::run_random_test(#Name, ssbroute_random_##Name()));                \
+    }                                                                                                     \
+    static_assert(true)

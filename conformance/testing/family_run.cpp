@@ -1,0 +1,161 @@
+// One test of SSBROUTE_CONFORMANCE_SUITE. It is judged like a run of `conform` that selects one golden
+// decision and its derived cases, so it needs no other test, and can run in its own process.
+#include <algorithm>
+#include <cstddef>
+#include <fmt/format.h>
+#include <ssbroute/testing/core.hpp>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "conformance/derived/built_in_cases.hpp"
+#include "conformance/derived/edition.hpp"
+#include "conformance/testing/judging.hpp"
+#include "conformance/verdicts/decision_verdict.hpp"
+#include "conformance/verdicts/ratchet.hpp"
+#include "conformance/verdicts/sampling_plan.hpp"
+#include "text/phrases.hpp"
+
+namespace ssbroute::in_process {
+namespace {
+
+using namespace conformance;
+using testing_detail::TestResult;
+using testing_detail::TestSubject;
+
+CaseIds decision_ids(bool with_derived) {
+    auto const ids = built_in_decision_ids(with_derived);
+    return {ids.begin(), ids.end()};
+}
+
+bool names_built_in_case(KnownFailure const& line) {
+    // A list can be shared with the other suites, whose cases are not in this library.
+    if (line.cases.starts_with("timelines/") || line.cases.starts_with("errors/")) return true;
+    static auto const golden = decision_ids(false);
+    if (line.names_any(golden)) return true;
+    static auto const all = decision_ids(true);
+    return line.names_any(all);
+}
+
+// The replies to a golden decision and its derived cases.
+class FamilyRun {
+public:
+    FamilyRun(std::string const& case_id, TestSubject const& subject)
+        : subject_(subject),
+          cases_(selected_family(case_id, subject.options.optional)),
+          replies_(cases_.size()),
+          status_{Suite::decisions, subject.options.strict,
+                  subject.options.optional == OptionalCases::included, true} {
+        status_.was_relaxed = [this](std::size_t place) {
+            return has_tolerated_drop(cases_[place].scenario);
+        };
+        // Optional cases are either left out or required, so none is marked.
+        for (auto const& one : cases_) status_.cases.push_back({one.id});
+        for (std::size_t place = 0; place < cases_.size(); ++place) ask({place, true});
+    }
+    FamilyRun(FamilyRun const&) = delete;
+    FamilyRun& operator=(FamilyRun const&) = delete;
+
+    void repeat_listed_cases(ListedVerdicts const& listed) {
+        SamplingPlan plan(Sampled::listed_cases, listed);
+        while (auto const round = plan.next_round(status_))
+            for (auto const& request : round->requests) ask(request);
+    }
+
+    [[nodiscard]] RunStatus const& status() const { return status_; }
+
+    [[nodiscard]] std::string explain(std::size_t place) const {
+        return cases_[place].id + ": " +
+               explanation_of(cases_[place], replies_[place].worst, subject_.options.profile);
+    }
+
+private:
+    struct Replies {
+        std::vector<Response> distinct;
+        Judgement worst{Verdict::conforms, ""};
+    };
+
+    void ask(SampleRequest request) {
+        auto const& golden = cases_[request.place];
+        auto response = response_of(subject_.router, golden.scenario, golden.id);
+        auto& [distinct, worst] = replies_[request.place];
+        auto& one = status_.cases[request.place];
+        // The text of an exception can contain a counter or a time.
+        bool const is_error = std::holds_alternative<Refused>(response);
+        if (!request.is_judged || (is_error && one.has_error) ||
+            std::find(distinct.begin(), distinct.end(), response) != distinct.end())
+            return;
+        auto judgement = judge_decision(golden, response, declared(subject_.options.profile),
+                                        conventions(subject_.options.optional));
+        if (judgement.verdict > worst.verdict) worst = std::move(judgement);
+        distinct.push_back(std::move(response));
+        one.verdict = worst.verdict;
+        one.distinct_replies = distinct.size();
+        one.has_error = one.has_error || is_error;
+    }
+
+    TestSubject const& subject_;
+    std::vector<formats::GoldenCase> cases_;
+    std::vector<Replies> replies_;
+    RunStatus status_;
+};
+
+// One bug usually fails many derived cases, so only the first failure is explained.
+std::string failure_text(FamilyRun const& run, ListComparison const& comparison) {
+    auto const& cases = run.status().cases;
+    std::string text;
+    std::size_t failed = 0;
+    for (std::size_t place = 0; place < cases.size(); ++place)
+        if (fails_unless_known(cases[place].verdict, comparison.is_strict, true) &&
+            !comparison.is_known[place] && ++failed == 1)
+            text = run.explain(place);
+    if (failed > 0) text += fmt::format("\nFailed cases in this test: {} of {}\n", failed, cases.size());
+    if (!comparison.changes.empty()) text += "Lines to change in the list of known failures:\n";
+    for (auto const& change : comparison.changes) text += fmt::format("  {}\n", change);
+    return text;
+}
+
+TestResult result_of(FamilyRun const& run, ListComparison const& comparison) {
+    auto const& cases = run.status().cases;
+    TestResult result{failure_text(run, comparison)};
+    for (std::size_t place = 0; place < cases.size(); ++place) {
+        if (cases[place].verdict == Verdict::unsupported) ++result.declined;
+        if (cases[place].is_tolerated()) ++result.tolerated;
+        if (is_failure(cases[place].verdict) && comparison.is_known[place]) ++result.known;
+    }
+    if (auto const& golden = cases.front(); golden.verdict == Verdict::unsupported)
+        result.skip_reason = fmt::format("The router declined {}", golden.id);
+    else if (comparison.is_known.front())
+        result.skip_reason = fmt::format("Known failure: {} {}", id(golden.verdict), golden.id);
+    result.notes = comparison.notes;
+    if (comparison.newer_than_list > 0)
+        result.notes.push_back(
+            fmt::format("{} newer than the list of known failures",
+                        counted(comparison.newer_than_list, "declined case is", "declined cases are")));
+    return result;
+}
+
+}  // namespace
+}  // namespace ssbroute::in_process
+
+namespace ssbroute {
+
+testing_detail::TestResult testing_detail::run_conformance_test(std::string const& case_id,
+                                                                TestSubject const& subject) {
+    using namespace in_process;
+    if (subject.options.known_failures.empty()) {
+        FamilyRun const run(case_id, subject);
+        return result_of(run, {subject.options.strict, std::vector<bool>(run.status().cases.size())});
+    }
+    auto const known = conformance::read_known_failures(subject.options.known_failures);
+    if (!known)
+        return {fmt::format("Cannot use the list of known failures: {}: {}", known.error().where,
+                            known.error().message)};
+    FamilyRun run(case_id, subject);
+    run.repeat_listed_cases(known->listed_verdicts());
+    return result_of(run,
+                     compare_with_list(run.status(), *known, names_built_in_case, conformance::edition_of));
+}
+
+}  // namespace ssbroute
