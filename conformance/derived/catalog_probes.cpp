@@ -16,7 +16,7 @@ namespace {
 using generation::DatabaseParts;
 
 // One value of a catalog entry, and the rest of the entry.
-struct Turn {
+struct CatalogValue {
     generation::CatalogEntry const* entry;
     std::size_t number;
 
@@ -48,93 +48,96 @@ struct Usage {
     std::string_view topic;
     // Has the placeholders {value}, {next} and {lookalikes}.
     std::string_view description;
-    void (*apply)(Draft&, Turn const&);
+    void (*apply)(MutableCase&, CatalogValue const&);
     std::optional<Rule> tested_rule = std::nullopt;
 };
 
 ValueProbe probe_for(generation::ValueCatalog const& catalog, Usage const& usage,
-                     std::vector<Site const*> where) {
+                     std::vector<RulePath const*> where) {
     ValueProbe probe{std::move(where)};
     for (auto const& entry : catalog)
-        for (Turn turn{&entry, 0}; turn.number < entry.values.size(); ++turn.number) {
-            auto others = turn.lookalikes();
+        for (CatalogValue pick{&entry, 0}; pick.number < entry.values.size(); ++pick.number) {
+            auto others = pick.lookalikes();
             std::ranges::transform(others, others.begin(), quoted_value);
             probe.add(
-                fmt::format("{}-{}.{}", usage.topic, entry.id, turn.number + 1),
-                fmt::format(fmt::runtime(usage.description), fmt::arg("value", quoted_value(turn.value())),
-                            fmt::arg("next", quoted_value(turn.next_value())),
+                fmt::format("{}-{}.{}", usage.topic, entry.id, pick.number + 1),
+                fmt::format(fmt::runtime(usage.description), fmt::arg("value", quoted_value(pick.value())),
+                            fmt::arg("next", quoted_value(pick.next_value())),
                             fmt::arg("lookalikes", fmt::to_string(fmt::join(others, " or ")))),
-                [apply = usage.apply, turn](Draft& draft) { apply(draft, turn); }, usage.tested_rule);
+                [apply = usage.apply, pick](MutableCase& test_case) { apply(test_case, pick); },
+                usage.tested_rule);
         }
     return probe;
 }
 
 // A route that beats the chosen one, or ties with it. MATCH-1 can be beaten only at CHOOSE-1.
-Route rival_route(Draft const& draft, std::string_view label) {
-    return decoy_route(draft, route_kind(draft.has(Rule::match_1) ? "mirrored" : "named-network"), label);
+Route rival_route(MutableCase const& test_case, std::string_view label) {
+    return decoy_route(test_case, route_kind(test_case.has(Rule::match_1) ? "mirrored" : "named-network"),
+                       label);
 }
 
 // REPLY-1 skips the table. The route shows whether an implementation recognized the reply.
-void guard_reply(Draft& draft) {
-    if (draft.has(Rule::reply_1))
-        add_routes(draft.scenario.searched(), {rival_route(draft, "not-for-replies")}, Placement::last);
+void guard_reply(MutableCase& test_case) {
+    if (test_case.has(Rule::reply_1))
+        add_routes(test_case.scenario.searched(), {rival_route(test_case, "not-for-replies")},
+                   Placement::last);
 }
 
 // A copy of the mirrored route that has no mirror, and so loses at CHOOSE-1.
-void add_outranked_route(Draft& draft, Address const& address, Placement placement) {
-    auto route = draft.table().front();
+void add_outranked_route(MutableCase& test_case, Address const& address, Placement placement) {
+    auto route = test_case.table().front();
     route.address = address;
     route.mirror_address.reset();
-    add_routes(draft.scenario.searched(), {std::move(route)}, placement);
+    add_routes(test_case.scenario.searched(), {std::move(route)}, placement);
 }
 
 // ---- Service names
 
-void use_service_name(Draft& draft, Turn const& turn) {
-    auto& scenario = draft.scenario;
-    generation::rename_service(scenario, draft.service(), ServiceName(turn.value()));
-    guard_reply(draft);
-    for (auto const& text : turn.lookalikes()) {
+void use_service_name(MutableCase& test_case, CatalogValue const& pick) {
+    auto& scenario = test_case.scenario;
+    generation::rename_service(scenario, test_case.service(), ServiceName(pick.value()));
+    guard_reply(test_case);
+    for (auto const& text : pick.lookalikes()) {
         ServiceName const lookalike(text);
-        auto route = rival_route(draft, "lookalike");
+        auto route = rival_route(test_case, "lookalike");
         route.remote_service_name = lookalike;
-        add_routes(scenario.searched(), {std::move(route)}, turn.placement());
-        for (auto& database : scenario.databases) insert(database.services, lookalike, turn.placement());
+        add_routes(scenario.searched(), {std::move(route)}, pick.placement());
+        for (auto& database : scenario.databases) insert(database.services, lookalike, pick.placement());
         // The first pending request would change the outcome under pending-request-for.
         if (!scenario.pending_route_requests.empty())
-            insert(scenario.pending_route_requests, lookalike, turn.placement());
+            insert(scenario.pending_route_requests, lookalike, pick.placement());
     }
 }
 
-void use_remote_service_name(Draft& draft, Turn const& turn) {
-    use_service_name(draft, turn);
-    for (auto& database : draft.scenario.databases) database.services.clear();
+void use_remote_service_name(MutableCase& test_case, CatalogValue const& pick) {
+    use_service_name(test_case, pick);
+    for (auto& database : test_case.scenario.databases) database.services.clear();
 }
 
-void use_false_address(Draft& draft, Turn const& turn) {
-    generation::rename_service(draft.scenario, draft.service(), ServiceName(turn.value()));
+void use_false_address(MutableCase& test_case, CatalogValue const& pick) {
+    generation::rename_service(test_case.scenario, test_case.service(), ServiceName(pick.value()));
 }
 
 // An index may join two columns with a separator. These rows have the same key as the ones that the message
 // looks for, although their columns differ.
-void add_rows_with_joined_keys(Draft& draft, std::string const& separator) {
-    auto& scenario = draft.scenario;
-    auto const tail = draft.service();
+void add_rows_with_joined_keys(MutableCase& test_case, std::string const& separator) {
+    auto& scenario = test_case.scenario;
+    auto const tail = test_case.service();
     generation::rename_service(scenario, tail, ServiceName("EU" + separator + tail.text()));
-    auto route = rival_route(draft, "joined");
+    auto route = rival_route(test_case, "joined");
     route.remote_service_name = tail;
     auto const neighbor = scenario.searched().name + separator + "EU";
     scenario.databases.push_back({neighbor, std::nullopt, Broker::enabled, {tail}, {route}});
-    if (!draft.identifier()) return;
-    auto const& name = draft.service().text();
-    auto const& identifier = draft.identifier()->text();
+    if (!test_case.identifier()) return;
+    auto const& name = test_case.service().text();
+    auto const& identifier = test_case.identifier()->text();
     for (auto const& joined : {name + separator + identifier, identifier + separator + name}) {
         route.remote_service_name = ServiceName(joined);
         add_routes(scenario.searched(), {route}, Placement::first);
     }
 }
 
-ValueProbe joined_key_probe(std::vector<Site const*> where) {
+ValueProbe joined_key_probe(std::vector<RulePath const*> where) {
     ValueProbe probe{std::move(where), {}, Contexts::all};
     for (std::string const separator :
          {"", "|", ":", "/", ".", "-", "_", ",", ";", "#", "@", " ", "\t", "::"})
@@ -142,59 +145,62 @@ ValueProbe joined_key_probe(std::vector<Site const*> where) {
             fmt::format("service-joined-key.{}", probe.transformations.size() + 1),
             fmt::format("other rows have the same key if columns are joined with {}",
                         quoted_value(separator)),
-            [separator](Draft& draft) { add_rows_with_joined_keys(draft, separator); }, Rule::name_1);
+            [separator](MutableCase& test_case) { add_rows_with_joined_keys(test_case, separator); },
+            Rule::name_1);
     return probe;
 }
 
 // ---- Identifiers
 
 // The conversation's identifier, or else that of the matching route.
-BrokerIdentifier deciding_identifier(Draft const& draft) {
-    return draft.identifier() ? *draft.identifier() : draft.candidates().front().broker_instance.value();
+BrokerIdentifier deciding_identifier(MutableCase const& test_case) {
+    return test_case.identifier() ? *test_case.identifier()
+                                  : test_case.candidates().front().broker_instance.value();
 }
 
-void use_identifier(Draft& draft, Turn const& turn) {
-    auto& scenario = draft.scenario;
+void use_identifier(MutableCase& test_case, CatalogValue const& pick) {
+    auto& scenario = test_case.scenario;
     generation::for_each_identifier(scenario,
-                                    [old = deciding_identifier(draft), &turn](BrokerIdentifier& one) {
-                                        if (one == old) one = BrokerIdentifier(turn.value());
+                                    [old = deciding_identifier(test_case), &pick](BrokerIdentifier& one) {
+                                        if (one == old) one = BrokerIdentifier(pick.value());
                                     });
-    guard_reply(draft);
+    guard_reply(test_case);
     // REPLY-2. Taking a rival for the addressed database would make this a reply.
-    if (!draft.is_outgoing() && generation::identified(scenario) == nullptr)
+    if (!test_case.is_outgoing() && generation::identified(scenario) == nullptr)
         scenario.message.sent_by = SentBy::target;
-    for (auto const& text : turn.lookalikes()) {
+    for (auto const& text : pick.lookalikes()) {
         BrokerIdentifier const lookalike(text);
-        if (draft.identifier()) {
-            auto route = decoy_route(draft, route_kind("mirrored"), "lookalike");
+        if (test_case.identifier()) {
+            auto route = decoy_route(test_case, route_kind("mirrored"), "lookalike");
             route.broker_instance = lookalike;
-            add_routes(scenario.searched(), {std::move(route)}, turn.placement());
+            add_routes(scenario.searched(), {std::move(route)}, pick.placement());
         }
         if (lookalike.is_guid())
-            add_database(draft, {"Rival", lookalike, Broker::enabled, {draft.service()}}, turn.placement());
+            add_database(test_case, {"Rival", lookalike, Broker::enabled, {test_case.service()}},
+                         pick.placement());
     }
 }
 
 // The spellings alternate, so that each comparison has both.
-void use_guid_spellings(Draft& draft, Turn const& turn) {
+void use_guid_spellings(MutableCase& test_case, CatalogValue const& pick) {
     // MATCH-3 must not take this route for one with another identifier.
-    if (draft.has(Rule::choose_1))
-        add_outranked_route(draft, Address("TCP://outranked.example:4022"), turn.placement());
+    if (test_case.has(Rule::choose_1))
+        add_outranked_route(test_case, Address("TCP://outranked.example:4022"), pick.placement());
     bool is_first = false;
-    generation::for_each_identifier(draft.scenario,
-                                    [&, old = deciding_identifier(draft)](BrokerIdentifier& one) {
+    generation::for_each_identifier(test_case.scenario,
+                                    [&, old = deciding_identifier(test_case)](BrokerIdentifier& one) {
                                         if (one != old) return;
                                         is_first = !is_first;
-                                        one = BrokerIdentifier(is_first ? turn.value() : turn.next_value());
+                                        one = BrokerIdentifier(is_first ? pick.value() : pick.next_value());
                                     });
-    guard_reply(draft);
+    guard_reply(test_case);
 }
 
 // ---- Addresses
 
-std::vector<Address> hops_of(Draft draft) {
+std::vector<Address> hops_of(MutableCase test_case) {
     std::vector<Address> hops;
-    draft.change_hops([&](Address const& address) {
+    test_case.change_hops([&](Address const& address) {
         if (std::ranges::find(hops, address) == hops.end()) hops.push_back(address);
     });
     return hops;
@@ -202,112 +208,118 @@ std::vector<Address> hops_of(Draft draft) {
 
 // A mirror or a second route gets the next value. The other lookalikes are own addresses, which must not
 // cause a loop.
-void use_address(Draft& draft, Turn const& turn) {
-    auto const hops = hops_of(draft);
-    draft.replace_address(hops.front(), Address(turn.value()));
-    if (hops.size() > 1) draft.replace_address(hops.back(), Address(turn.next_value()));
-    for (auto const& text : turn.lookalikes())
-        if (hops.size() == 1 || text != turn.next_value()) draft.scenario.addresses.emplace_back(text);
+void use_address(MutableCase& test_case, CatalogValue const& pick) {
+    auto const hops = hops_of(test_case);
+    test_case.replace_address(hops.front(), Address(pick.value()));
+    if (hops.size() > 1) test_case.replace_address(hops.back(), Address(pick.next_value()));
+    for (auto const& text : pick.lookalikes())
+        if (hops.size() == 1 || text != pick.next_value()) test_case.scenario.addresses.emplace_back(text);
     // CHOOSE-0 must not merge the mirrored route into this one.
-    if (draft.has(Rule::choose_1)) add_outranked_route(draft, Address(turn.next_value()), turn.placement());
+    if (test_case.has(Rule::choose_1))
+        add_outranked_route(test_case, Address(pick.next_value()), pick.placement());
 }
 
 // With a TRANSPORT route, the spelling is the whole service name.
-void use_address_spelling(Draft& draft, Turn const& turn) {
-    draft.replace_address(hops_of(draft).back(), Address(turn.value()));
-    if (draft.has(Rule::transport_1))
-        generation::rename_service(draft.scenario, draft.service(), ServiceName(turn.value()));
+void use_address_spelling(MutableCase& test_case, CatalogValue const& pick) {
+    test_case.replace_address(hops_of(test_case).back(), Address(pick.value()));
+    if (test_case.has(Rule::transport_1))
+        generation::rename_service(test_case.scenario, test_case.service(), ServiceName(pick.value()));
 }
 
-void loop_through(Draft& draft, std::string const& in_route, std::string const& own) {
-    sent_to_own_address(route_kind("named-network")).apply(draft);
-    draft.scenario.searched().routes.front().address = Address(in_route);
-    draft.scenario.addresses = {Address(own)};
+void loop_through(MutableCase& test_case, std::string const& in_route, std::string const& own) {
+    sent_to_own_address(route_kind("named-network")).apply(test_case);
+    test_case.scenario.searched().routes.front().address = Address(in_route);
+    test_case.scenario.addresses = {Address(own)};
 }
 
-void loop_through_address(Draft& draft, Turn const& turn) { loop_through(draft, turn.value(), turn.value()); }
+void loop_through_address(MutableCase& test_case, CatalogValue const& pick) {
+    loop_through(test_case, pick.value(), pick.value());
+}
 
-void loop_through_spellings(Draft& draft, Turn const& turn) {
-    loop_through(draft, turn.value(), turn.next_value());
+void loop_through_spellings(MutableCase& test_case, CatalogValue const& pick) {
+    loop_through(test_case, pick.value(), pick.next_value());
 }
 
 // ---- Times
 
 // The value is `now`. The chosen route expires at the next time, and a rival expired at the previous one.
-void use_time(Draft& draft, Turn const& turn) {
-    auto& scenario = draft.scenario;
-    auto const& texts = turn.entry->values;
-    scenario.now = generation::spell_time(scenario, turn.value());
-    if (draft.identifier()) scenario.message.conversation_begun_at = scenario.now;
-    if (turn.number + 1 < texts.size())
+void use_time(MutableCase& test_case, CatalogValue const& pick) {
+    auto& scenario = test_case.scenario;
+    auto const& texts = pick.entry->values;
+    scenario.now = generation::spell_time(scenario, pick.value());
+    if (test_case.identifier()) scenario.message.conversation_begun_at = scenario.now;
+    if (pick.number + 1 < texts.size())
         scenario.searched().routes.front().lifetime =
-            generation::spell_time(scenario, texts[turn.number + 1]);
-    if (turn.number == 0) return;
-    auto rival = rival_route(draft, "expired");
-    rival.lifetime = generation::spell_time(scenario, texts[turn.number - 1]);
-    add_routes(scenario.searched(), {std::move(rival)}, turn.placement());
-    draft.rules.insert(Rule::expiry_1);
+            generation::spell_time(scenario, texts[pick.number + 1]);
+    if (pick.number == 0) return;
+    auto rival = rival_route(test_case, "expired");
+    rival.lifetime = generation::spell_time(scenario, texts[pick.number - 1]);
+    add_routes(scenario.searched(), {std::move(rival)}, pick.placement());
+    test_case.rules.insert(Rule::expiry_1);
 }
 
 // ---- Names of databases and routes
 
 // The value names the destination or else the sender. The lookalikes have a route that must not be used.
-void use_database_name(Draft& draft, Turn const& turn) {
-    auto others = turn.lookalikes();
-    if (auto const* delivery = std::get_if<Deliver>(&draft.permitted.front()))
-        draft.rename_database(delivery->database, turn.value());
-    else if (draft.is_outgoing())
-        draft.rename_database(draft.scenario.searched().name, turn.value());
+void use_database_name(MutableCase& test_case, CatalogValue const& pick) {
+    auto others = pick.lookalikes();
+    if (auto const* delivery = std::get_if<Deliver>(&test_case.permitted.front()))
+        test_case.rename_database(delivery->database, pick.value());
+    else if (test_case.is_outgoing())
+        test_case.rename_database(test_case.scenario.searched().name, pick.value());
     else
-        others.push_back(turn.value());
-    guard_reply(draft);
+        others.push_back(pick.value());
+    guard_reply(test_case);
     // LOCATE-1 and LOCATE-2 do not search other databases.
-    auto const services = draft.has(Rule::locate_1) || draft.has(Rule::locate_2)
-                              ? std::vector{draft.service()}
+    auto const services = test_case.has(Rule::locate_1) || test_case.has(Rule::locate_2)
+                              ? std::vector{test_case.service()}
                               : std::vector<ServiceName>();
     for (auto const& name : others)
-        add_database(draft,
-                     {name, std::nullopt, Broker::enabled, services, {rival_route(draft, "out-of-scope")}},
-                     turn.placement());
+        add_database(
+            test_case,
+            {name, std::nullopt, Broker::enabled, services, {rival_route(test_case, "out-of-scope")}},
+            pick.placement());
 }
 
 // The lookalikes name routes for another service.
-void use_route_name(Draft& draft, Turn const& turn) {
-    auto& sender = draft.scenario.searched();
-    sender.routes.front().name = turn.value();
-    for (auto const& name : turn.lookalikes()) {
-        auto route = rival_route(draft, "unrelated");
+void use_route_name(MutableCase& test_case, CatalogValue const& pick) {
+    auto& sender = test_case.scenario.searched();
+    sender.routes.front().name = pick.value();
+    for (auto const& name : pick.lookalikes()) {
+        auto route = rival_route(test_case, "unrelated");
         route.name = name;
         route.remote_service_name = ServiceName("Unrelated");
-        add_routes(sender, {std::move(route)}, turn.placement());
+        add_routes(sender, {std::move(route)}, pick.placement());
     }
 }
 
 // ALTER ROUTE can change every column of the default route, so its name says nothing about it.
 ValueProbes altered_default_route_probes() {
     static constexpr auto name = "AutoCreatedLocal";
-    auto const& at = sites();
+    auto const& at = rule_paths();
     ValueProbe chosen{{&at.catch_all_hop, &at.named_hop, &at.remote_identified_hop, &at.mirrored_hop,
                        &at.transport_hop, &at.request, &at.delivery_by_route_identifier},
                       {},
                       Contexts::all};
     chosen.add("route-altered-default.chosen", "the route is named AutoCreatedLocal",
-               [](Draft& draft) { draft.scenario.searched().routes.front().name = name; });
+               [](MutableCase& test_case) { test_case.scenario.searched().routes.front().name = name; });
 
-    auto const add_default = [](Draft& draft) -> Route& {
-        auto& routes = draft.scenario.searched().routes;
+    auto const add_default = [](MutableCase& test_case) -> Route& {
+        auto& routes = test_case.scenario.searched().routes;
         routes.front().name = "Remote";
         return routes.emplace_back(Route{.name = name, .address = Address("LOCAL")});
     };
     ValueProbe ignored{{&at.hop_past_the_service}, {}, Contexts::all};
     ignored.add("route-altered-default.unrelated", "AutoCreatedLocal is a route for another service",
-                [=](Draft& draft) { add_default(draft).remote_service_name = ServiceName("Unrelated"); });
+                [=](MutableCase& test_case) {
+                    add_default(test_case).remote_service_name = ServiceName("Unrelated");
+                });
     ignored.add(
         "route-altered-default.expired", "AutoCreatedLocal has expired",
-        [=](Draft& draft) {
-            auto const now = draft.fix_now();
-            add_default(draft).lifetime = now.after_seconds(-3600);
-            draft.rules.insert(Rule::expiry_1);
+        [=](MutableCase& test_case) {
+            auto const now = test_case.fix_now();
+            add_default(test_case).lifetime = now.after_seconds(-3600);
+            test_case.rules.insert(Rule::expiry_1);
         },
         Rule::expiry_1);
     return {chosen, ignored};
@@ -317,7 +329,7 @@ ValueProbes altered_default_route_probes() {
 
 ValueProbes catalog_probes() {
     using namespace generation;
-    auto const& at = sites();
+    auto const& at = rule_paths();
     Usage const identifier{"identifier", "the identifier is {value}, not {lookalikes}", use_identifier};
     ValueProbes probes = {
         probe_for(similar_service_names(),

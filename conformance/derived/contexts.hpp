@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "conformance/derived/draft.hpp"
+#include "conformance/derived/mutable_case.hpp"
 #include "conformance/derived/route_kind.hpp"
 
 namespace ssbroute::conformance::derivation {

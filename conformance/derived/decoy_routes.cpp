@@ -14,25 +14,27 @@ using Routes = std::vector<Route>;
 
 // The conversation's identifier, or else that of a database with the service, so that a LOCAL decoy can
 // deliver.
-BrokerIdentifier decoy_identifier(Draft const& draft) {
-    if (draft.identifier()) return *draft.identifier();
-    for (auto const& database : draft.scenario.databases)
-        if (database.service_broker_guid && offers(database, draft.service()))
+BrokerIdentifier decoy_identifier(MutableCase const& test_case) {
+    if (test_case.identifier()) return *test_case.identifier();
+    for (auto const& database : test_case.scenario.databases)
+        if (database.service_broker_guid && offers(database, test_case.service()))
             return *database.service_broker_guid;
-    return unused_identifier(draft.scenario);
+    return unused_identifier(test_case.scenario);
 }
 
-Routes decoys_of_all_kinds(Draft const& draft, std::string_view label) {
+Routes decoys_of_all_kinds(MutableCase const& test_case, std::string_view label) {
     Routes routes;
-    for (auto const& kind : route_kinds) routes.push_back(decoy_route(draft, kind, label));
+    for (auto const& kind : route_kinds) routes.push_back(decoy_route(test_case, kind, label));
     return routes;
 }
 
-bool searches_a_table(Draft const& draft) { return draft.has(Rule::scope_1) || draft.has(Rule::scope_2); }
+bool searches_a_table(MutableCase const& test_case) {
+    return test_case.has(Rule::scope_1) || test_case.has(Rule::scope_2);
+}
 
 // A flaw keeps a route from matching. Given a route, it returns flawed versions, or none if it does not
 // apply.
-using Flaw = std::function<Routes(Draft&, Route const&)>;
+using Flaw = std::function<Routes(MutableCase&, Route const&)>;
 
 Route renamed(Route route, std::string_view label) {
     route.name = fmt::format("{}-{}", label, route.name);
@@ -41,18 +43,18 @@ Route renamed(Route route, std::string_view label) {
 
 // EXPIRY-1. The route expired before the conversation began, so no reading keeps it.
 Flaw expired(std::int64_t seconds_ago) {
-    return [seconds_ago](Draft& draft, Route const& route) {
-        auto const now = draft.fix_now();
+    return [seconds_ago](MutableCase& test_case, Route const& route) {
+        auto const now = test_case.fix_now();
         auto result = renamed(route, "expired");
         result.lifetime =
-            draft.scenario.message.conversation_begun_at.value_or(now).after_seconds(-seconds_ago);
-        draft.rules.insert(Rule::expiry_1);
+            test_case.scenario.message.conversation_begun_at.value_or(now).after_seconds(-seconds_ago);
+        test_case.rules.insert(Rule::expiry_1);
         return Routes{result};
     };
 }
 
 // NAME-1.
-Routes with_similar_names(Draft& /*draft*/, Route const& route) {
+Routes with_similar_names(MutableCase& /*test_case*/, Route const& route) {
     Routes routes;
     if (!route.remote_service_name) return routes;
     for (auto const& miss : near_misses(*route.remote_service_name))
@@ -61,26 +63,28 @@ Routes with_similar_names(Draft& /*draft*/, Route const& route) {
 }
 
 // MATCH-1 needs the same identifier, and MATCH-3 does not apply to a conversation that has one.
-Routes with_other_identifiers(Draft& draft, Route const& route) {
+Routes with_other_identifiers(MutableCase& test_case, Route const& route) {
     Routes routes;
-    if (draft.step_of(route) != Rule::match_1) return routes;
-    for (auto const& miss : near_misses(draft.identifier().value()))
+    if (test_case.step_of(route) != Rule::match_1) return routes;
+    for (auto const& miss : near_misses(test_case.identifier().value()))
         routes.emplace_back(renamed(route, miss.id)).broker_instance = miss.value;
     routes.emplace_back(renamed(route, "other-identifier")).broker_instance =
-        unused_identifier(draft.scenario);
+        unused_identifier(test_case.scenario);
     return routes;
 }
 
 // Adds flawed routes of every kind to the searched tables. A flawed copy of a route that matches catches an
 // implementation that removes duplicates too early, or by too few columns.
-void add_flawed_routes(Draft& draft, Flaw const& flaw, Placement placement) {
-    auto const models = decoys_of_all_kinds(draft, "decoy");
-    for (auto& database : draft.scenario.databases) {
-        if (!draft.searches(database)) continue;
+void add_flawed_routes(MutableCase& test_case, Flaw const& flaw, Placement placement) {
+    auto const models = decoys_of_all_kinds(test_case, "decoy");
+    for (auto& database : test_case.scenario.databases) {
+        if (!test_case.searches(database)) continue;
         Routes decoys;
-        for (auto const& model : models) std::ranges::move(flaw(draft, model), std::back_inserter(decoys));
+        for (auto const& model : models)
+            std::ranges::move(flaw(test_case, model), std::back_inserter(decoys));
         for (auto const& route : database.routes)
-            if (auto const copies = draft.step_of(route) ? flaw(draft, route) : Routes{}; !copies.empty())
+            if (auto const copies = test_case.step_of(route) ? flaw(test_case, route) : Routes{};
+                !copies.empty())
                 decoys.push_back(copies.front());
         add_routes(database, std::move(decoys), placement);
     }
@@ -88,46 +92,48 @@ void add_flawed_routes(Draft& draft, Flaw const& flaw, Placement placement) {
 
 // Gives an empty table one decoy: the flawed version whose name starts with `flaw_id`.
 Transformation lone_decoy(RouteKind const& kind, std::string const& flaw_id, Rule rule, Flaw const& flaw) {
-    auto const decoys = [=](Draft& draft) {
-        auto routes = flaw(draft, decoy_route(draft, kind, "decoy"));
+    auto const decoys = [=](MutableCase& test_case) {
+        auto routes = flaw(test_case, decoy_route(test_case, kind, "decoy"));
         std::erase_if(routes, [&](Route const& route) { return !route.name.starts_with(flaw_id); });
         return routes;
     };
     return {fmt::format("{}-{}", flaw_id, kind.id),
             fmt::format("the table has a single {} route, which must not match ({})", kind.id, flaw_id), rule,
-            [=](Draft const& draft) {
-                if (!searches_a_table(draft) || !draft.table().empty()) return false;
-                auto trial = draft;
+            [=](MutableCase const& test_case) {
+                if (!searches_a_table(test_case) || !test_case.table().empty()) return false;
+                auto trial = test_case;
                 // A TRANSPORT route can have no effect unless the name has an address.
                 return !decoys(trial).empty() && (kind.destination != RouteDestination::transport ||
-                                                  Address::that_begins(draft.service().text()));
+                                                  Address::that_begins(test_case.service().text()));
             },
-            [=](Draft& draft) {
-                auto routes = decoys(draft);
-                draft.scenario.searched().routes = std::move(routes);
+            [=](MutableCase& test_case) {
+                auto routes = decoys(test_case);
+                test_case.scenario.searched().routes = std::move(routes);
             }};
 }
 
 // The step that ended matching, for a case that is matched by name.
-Rule matching_step(Draft const& draft) { return draft.step_of(draft.candidates().front()).value(); }
+Rule matching_step(MutableCase const& test_case) {
+    return test_case.step_of(test_case.candidates().front()).value();
+}
 
 // The destinations that rank below the chosen one and that no candidate has yet.
-std::vector<RouteDestination> outranked_destinations(Draft const& draft) {
-    auto const candidates = draft.candidates();
+std::vector<RouteDestination> outranked_destinations(MutableCase const& test_case) {
+    auto const candidates = test_case.candidates();
     // A loser could be chosen after going back, or under another reading of identical routes.
-    if (draft.has(Rule::locate_4) || draft.has(Rule::choose_0)) return {};
-    if (candidates.empty() || draft.may_loop() || draft.has(Rule::match_4)) return {};
+    if (test_case.has(Rule::locate_4) || test_case.has(Rule::choose_0)) return {};
+    if (candidates.empty() || test_case.may_loop() || test_case.has(Rule::match_4)) return {};
     auto const& model = candidates.front();
     if (std::ranges::any_of(candidates,
                             [&](Route const& one) { return one.broker_instance != model.broker_instance; }))
         return {};
     std::vector<RouteDestination> losers;
-    bool const is_first_or_second = draft.has(Rule::choose_1) || draft.has(Rule::choose_2);
-    if (draft.has(Rule::choose_1) ||
-        (!draft.is_service_here() && (draft.has(Rule::choose_3) || draft.has(Rule::choose_4))))
+    bool const is_first_or_second = test_case.has(Rule::choose_1) || test_case.has(Rule::choose_2);
+    if (test_case.has(Rule::choose_1) ||
+        (!test_case.is_service_here() && (test_case.has(Rule::choose_3) || test_case.has(Rule::choose_4))))
         losers.push_back(RouteDestination::local);
     if (is_first_or_second) losers.push_back(RouteDestination::network);
-    if (scope_of(model) == RouteScope::catch_all && (is_first_or_second || draft.has(Rule::choose_3)))
+    if (scope_of(model) == RouteScope::catch_all && (is_first_or_second || test_case.has(Rule::choose_3)))
         losers.push_back(RouteDestination::transport);
     std::erase_if(losers, [&](RouteDestination loser) {
         return std::ranges::any_of(candidates,
@@ -138,12 +144,12 @@ std::vector<RouteDestination> outranked_destinations(Draft const& draft) {
 
 }  // namespace
 
-void add_database(Draft& draft, DatabaseParts database, Placement placement) {
-    database.name = unused_name(draft.scenario.databases, database.name);
-    insert(draft.scenario.databases, std::move(database), placement);
+void add_database(MutableCase& test_case, DatabaseParts database, Placement placement) {
+    database.name = unused_name(test_case.scenario.databases, database.name);
+    insert(test_case.scenario.databases, std::move(database), placement);
 }
 
-Route decoy_route(Draft const& draft, RouteKind const& kind, std::string_view label) {
+Route decoy_route(MutableCase const& test_case, RouteKind const& kind, std::string_view label) {
     auto const name = fmt::format("{}-{}", label, kind.id);
     Route route{name,
                 std::nullopt,
@@ -154,8 +160,8 @@ Route decoy_route(Draft const& draft, RouteKind const& kind, std::string_view la
     if (kind.scope == RouteScope::dynamic_routing)
         route.remote_service_name = ServiceName(dynamic_routing_service);
     else if (kind.scope != RouteScope::catch_all)
-        route.remote_service_name = draft.service();
-    if (kind.scope == RouteScope::identified) route.broker_instance = decoy_identifier(draft);
+        route.remote_service_name = test_case.service();
+    if (kind.scope == RouteScope::identified) route.broker_instance = decoy_identifier(test_case);
     switch (kind.destination) {
         case RouteDestination::local: route.address = Address("LOCAL"); break;
         case RouteDestination::transport: route.address = Address("TRANSPORT"); break;
@@ -181,38 +187,40 @@ void add_routes(DatabaseParts& database, Routes routes, Placement placement) {
 Transformation expired_routes(Placement placement) {
     return {fmt::format("expired-routes-{}", id(placement)), "expired routes of every kind are added",
             Rule::expiry_1, searches_a_table,
-            [=](Draft& draft) { add_flawed_routes(draft, expired(1), placement); }};
+            [=](MutableCase& test_case) { add_flawed_routes(test_case, expired(1), placement); }};
 }
 
 // The lifetime has a later month and time of day, which catches a comparison of only some fields.
 Transformation long_expired_routes() {
     return {"long-expired-routes", "routes of every kind that expired last year are added", Rule::expiry_1,
-            searches_a_table,
-            [](Draft& draft) { add_flawed_routes(draft, expired(300 * 86'400 - 3'661), Placement::last); }};
+            searches_a_table, [](MutableCase& test_case) {
+                add_flawed_routes(test_case, expired(300 * 86'400 - 3'661), Placement::last);
+            }};
 }
 
 Transformation similar_routes(Placement placement) {
     return {fmt::format("similar-routes-{}", id(placement)),
             "routes for services with similar names are added", Rule::name_1, searches_a_table,
-            [=](Draft& draft) { add_flawed_routes(draft, with_similar_names, placement); }};
+            [=](MutableCase& test_case) { add_flawed_routes(test_case, with_similar_names, placement); }};
 }
 
 Transformation routes_with_other_identifiers(Placement placement) {
-    return {fmt::format("other-identifiers-{}", id(placement)),
-            "routes for the service with other identifiers are added", Rule::match_1,
-            [](Draft const& draft) { return searches_a_table(draft) && draft.identifier(); },
-            [=](Draft& draft) { add_flawed_routes(draft, with_other_identifiers, placement); }};
+    return {
+        fmt::format("other-identifiers-{}", id(placement)),
+        "routes for the service with other identifiers are added", Rule::match_1,
+        [](MutableCase const& test_case) { return searches_a_table(test_case) && test_case.identifier(); },
+        [=](MutableCase& test_case) { add_flawed_routes(test_case, with_other_identifiers, placement); }};
 }
 
 // Matching ends at the first step that finds a route.
 Transformation later_routes(Placement placement) {
     return {fmt::format("later-routes-{}", id(placement)), "routes that match at a later step are added",
-            std::nullopt, [](Draft const& draft) { return draft.is_matched_by_name(); },
-            [=](Draft& draft) {
-                auto const step = matching_step(draft);
-                auto decoys = decoys_of_all_kinds(draft, "later");
-                std::erase_if(decoys, [&](Route const& route) { return draft.step_of(route) <= step; });
-                add_routes(draft.scenario.searched(), std::move(decoys), placement);
+            std::nullopt, [](MutableCase const& test_case) { return test_case.is_matched_by_name(); },
+            [=](MutableCase& test_case) {
+                auto const step = matching_step(test_case);
+                auto decoys = decoys_of_all_kinds(test_case, "later");
+                std::erase_if(decoys, [&](Route const& route) { return test_case.step_of(route) <= step; });
+                add_routes(test_case.scenario.searched(), std::move(decoys), placement);
             }};
 }
 
@@ -220,17 +228,17 @@ Transformation later_routes(Placement placement) {
 Transformation outranked_routes(Placement placement) {
     return {fmt::format("outranked-routes-{}", id(placement)),
             "matching routes with a lower priority are added", std::nullopt,
-            [](Draft const& draft) { return !outranked_destinations(draft).empty(); },
-            [=](Draft& draft) {
-                auto const model = draft.candidates().front();
-                auto const losers = outranked_destinations(draft);
+            [](MutableCase const& test_case) { return !outranked_destinations(test_case).empty(); },
+            [=](MutableCase& test_case) {
+                auto const model = test_case.candidates().front();
+                auto const losers = outranked_destinations(test_case);
                 Routes decoys;
                 for (auto const& kind : route_kinds)
                     if (kind.scope == scope_of(model) &&
                         std::ranges::find(losers, kind.destination) != losers.end())
-                        decoys.emplace_back(decoy_route(draft, kind, "outranked")).broker_instance =
+                        decoys.emplace_back(decoy_route(test_case, kind, "outranked")).broker_instance =
                             model.broker_instance;
-                add_routes(draft.scenario.searched(), std::move(decoys), placement);
+                add_routes(test_case.scenario.searched(), std::move(decoys), placement);
             }};
 }
 
@@ -238,13 +246,14 @@ Transformation outranked_routes(Placement placement) {
 Transformation routes_out_of_scope(Placement placement) {
     return {fmt::format("out-of-scope-{}", id(placement)),
             "the tables that are not searched have routes of every kind", std::nullopt,
-            [](Draft const& draft) {
-                return !draft.may_loop() && (draft.scenario.databases.size() > 1 || !searches_a_table(draft));
+            [](MutableCase const& test_case) {
+                return !test_case.may_loop() &&
+                       (test_case.scenario.databases.size() > 1 || !searches_a_table(test_case));
             },
-            [=](Draft& draft) {
-                auto const decoys = decoys_of_all_kinds(draft, "out-of-scope");
-                for (auto& database : draft.scenario.databases)
-                    if (!draft.searches(database)) add_routes(database, decoys, placement);
+            [=](MutableCase& test_case) {
+                auto const decoys = decoys_of_all_kinds(test_case, "out-of-scope");
+                for (auto& database : test_case.scenario.databases)
+                    if (!test_case.searches(database)) add_routes(database, decoys, placement);
             }};
 }
 

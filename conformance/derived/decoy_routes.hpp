@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/derived/draft.hpp"
+#include "conformance/derived/mutable_case.hpp"
 #include "conformance/derived/route_kind.hpp"
 
 namespace ssbroute::conformance::derivation {
@@ -24,11 +24,11 @@ void insert(std::vector<Value>& values, Value value, Placement placement) {
 }
 
 /// Adds a database, renaming it if its name is taken.
-void add_database(Draft& draft, generation::DatabaseParts database, Placement placement);
+void add_database(MutableCase& test_case, generation::DatabaseParts database, Placement placement);
 
 /// A live route of this kind that would match the case's message. Its name and host start with `label`, so
 /// that a wrong answer shows which decoy was chosen.
-Route decoy_route(Draft const& draft, RouteKind const& kind, std::string_view label);
+Route decoy_route(MutableCase const& test_case, RouteKind const& kind, std::string_view label);
 
 /// Adds routes to a table, renaming those whose name is taken.
 void add_routes(generation::DatabaseParts& database, std::vector<Route> routes, Placement placement);

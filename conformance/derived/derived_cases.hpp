@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/derived/case_filter.hpp"
-#include "conformance/derived/draft.hpp"
+#include "conformance/derived/mutable_case.hpp"
 
 namespace ssbroute::conformance {
 namespace derivation {
@@ -40,7 +40,7 @@ namespace derivation {
 std::vector<Transformation> all_transformations();
 
 /// A case without id, title or source. Its outcomes are in the order of the oracle's answers.
-formats::GoldenCase finished(Draft draft);
+formats::GoldenCase finished(MutableCase test_case);
 
 }  // namespace derivation
 }  // namespace ssbroute::conformance

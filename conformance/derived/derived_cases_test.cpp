@@ -129,12 +129,12 @@ TEST(BuiltInCases, AreBuiltOnlyIfAGlobMatches) {
     EXPECT_TRUE(derived_decisions(filter_of({"rules/*"})).empty());
 }
 
-TEST(ValueCases, ReachEverySiteOfTheirProbe) {
+TEST(ValueCases, ReachEveryPathOfTheirProbe) {
     std::map<std::string_view, std::vector<GoldenCase const*>> by_transformation;
     for (auto const& one : derived_cases()) by_transformation[last_transformation_of(one.id)].push_back(&one);
     for (auto const& probe : value_probes())
         for (auto const& one : probe.transformations)
-            EXPECT_GE(by_transformation[one.id].size(), probe.sites.size()) << one.id;
+            EXPECT_GE(by_transformation[one.id].size(), probe.paths.size()) << one.id;
 }
 
 TEST(ValueCases, HaveJsonThatReadsBackAsTheirScenario) {
@@ -195,13 +195,14 @@ TEST(Transformations, AgreeWithTheOracleOnRandomScenarios) {
         auto parts = generation::draw_scenario(dice, {.definitions = generation::Definitions::well_formed});
         parts.message.conversation_begun_at.reset();
         if (dice.percent(70)) generation::clear_lifetimes(parts);
-        auto const original = Draft::of(generated_case(parts.built()));
+        auto const original = MutableCase::of(generated_case(parts.built()));
         if (!original) continue;
         for (auto const& transformation : transformations) {
             if (!transformation.applies(*original)) continue;
-            auto draft = *original;
-            transformation.apply(draft);
-            EXPECT_TRUE(agrees_with_oracle(finished(draft))) << transformation.id << " in round " << round;
+            auto test_case = *original;
+            transformation.apply(test_case);
+            EXPECT_TRUE(agrees_with_oracle(finished(test_case)))
+                << transformation.id << " in round " << round;
             ++applied;
         }
     }

@@ -75,7 +75,7 @@ void write_route_ids(OrderedJson& scenario) {
 }  // namespace
 
 ValueProbes json_probes() {
-    auto const& at = sites();
+    auto const& at = rule_paths();
     ValueProbe probe{
         {&at.hop_instead_of_local, &at.remote_identified_hop, &at.transport_hop, &at.request, &at.no_match,
          &at.delivery_to_any, &at.delivery_by_route_identifier, &at.reply, &at.dropped_hop},
@@ -83,7 +83,7 @@ ValueProbes json_probes() {
         Contexts::all};
     auto const add = [&](std::string const& id, std::string description, void (*rewrite)(OrderedJson&)) {
         probe.add("json-" + id + ".1", std::move(description),
-                  [rewrite](Draft& draft) { draft.rewrite_json = rewrite; });
+                  [rewrite](MutableCase& test_case) { test_case.rewrite_json = rewrite; });
     };
     add("nulls", "optional members are null instead of absent", write_nulls);
     add("defaults", "optional members have their default value instead of being absent", write_defaults);

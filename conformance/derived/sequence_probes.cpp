@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "conformance/derived/contexts.hpp"
-#include "conformance/derived/disguises.hpp"
 #include "conformance/derived/near_misses.hpp"
+#include "conformance/derived/outcome_preserving_changes.hpp"
 #include "conformance/derived/value_probes.hpp"
 #include "conformance/generation/padding.hpp"
 
@@ -15,19 +15,19 @@ namespace ssbroute::conformance::derivation {
 namespace {
 
 using generation::DatabaseParts;
-using Edit = std::function<void(Draft&)>;
+using Edit = std::function<void(MutableCase&)>;
 
-void unchanged(Draft& /*draft*/) {}
+void unchanged(MutableCase& /*test_case*/) {}
 
 // `prepare` makes the first request, and `change` is applied after it.
-ValueProbe sequence(Site const& site, std::string const& topic, std::string const& what, Edit const& prepare,
-                    Edit const& change) {
-    ValueProbe probe{{&site}, {}, Contexts::all};
+ValueProbe sequence(RulePath const& path, std::string const& topic, std::string const& what,
+                    Edit const& prepare, Edit const& change) {
+    ValueProbe probe{{&path}, {}, Contexts::all};
     auto const id = "sequence-" + topic;
     probe.add(id + ".initial", "the next request changes only " + what, prepare);
-    probe.add(id + ".changed", "the previous request differs only in " + what, [=](Draft& draft) {
-        prepare(draft);
-        change(draft);
+    probe.add(id + ".changed", "the previous request differs only in " + what, [=](MutableCase& test_case) {
+        prepare(test_case);
+        change(test_case);
     });
     probe.add(id + ".restored", "the previous request had changed only " + what, prepare);
     return probe;
@@ -42,24 +42,29 @@ ServiceName with_other_ending(ServiceName const& service) {
 
 // ---- A detour: a network route that beats the catch-all route as soon as it matches
 
-Route detour_route(Draft const& draft) { return decoy_route(draft, route_kind("named-network"), "detour"); }
+Route detour_route(MutableCase const& test_case) {
+    return decoy_route(test_case, route_kind("named-network"), "detour");
+}
 
-Route& add_detour(Draft& draft) { return draft.scenario.searched().routes.emplace_back(detour_route(draft)); }
+Route& add_detour(MutableCase& test_case) {
+    return test_case.scenario.searched().routes.emplace_back(detour_route(test_case));
+}
 
-Route& detour_of(Draft& draft) {
-    return *std::ranges::find(draft.scenario.searched().routes, detour_route(draft).name, &Route::name);
+Route& detour_of(MutableCase& test_case) {
+    return *std::ranges::find(test_case.scenario.searched().routes, detour_route(test_case).name,
+                              &Route::name);
 }
 
 // Matching ends at the first step that finds a route.
-ValueProbe detour_sequence(Site const& site, std::string const& topic, std::string const& what,
+ValueProbe detour_sequence(RulePath const& path, std::string const& topic, std::string const& what,
                            Edit const& prepare, Edit const& activate) {
-    return sequence(site, topic, what, prepare, [activate](Draft& draft) {
-        activate(draft);
-        auto const& detour = detour_of(draft);
-        draft.permitted = {draft.hop_to(detour)};
-        draft.replace(Rule::match_5, draft.step_of(detour).value());
-        draft.rules.erase(Rule::expiry_1);
-        draft.rules.erase(Rule::null_1);
+    return sequence(path, topic, what, prepare, [activate](MutableCase& test_case) {
+        activate(test_case);
+        auto const& detour = detour_of(test_case);
+        test_case.permitted = {test_case.hop_to(detour)};
+        test_case.replace(Rule::match_5, test_case.step_of(detour).value());
+        test_case.rules.erase(Rule::expiry_1);
+        test_case.rules.erase(Rule::null_1);
     });
 }
 
@@ -68,56 +73,58 @@ ValueProbes time_sequences(std::string const& suffix, std::array<int, 4> const& 
     auto const at = [=](std::size_t step, int day = 15) {
         return UtcTime::parse(fmt::format("2026-06-{}T12:30:30.{}Z", day, milliseconds.at(step)));
     };
-    auto const expire = [=](Draft& draft) {
-        draft.scenario.now = at(2);
-        add_detour(draft).lifetime = at(1);
-        draft.rules.insert(Rule::expiry_1);
+    auto const expire = [=](MutableCase& test_case) {
+        test_case.scenario.now = at(2);
+        add_detour(test_case).lifetime = at(1);
+        test_case.rules.insert(Rule::expiry_1);
     };
     auto const with = [&](std::string const& topic, std::string const& what, Edit const& activate) {
-        return detour_sequence(sites().catch_all_hop, topic + suffix, what, expire, activate);
+        return detour_sequence(rule_paths().catch_all_hop, topic + suffix, what, expire, activate);
     };
     return {
-        with("now-milliseconds", "the milliseconds of now", [=](Draft& d) { d.scenario.now = at(0); }),
-        with("now-date", "the date of now", [=](Draft& d) { d.scenario.now = at(2, 14); }),
-        with("lifetime", "a route's lifetime", [=](Draft& d) { detour_of(d).lifetime = at(3); }),
+        with("now-milliseconds", "the milliseconds of now", [=](MutableCase& d) { d.scenario.now = at(0); }),
+        with("now-date", "the date of now", [=](MutableCase& d) { d.scenario.now = at(2, 14); }),
+        with("lifetime", "a route's lifetime", [=](MutableCase& d) { detour_of(d).lifetime = at(3); }),
         with("no-lifetime", "whether a route has a lifetime",
-             [](Draft& d) { detour_of(d).lifetime.reset(); }),
+             [](MutableCase& d) { detour_of(d).lifetime.reset(); }),
     };
 }
 
 ValueProbes matching_sequences() {
-    auto const& at = sites();
-    auto const misname = [](Draft& d) { add_detour(d).remote_service_name = with_other_ending(d.service()); };
-    auto const miscase = [](Draft& d) {
+    auto const& at = rule_paths();
+    auto const misname = [](MutableCase& d) {
+        add_detour(d).remote_service_name = with_other_ending(d.service());
+    };
+    auto const miscase = [](MutableCase& d) {
         add_detour(d).remote_service_name = ServiceName(with_other_case(d.service().text()));
     };
-    auto const name_target = [](Draft& d) { detour_of(d).remote_service_name = d.service(); };
-    auto const address_detour = [](Draft& d) {
+    auto const name_target = [](MutableCase& d) { detour_of(d).remote_service_name = d.service(); };
+    auto const address_detour = [](MutableCase& d) {
         d.scenario.message.to_service_name = detour_of(d).remote_service_name.value();
     };
-    auto const misidentify = [](Draft& d) {
+    auto const misidentify = [](MutableCase& d) {
         add_detour(d).broker_instance = near_misses(d.identifier().value()).front().value;
     };
-    auto const add_spare = [](Draft& d) {
+    auto const add_spare = [](MutableCase& d) {
         add_database(d, {.name = "Spare", .routes = {d.table().front(), detour_route(d)}}, Placement::last);
     };
     return {
         detour_sequence(at.catch_all_hop, "route-added", "whether a route exists", unchanged, add_detour),
         detour_sequence(at.catch_all_hop, "route-moved", "the database that has a route", add_spare,
-                        [](Draft& d) {
+                        [](MutableCase& d) {
                             d.scenario.database("Spare").routes.pop_back();
                             add_detour(d);
                         }),
         detour_sequence(at.catch_all_hop, "route-service", "a route's service name", misname, name_target),
         detour_sequence(
             at.outgoing_hop, "route-in-long-table", "a service name in the middle of a long table",
-            [=](Draft& d) {
+            [=](MutableCase& d) {
                 misname(d);
                 generation::Padding{generation::ScenarioList::routes, 60, 60}.apply(d.scenario);
             },
             name_target),
         detour_sequence(at.remote_catch_all_hop, "route-identifier", "a route's identifier", misidentify,
-                        [](Draft& d) { detour_of(d).broker_instance = d.identifier(); }),
+                        [](MutableCase& d) { detour_of(d).broker_instance = d.identifier(); }),
         detour_sequence(at.catch_all_hop, "target", "the target service", misname, address_detour),
         detour_sequence(at.catch_all_hop, "target-case", "the case of the target service's name", miscase,
                         address_detour),
@@ -125,15 +132,15 @@ ValueProbes matching_sequences() {
                         name_target),
         detour_sequence(
             at.remote_catch_all_hop, "identifier", "the conversation's identifier", misidentify,
-            [](Draft& d) { d.scenario.message.to_broker_instance = detour_of(d).broker_instance; }),
+            [](MutableCase& d) { d.scenario.message.to_broker_instance = detour_of(d).broker_instance; }),
         detour_sequence(at.remote_catch_all_hop, "no-identifier",
                         "whether the conversation has an identifier", misidentify,
-                        [](Draft& d) { d.scenario.message.to_broker_instance.reset(); }),
+                        [](MutableCase& d) { d.scenario.message.to_broker_instance.reset(); }),
         detour_sequence(at.outgoing_hop, "sender", "the sending database", add_spare,
-                        [](Draft& d) { d.scenario.message.origin_database = "Spare"; }),
+                        [](MutableCase& d) { d.scenario.message.origin_database = "Spare"; }),
         // MATCH-4 makes no second request, and no other route matches.
         sequence(at.request, "pending", "the pending requests", unchanged,
-                 [](Draft& d) {
+                 [](MutableCase& d) {
                      d.scenario.pending_route_requests = {d.service()};
                      d.permitted = {Delay{}};
                      d.rules = {d.scope_rule(), Rule::match_7};
@@ -146,22 +153,22 @@ ValueProbes matching_sequences() {
 
 // Edits the only route, which the message still takes.
 Edit with_route(void (*edit)(Route&)) {
-    return [edit](Draft& draft) {
-        auto& route = draft.scenario.searched().routes.front();
+    return [edit](MutableCase& test_case) {
+        auto& route = test_case.scenario.searched().routes.front();
         edit(route);
-        draft.permitted = {draft.hop_to(route)};
-        if (route.mirror_address) draft.replace(Rule::choose_3, Rule::choose_1);
+        test_case.permitted = {test_case.hop_to(route)};
+        if (route.mirror_address) test_case.replace(Rule::choose_3, Rule::choose_1);
     };
 }
 
 // Without LOOP-1, the message leaves by the route that led to the instance itself.
-void leave_instance(Draft& draft) {
-    draft.permitted = {draft.hop_to(draft.table().front())};
-    draft.rules = {Rule::scope_1, Rule::match_2, Rule::choose_3, Rule::send_1};
+void leave_instance(MutableCase& test_case) {
+    test_case.permitted = {test_case.hop_to(test_case.table().front())};
+    test_case.rules = {Rule::scope_1, Rule::match_2, Rule::choose_3, Rule::send_1};
 }
 
 ValueProbes hop_sequences() {
-    auto const& at = sites();
+    auto const& at = rule_paths();
     auto const first_address = with_route([](Route& r) { r.address = Address("TCP://sql01:4022"); });
     auto const first_mirror = with_route([](Route& r) { r.mirror_address = Address("TCP://sql02:4022"); });
     auto const loop = sent_to_own_address(route_kind("named-network")).apply;
@@ -175,7 +182,7 @@ ValueProbes hop_sequences() {
         sequence(at.mirrored_hop, "mirror", "a route's mirror address", first_mirror,
                  with_route([](Route& r) { r.mirror_address = Address("TCP://sql03:4022"); })),
         sequence(at.transport_hop, "address-in-name", "the address in the service name", unchanged,
-                 [](Draft& d) {
+                 [](MutableCase& d) {
                      d.replace_address(Address::that_begins(d.service().text()).value(),
                                        Address("TCP://sql02:4022"));
                  }),
@@ -183,7 +190,7 @@ ValueProbes hop_sequences() {
         // SCOPE-1 and SCOPE-2 both name the table of msdb.
         sequence(at.incoming_hop, "direction", "whether the message comes from msdb or from outside",
                  unchanged,
-                 [](Draft& d) {
+                 [](MutableCase& d) {
                      d.scenario.message.origin_database = "msdb";
                      d.permitted = {d.hop_to(d.table().front())};
                      d.replace(Rule::scope_2, Rule::scope_1);
@@ -191,23 +198,23 @@ ValueProbes hop_sequences() {
                  }),
         sequence(at.catch_all_hop, "searched-broker", "whether the searched database has an enabled broker",
                  unchanged,
-                 [](Draft& d) {
+                 [](MutableCase& d) {
                      d.scenario.searched().broker = Broker::disabled;
                      d.permitted = {d.is_outgoing() ? Outcome(Delay{}) : Outcome(Drop{})};
                      d.rules = {d.is_outgoing() ? Rule::enabled_2 : Rule::enabled_3};
                  }),
         sequence(at.incoming_delivery, "own-address", "the instance's address", loop,
-                 [](Draft& d) {
+                 [](MutableCase& d) {
                      d.scenario.addresses = {Address("TCP://sql02:4022")};
                      leave_instance(d);
                  }),
         sequence(
             at.incoming_delivery, "route-after-loop", "a route in msdb, which a loop reaches",
-            [=](Draft& d) {
+            [=](MutableCase& d) {
                 loop(d);
                 d.scenario.message_forwarding = MessageForwarding::enabled;
             },
-            [](Draft& d) {
+            [](MutableCase& d) {
                 Address const next_hop("TCP://sql02:4022");
                 d.scenario.database("msdb").routes.front().address = next_hop;
                 d.permitted = {Forward{next_hop}};
@@ -217,11 +224,11 @@ ValueProbes hop_sequences() {
         // REPLY-2: a message from the initiator is matched.
         sequence(
             at.reply, "sent-by", "the side that sends the message",
-            [](Draft& d) {
+            [](MutableCase& d) {
                 add_detour(d);
                 d.scenario.message_forwarding = MessageForwarding::enabled;
             },
-            [](Draft& d) {
+            [](MutableCase& d) {
                 d.scenario.message.sent_by = SentBy::initiator;
                 d.permitted = {d.hop_to(detour_of(d))};
                 d.rules = {Rule::scope_2, Rule::match_2, Rule::choose_3, Rule::forward_2};
@@ -230,24 +237,24 @@ ValueProbes hop_sequences() {
 }
 
 // Mirrored routes for another service and another identifier have the address of the chosen route.
-ValueProbe shared_address_sequence(Site const& site, Placement placement) {
-    auto const twin = [](Draft const& draft) {
-        auto route = decoy_route(draft, route_kind("mirrored"), "same-address");
-        route.address = draft.table().front().address;
-        route.remote_service_name = with_other_ending(draft.service());
+ValueProbe shared_address_sequence(RulePath const& path, Placement placement) {
+    auto const twin = [](MutableCase const& test_case) {
+        auto route = decoy_route(test_case, route_kind("mirrored"), "same-address");
+        route.address = test_case.table().front().address;
+        route.remote_service_name = with_other_ending(test_case.service());
         return route;
     };
     return sequence(
-        site, fmt::format("shared-address-{}", id(placement)),
+        path, fmt::format("shared-address-{}", id(placement)),
         "the target service, whose routes share an address",
-        [=](Draft& d) {
+        [=](MutableCase& d) {
             auto other = twin(d);
             other.remote_service_name = d.service();
             other.broker_instance = near_misses(other.broker_instance.value()).front().value;
             other.mirror_address = Address("TCP://sql02:4022");
             add_routes(d.scenario.searched(), {twin(d), other}, placement);
         },
-        [=](Draft& d) {
+        [=](MutableCase& d) {
             d.permitted = {d.hop_to(twin(d))};
             d.scenario.message.to_service_name = with_other_ending(d.service());
             d.replace(Rule::match_2, d.identifier() ? Rule::match_1 : Rule::match_3);
@@ -258,28 +265,28 @@ ValueProbe shared_address_sequence(Site const& site, Placement placement) {
 // ---- A rival route that wins for a minute
 
 // `add_rival` adds the route with the given lifetime, and sets the outcome. `prepare` keeps the outcome.
-ValueProbe expiry_sequence(Site const& site, std::string const& topic, Edit const& prepare,
-                           std::function<void(Draft&, UtcTime)> const& add_rival) {
-    auto const before = [=](Draft& draft) {
-        prepare(draft);
-        add_rival(draft, draft.fix_now().after_seconds(60));
+ValueProbe expiry_sequence(RulePath const& path, std::string const& topic, Edit const& prepare,
+                           std::function<void(MutableCase&, UtcTime)> const& add_rival) {
+    auto const before = [=](MutableCase& test_case) {
+        prepare(test_case);
+        add_rival(test_case, test_case.fix_now().after_seconds(60));
     };
-    auto probe = sequence(site, topic, "now, which passes a lifetime", before, unchanged);
-    probe.transformations[1].apply = [=](Draft& draft) {
-        auto earlier = draft;
+    auto probe = sequence(path, topic, "now, which passes a lifetime", before, unchanged);
+    probe.transformations[1].apply = [=](MutableCase& test_case) {
+        auto earlier = test_case;
         before(earlier);
-        prepare(draft);
-        draft.scenario = earlier.scenario;
-        draft.scenario.now = earlier.fix_now().after_seconds(120);
-        draft.rules.insert(Rule::expiry_1);
+        prepare(test_case);
+        test_case.scenario = earlier.scenario;
+        test_case.scenario.now = earlier.fix_now().after_seconds(120);
+        test_case.rules.insert(Rule::expiry_1);
     };
     return probe;
 }
 
 // The route of the golden case expires much later. The rival beats it, or ties with it at CHOOSE-3.
-ValueProbe earlier_lifetime_sequence(Site const& site, RouteKind const& kind, Placement placement) {
-    return expiry_sequence(site, fmt::format("earlier-lifetime-{}", id(placement)),
-                           future_lifetimes(Expires::late).apply, [=](Draft& d, UtcTime lifetime) {
+ValueProbe earlier_lifetime_sequence(RulePath const& path, RouteKind const& kind, Placement placement) {
+    return expiry_sequence(path, fmt::format("earlier-lifetime-{}", id(placement)),
+                           future_lifetimes(Expires::late).apply, [=](MutableCase& d, UtcTime lifetime) {
                                auto rival = decoy_route(d, kind, "expiring");
                                rival.lifetime = lifetime;
                                if (!d.has(Rule::match_2)) d.permitted.clear();
@@ -291,10 +298,10 @@ ValueProbe earlier_lifetime_sequence(Site const& site, RouteKind const& kind, Pl
 }
 
 ValueProbes rival_sequences() {
-    auto const& at = sites();
+    auto const& at = rule_paths();
     ValueProbes probes = {expiry_sequence(
         at.incoming_hop, "lifetime-after-loop", sent_to_own_address(route_kind("named-network")).apply,
-        [](Draft& d, UtcTime lifetime) {
+        [](MutableCase& d, UtcTime lifetime) {
             auto& rival = d.scenario.database("msdb").routes.emplace_back(detour_route(d));
             rival.lifetime = lifetime;
             d.permitted = {Forward{rival.address}};
@@ -312,63 +319,63 @@ ValueProbes rival_sequences() {
 
 // ---- The destination
 
-DatabaseParts& spare_of(Draft& draft) { return draft.scenario.database("Spare"); }
+DatabaseParts& spare_of(MutableCase& test_case) { return test_case.scenario.database("Spare"); }
 
-DatabaseParts& destination_database(Draft& draft) {
-    return draft.scenario.database(std::get<Deliver>(draft.permitted.front()).database);
+DatabaseParts& destination_database(MutableCase& test_case) {
+    return test_case.scenario.database(std::get<Deliver>(test_case.permitted.front()).database);
 }
 
 // CHOOSE-2 takes the LOCAL route as soon as the database Spare offers the service.
 ValueProbe offer_sequence(std::string const& topic, std::string const& what, Edit const& prepare) {
-    return sequence(sites().hop_instead_of_local, topic, what, prepare, [](Draft& draft) {
-        spare_of(draft).broker = Broker::enabled;
-        spare_of(draft).services = {draft.service()};
-        draft.permitted = {Deliver{"Spare"}};
-        draft.rules = {draft.scope_rule(), Rule::match_5, Rule::choose_2, Rule::locate_3};
+    return sequence(rule_paths().hop_instead_of_local, topic, what, prepare, [](MutableCase& test_case) {
+        spare_of(test_case).broker = Broker::enabled;
+        spare_of(test_case).services = {test_case.service()};
+        test_case.permitted = {Deliver{"Spare"}};
+        test_case.rules = {test_case.scope_rule(), Rule::match_5, Rule::choose_2, Rule::locate_3};
     });
 }
 
 // The database Spare takes the place of the destination.
-ValueProbe takeover_sequence(Site const& site, std::string const& topic, std::string const& what,
+ValueProbe takeover_sequence(RulePath const& path, std::string const& topic, std::string const& what,
                              Edit const& take_over) {
-    auto const add_spare = [](Draft& draft) {
-        auto const identifier = unused_identifier(draft.scenario);
-        spare_of(draft).service_broker_guid = identifier;
-        if (draft.has(Rule::locate_1)) spare_of(draft).services = {draft.service()};
+    auto const add_spare = [](MutableCase& test_case) {
+        auto const identifier = unused_identifier(test_case.scenario);
+        spare_of(test_case).service_broker_guid = identifier;
+        if (test_case.has(Rule::locate_1)) spare_of(test_case).services = {test_case.service()};
     };
-    return sequence(site, topic, what, add_spare, [take_over](Draft& draft) {
-        take_over(draft);
-        draft.permitted = {Deliver{"Spare"}};
+    return sequence(path, topic, what, add_spare, [take_over](MutableCase& test_case) {
+        take_over(test_case);
+        test_case.permitted = {Deliver{"Spare"}};
     });
 }
 
 ValueProbes destination_sequences() {
-    auto const& at = sites();
-    auto const swap_guids = [](Draft& d) {
+    auto const& at = rule_paths();
+    auto const swap_guids = [](MutableCase& d) {
         std::swap(destination_database(d).service_broker_guid, spare_of(d).service_broker_guid);
     };
     return {
         offer_sequence("database-added", "whether a database exists", unchanged),
         offer_sequence("service-added", "whether a service exists",
-                       [](Draft& d) { spare_of(d).services.clear(); }),
+                       [](MutableCase& d) { spare_of(d).services.clear(); }),
         offer_sequence("service-renamed", "the name of a database's service",
-                       [](Draft& d) { spare_of(d).services = {with_other_ending(d.service())}; }),
+                       [](MutableCase& d) { spare_of(d).services = {with_other_ending(d.service())}; }),
         offer_sequence("destination-broker", "whether the destination has an enabled broker",
-                       [](Draft& d) {
+                       [](MutableCase& d) {
                            spare_of(d).broker = Broker::disabled;
                            spare_of(d).services = {d.service()};
                        }),
         takeover_sequence(
             at.delivery_to_any, "service-moved", "the database that has the service",
-            [](Draft& d) { std::swap(destination_database(d).services, spare_of(d).services); }),
+            [](MutableCase& d) { std::swap(destination_database(d).services, spare_of(d).services); }),
         takeover_sequence(at.delivery_by_identifier, "guid-moved", "the database that has the identifier",
                           swap_guids),
         takeover_sequence(at.reply, "guid-moved", "the database that has the identifier", swap_guids),
         takeover_sequence(
             at.delivery_by_identifier, "destination-identifier", "the conversation's identifier",
-            [](Draft& d) { d.scenario.message.to_broker_instance = spare_of(d).service_broker_guid; }),
+            [](MutableCase& d) { d.scenario.message.to_broker_instance = spare_of(d).service_broker_guid; }),
         sequence(at.delivery_to_any, "database-renamed", "the name of the destination", unchanged,
-                 [](Draft& d) { d.rename_database(destination_database(d).name, "Renamed"); }),
+                 [](MutableCase& d) { d.rename_database(destination_database(d).name, "Renamed"); }),
     };
 }
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "conformance/derived/contexts.hpp"
-#include "conformance/derived/disguises.hpp"
+#include "conformance/derived/outcome_preserving_changes.hpp"
 #include "conformance/derived/value_probes.hpp"
 #include "conformance/generation/padding.hpp"
 
@@ -30,12 +30,13 @@ constexpr LongList many_requests{ScenarioList::pending_requests, "requests", "pe
 constexpr LongList many_addresses{ScenarioList::own_addresses, "addresses", "own addresses", 150};
 
 // Makes the deciding entry the first of its list, so that the padding alone determines its position.
-void prepare_list(Draft& draft, ScenarioList list) {
-    if (list == ScenarioList::own_addresses) sent_to_own_address(route_kind("named-network")).apply(draft);
+void prepare_list(MutableCase& test_case, ScenarioList list) {
+    if (list == ScenarioList::own_addresses)
+        sent_to_own_address(route_kind("named-network")).apply(test_case);
     if (list != ScenarioList::databases) return;
-    auto const* delivery = std::get_if<Deliver>(&draft.permitted.front());
-    auto const name = delivery != nullptr ? delivery->database : draft.scenario.searched().name;
-    auto& databases = draft.scenario.databases;
+    auto const* delivery = std::get_if<Deliver>(&test_case.permitted.front());
+    auto const name = delivery != nullptr ? delivery->database : test_case.scenario.searched().name;
+    auto& databases = test_case.scenario.databases;
     std::stable_partition(databases.begin(), databases.end(),
                           [&](DatabaseParts const& one) { return one.name == name; });
 }
@@ -44,13 +45,13 @@ void add_padding(ValueProbe& probe, LongList const& list, std::size_t before, st
     probe.add(fmt::format("size-{}.{}-{}", list.id, before, after),
               fmt::format("there are {} unrelated {} before the deciding one and {} after it", before,
                           list.noun, after),
-              [padding = Padding{list.list, before, after}](Draft& draft) {
-                  prepare_list(draft, padding.list);
-                  padding.apply(draft.scenario);
+              [padding = Padding{list.list, before, after}](MutableCase& test_case) {
+                  prepare_list(test_case, padding.list);
+                  padding.apply(test_case.scenario);
               });
 }
 
-ValueProbe at_both_ends(LongList const& list, std::vector<Site const*> where) {
+ValueProbe at_both_ends(LongList const& list, std::vector<RulePath const*> where) {
     ValueProbe probe{std::move(where)};
     add_padding(probe, list, list.longest, 0);
     add_padding(probe, list, 0, list.longest);
@@ -58,8 +59,8 @@ ValueProbe at_both_ends(LongList const& list, std::vector<Site const*> where) {
 }
 
 // The deciding entry ends a full page, or is alone on the last page.
-ValueProbe at_page_boundaries(LongList const& list, Site const& site) {
-    ValueProbe probe{{&site}};
+ValueProbe at_page_boundaries(LongList const& list, RulePath const& path) {
+    ValueProbe probe{{&path}};
     for (auto const size : generation::round_sizes) {
         if (size > list.longest) break;
         add_padding(probe, list, size - 1, 3);
@@ -70,15 +71,15 @@ ValueProbe at_page_boundaries(LongList const& list, Site const& site) {
 
 // An implementation may switch to an index above some size, and that code must apply the rules too.
 ValueProbe with_decoys(LongList const& list, std::vector<Transformation> const& changes,
-                       std::vector<Site const*> where) {
+                       std::vector<RulePath const*> where) {
     constexpr std::size_t half = 140;
     ValueProbe probe{std::move(where)};
     probe.add(fmt::format("size-{}.with-decoys", list.id),
               fmt::format("there are decoys among {} unrelated {}", 2 * half, list.noun),
-              [changes, padding = Padding{list.list, half, half}](Draft& draft) {
+              [changes, padding = Padding{list.list, half, half}](MutableCase& test_case) {
                   for (auto const& change : changes)
-                      if (change.applies(draft)) change.apply(draft);
-                  padding.apply(draft.scenario);
+                      if (change.applies(test_case)) change.apply(test_case);
+                  padding.apply(test_case.scenario);
               });
     probe.transformations.push_back(without_braces(probe.transformations.front()));
     return probe;
@@ -86,13 +87,13 @@ ValueProbe with_decoys(LongList const& list, std::vector<Transformation> const& 
 
 // ---- Entries for the target service, which share one bucket of an index
 
-constexpr std::size_t crowd_size = 130;
+constexpr std::size_t bucket_size = 130;
 // More than the bits of a mask.
 constexpr std::size_t choice_count = 70;
 
 // Copies the chosen route to other addresses.
-std::vector<Route> copies_of_route(Draft const& draft, std::size_t count) {
-    std::vector<Route> copies(count, draft.table().front());
+std::vector<Route> copies_of_route(MutableCase const& test_case, std::size_t count) {
+    std::vector<Route> copies(count, test_case.table().front());
     for (std::size_t i = 0; i < count; ++i) {
         copies[i].name = fmt::format("copy{:03}", i + 1);
         copies[i].address = Address(fmt::format("TCP://{}:4022", copies[i].name));
@@ -101,73 +102,74 @@ std::vector<Route> copies_of_route(Draft const& draft, std::size_t count) {
     return copies;
 }
 
-void add_expired_crowd(Draft& draft, Placement placement) {
-    auto const now = draft.fix_now();
-    auto copies = copies_of_route(draft, crowd_size);
+void add_many_expired_routes(MutableCase& test_case, Placement placement) {
+    auto const now = test_case.fix_now();
+    auto copies = copies_of_route(test_case, bucket_size);
     for (auto& copy : copies) copy.lifetime = now.after_seconds(-3600);
-    add_routes(draft.scenario.searched(), std::move(copies), placement);
-    draft.rules.insert(Rule::expiry_1);
+    add_routes(test_case.scenario.searched(), std::move(copies), placement);
+    test_case.rules.insert(Rule::expiry_1);
 }
 
-void add_identified_crowd(Draft& draft, Placement placement) {
-    auto copies = copies_of_route(draft, crowd_size);
+void add_many_identified_routes(MutableCase& test_case, Placement placement) {
+    auto copies = copies_of_route(test_case, bucket_size);
     for (std::size_t i = 0; i < copies.size(); ++i) {
-        copies[i].remote_service_name = draft.service();
+        copies[i].remote_service_name = test_case.service();
         copies[i].broker_instance = generation::numbered_guid(i);
     }
-    add_routes(draft.scenario.searched(), std::move(copies), placement);
+    add_routes(test_case.scenario.searched(), std::move(copies), placement);
 }
 
 // CHOOSE-1 and CHOOSE-2 come before CHOOSE-3.
-void add_outranked_crowd(Draft& draft, Placement placement) {
-    add_routes(draft.scenario.searched(), copies_of_route(draft, crowd_size), placement);
+void add_many_outranked_routes(MutableCase& test_case, Placement placement) {
+    add_routes(test_case.scenario.searched(), copies_of_route(test_case, bucket_size), placement);
 }
 
 // PAIR: routes that tie all permit their outcome.
-void add_balanced_crowd(Draft& draft, Placement placement) {
-    auto copies = copies_of_route(draft, choice_count);
-    for (auto const& copy : copies) draft.permitted.push_back(draft.hop_to(copy));
-    add_routes(draft.scenario.searched(), std::move(copies), placement);
+void add_many_balanced_routes(MutableCase& test_case, Placement placement) {
+    auto copies = copies_of_route(test_case, choice_count);
+    for (auto const& copy : copies) test_case.permitted.push_back(test_case.hop_to(copy));
+    add_routes(test_case.scenario.searched(), std::move(copies), placement);
 }
 
-void add_tenants(Draft& draft, std::size_t count, Broker broker, Placement placement) {
+void add_tenants(MutableCase& test_case, std::size_t count, Broker broker, Placement placement) {
     for (std::size_t i = 1; i <= count; ++i)
-        insert(draft.scenario.databases,
-               DatabaseParts{
-                   fmt::format("Tenant{:03}", i), generation::numbered_guid(i), broker, {draft.service()}},
-               placement);
+        insert(
+            test_case.scenario.databases,
+            DatabaseParts{
+                fmt::format("Tenant{:03}", i), generation::numbered_guid(i), broker, {test_case.service()}},
+            placement);
 }
 
 // LOCATE-1 and LOCATE-2 do not search other databases.
-void add_rival_crowd(Draft& draft, Placement placement) {
-    add_tenants(draft, crowd_size, Broker::enabled, placement);
+void add_many_rival_databases(MutableCase& test_case, Placement placement) {
+    add_tenants(test_case, bucket_size, Broker::enabled, placement);
 }
 
-void add_disabled_crowd(Draft& draft, Placement placement) {
-    add_tenants(draft, crowd_size, Broker::disabled, placement);
+void add_many_disabled_databases(MutableCase& test_case, Placement placement) {
+    add_tenants(test_case, bucket_size, Broker::disabled, placement);
 }
 
 // BYSTANDER: each database with the service is permitted.
-void add_provider_crowd(Draft& draft, Placement placement) {
-    add_tenants(draft, choice_count, Broker::enabled, placement);
-    for (auto const& database : draft.scenario.databases)
-        if (database.name.starts_with("Tenant")) draft.permitted.emplace_back(Deliver{database.name});
+void add_many_providers(MutableCase& test_case, Placement placement) {
+    add_tenants(test_case, choice_count, Broker::enabled, placement);
+    for (auto const& database : test_case.scenario.databases)
+        if (database.name.starts_with("Tenant")) test_case.permitted.emplace_back(Deliver{database.name});
 }
 
-ValueProbe crowd(std::string_view topic, std::string const& description, void (*add)(Draft&, Placement),
-                 std::vector<Site const*> where) {
+ValueProbe large_bucket(std::string_view topic, std::string const& description,
+                        void (*add)(MutableCase&, Placement), std::vector<RulePath const*> where) {
     ValueProbe probe{std::move(where)};
     for (auto const placement : {Placement::first, Placement::last})
         probe.add(fmt::format("size-{}.{}", topic, id(placement)), description,
-                  [=](Draft& draft) { add(draft, placement); });
+                  [=](MutableCase& test_case) { add(test_case, placement); });
     return probe;
 }
 
 }  // namespace
 
 ValueProbes size_probes() {
-    auto const& at = sites();
-    auto const many = [](std::string_view what) { return fmt::format("{} {}", crowd_size, what); };
+    auto const& at = rule_paths();
+    auto const many = [](std::string_view what) { return fmt::format("{} {}", bucket_size, what); };
     auto const choices = [](std::string_view what) { return fmt::format("{} more {}", choice_count, what); };
     return {
         at_both_ends(long_table, {&at.named_hop, &at.remote_identified_hop, &at.catch_all_hop, &at.request}),
@@ -195,19 +197,20 @@ ValueProbes size_probes() {
         at_page_boundaries(many_requests, at.hop_while_pending),
         at_both_ends(many_addresses, {&at.incoming_delivery}),
         at_page_boundaries(many_addresses, at.incoming_delivery),
-        crowd("expired-routes", many("more routes for the service have expired"), add_expired_crowd,
-              {&at.named_hop, &at.remote_identified_hop, &at.catch_all_hop}),
-        crowd("other-identifiers", many("routes for the service have other identifiers"),
-              add_identified_crowd, {&at.named_hop, &at.remote_identified_hop}),
-        crowd("outranked-routes", many("matching routes have a lower priority"), add_outranked_crowd,
-              {&at.mirrored_hop, &at.delivery_to_any}),
-        crowd("balanced-routes", choices("routes match and have the same priority"), add_balanced_crowd,
-              {&at.named_hop}),
-        crowd("rival-databases", many("other databases have the service"), add_rival_crowd,
-              {&at.delivery_to_sender, &at.delivery_by_identifier}),
-        crowd("disabled-databases", many("databases with disabled brokers have the service"),
-              add_disabled_crowd, {&at.delivery_to_any}),
-        crowd("providers", choices("databases have the service"), add_provider_crowd, {&at.delivery_to_any}),
+        large_bucket("expired-routes", many("more routes for the service have expired"),
+                     add_many_expired_routes, {&at.named_hop, &at.remote_identified_hop, &at.catch_all_hop}),
+        large_bucket("other-identifiers", many("routes for the service have other identifiers"),
+                     add_many_identified_routes, {&at.named_hop, &at.remote_identified_hop}),
+        large_bucket("outranked-routes", many("matching routes have a lower priority"),
+                     add_many_outranked_routes, {&at.mirrored_hop, &at.delivery_to_any}),
+        large_bucket("balanced-routes", choices("routes match and have the same priority"),
+                     add_many_balanced_routes, {&at.named_hop}),
+        large_bucket("rival-databases", many("other databases have the service"), add_many_rival_databases,
+                     {&at.delivery_to_sender, &at.delivery_by_identifier}),
+        large_bucket("disabled-databases", many("databases with disabled brokers have the service"),
+                     add_many_disabled_databases, {&at.delivery_to_any}),
+        large_bucket("providers", choices("databases have the service"), add_many_providers,
+                     {&at.delivery_to_any}),
     };
 }
 

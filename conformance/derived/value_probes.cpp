@@ -5,10 +5,10 @@
 
 namespace ssbroute::conformance::derivation {
 
-void ValueProbe::add(std::string id, std::string description, std::function<void(Draft&)> apply,
+void ValueProbe::add(std::string id, std::string description, std::function<void(MutableCase&)> apply,
                      std::optional<Rule> tested_rule) {
     transformations.push_back({std::move(id), std::move(description), tested_rule,
-                               [](Draft const& /*draft*/) { return true; }, std::move(apply)});
+                               [](MutableCase const& /*test_case*/) { return true; }, std::move(apply)});
 }
 
 ValueProbes const& value_probes() {

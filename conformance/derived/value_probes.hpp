@@ -1,6 +1,6 @@
-// Probes that try real values, sizes, JSON forms and sequences at the sites that read them.
+// Probes that try real values, sizes, JSON forms and sequences on the rule paths that read them.
 //
-// A probe's transformations are valid only at its sites, which are their side condition. Their ids have the
+// A probe's transformations are valid only on its paths, which are their side condition. Their ids have the
 // form TOPIC.VARIANT.
 #pragma once
 
@@ -10,20 +10,20 @@
 #include <vector>
 
 #include "conformance/derived/decoy_routes.hpp"
-#include "conformance/derived/sites.hpp"
+#include "conformance/derived/rule_paths.hpp"
 
 namespace ssbroute::conformance::derivation {
 
-/// A site has up to four contexts: outgoing or incoming, with or without an identifier.
+/// A path has up to four contexts: outgoing or incoming, with or without an identifier.
 enum class Contexts : std::uint8_t { one, all };
 
 struct ValueProbe {
-    std::vector<Site const*> sites;
+    std::vector<RulePath const*> paths;
     /// With `Contexts::all`, the cases of one context are consecutive and in this order.
     std::vector<Transformation> transformations = {};
     Contexts contexts = Contexts::one;
 
-    void add(std::string id, std::string description, std::function<void(Draft&)> apply,
+    void add(std::string id, std::string description, std::function<void(MutableCase&)> apply,
              std::optional<Rule> tested_rule = std::nullopt);
 };
 using ValueProbes = std::vector<ValueProbe>;

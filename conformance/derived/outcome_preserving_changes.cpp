@@ -1,4 +1,4 @@
-#include "conformance/derived/disguises.hpp"
+#include "conformance/derived/outcome_preserving_changes.hpp"
 
 #include <fmt/format.h>
 #include <utility>
@@ -12,23 +12,23 @@ namespace {
 
 using generation::DatabaseParts;
 
-bool has_matching_route(Draft const& draft) {
-    return !draft.candidates().empty() || draft.has(Rule::match_4);
+bool has_matching_route(MutableCase const& test_case) {
+    return !test_case.candidates().empty() || test_case.has(Rule::match_4);
 }
 
-bool any_case(Draft const& /*draft*/) { return true; }
+bool any_case(MutableCase const& /*test_case*/) { return true; }
 
 // False if no rule on the case's path looks at the instance's databases, so that changing them tests nothing.
-bool looks_at_databases(Draft const& draft) {
-    auto const candidates = draft.candidates();
-    return candidates.empty() || draft.may_loop() ||
+bool looks_at_databases(MutableCase const& test_case) {
+    auto const candidates = test_case.candidates();
+    return candidates.empty() || test_case.may_loop() ||
            std::ranges::any_of(candidates, [](Route const& route) { return route.address.is_local(); });
 }
 
 // The identifier that LOCATE-1 would use.
-std::optional<BrokerIdentifier> wanted_identifier(Draft const& draft) {
-    if (draft.identifier()) return draft.identifier();
-    for (auto const& route : draft.candidates())
+std::optional<BrokerIdentifier> wanted_identifier(MutableCase const& test_case) {
+    if (test_case.identifier()) return test_case.identifier();
+    for (auto const& route : test_case.candidates())
         if (route.address.is_local()) return route.broker_instance;
     return std::nullopt;
 }
@@ -39,11 +39,11 @@ void respell(std::optional<BrokerIdentifier>& identifier) {
 }
 
 // The network addresses that the first table can send or forward the message to.
-std::vector<Address> next_hops(Draft const& draft) {
+std::vector<Address> next_hops(MutableCase const& test_case) {
     std::vector<Address> hops;
-    for (auto const& route : draft.candidates()) {
+    for (auto const& route : test_case.candidates()) {
         auto const hop =
-            route.address.is_transport() ? Address::that_begins(draft.service().text()) : route.address;
+            route.address.is_transport() ? Address::that_begins(test_case.service().text()) : route.address;
         if (hop && hop->is_network()) hops.push_back(*hop);
     }
     return hops;
@@ -68,25 +68,25 @@ std::vector<Address> similar_addresses(Address const& address) {
 Transformation future_lifetimes(Expires expires) {
     bool const is_soon = expires == Expires::soon;
     std::int64_t const seconds = is_soon ? 1 : (std::int64_t{90} * 365 - 40) * 86'400 - 3'661;
-    return {
-        is_soon ? "expiring-soon" : "expiring-late",
-        is_soon ? "the routes expire in a second" : "the routes expire in 90 years", Rule::expiry_1,
-        has_matching_route, [seconds](Draft& draft) {
-            auto const lifetime = draft.fix_now().after_seconds(seconds);
-            draft.change_routes([&](Route& route) { route.lifetime = route.lifetime.value_or(lifetime); });
-        }};
+    return {is_soon ? "expiring-soon" : "expiring-late",
+            is_soon ? "the routes expire in a second" : "the routes expire in 90 years", Rule::expiry_1,
+            has_matching_route, [seconds](MutableCase& test_case) {
+                auto const lifetime = test_case.fix_now().after_seconds(seconds);
+                test_case.change_routes(
+                    [&](Route& route) { route.lifetime = route.lifetime.value_or(lifetime); });
+            }};
 }
 
 Transformation with_lifetimes(Transformation transformation, WhichRoutes which) {
     transformation.id += "-with-lifetimes";
     transformation.description += ", and the routes have a future lifetime";
-    transformation.apply = [which, apply = std::move(transformation.apply)](Draft& draft) {
+    transformation.apply = [which, apply = std::move(transformation.apply)](MutableCase& test_case) {
         std::set<std::string> exempt;
         if (which == WhichRoutes::added)
-            draft.change_routes([&](Route const& route) { exempt.insert(route.name); });
-        apply(draft);
-        auto const lifetime = draft.fix_now().after_seconds(86'400);
-        draft.change_routes([&](Route& route) {
+            test_case.change_routes([&](Route const& route) { exempt.insert(route.name); });
+        apply(test_case);
+        auto const lifetime = test_case.fix_now().after_seconds(86'400);
+        test_case.change_routes([&](Route& route) {
             if (!route.lifetime && !exempt.contains(route.name)) route.lifetime = lifetime;
         });
     };
@@ -98,20 +98,22 @@ Transformation respelled_identifiers(Respelled side) {
     if (side == Respelled::message)
         return {"respelled-message-id", "the conversation's identifier is in upper case and braces",
                 std::nullopt,
-                [](Draft const& draft) {
-                    return draft.identifier() && (draft.has(Rule::match_1) || draft.may_end_in<Deliver>());
+                [](MutableCase const& test_case) {
+                    return test_case.identifier() &&
+                           (test_case.has(Rule::match_1) || test_case.may_end_in<Deliver>());
                 },
-                [](Draft& draft) { respell(draft.scenario.message.to_broker_instance); }};
+                [](MutableCase& test_case) { respell(test_case.scenario.message.to_broker_instance); }};
     return {"respelled-instance-ids",
             "the identifiers of routes, or else of databases, are in upper case and braces", std::nullopt,
-            [](Draft const& draft) {
-                return (draft.identifier() && draft.has(Rule::match_1)) || draft.has(Rule::locate_1);
+            [](MutableCase const& test_case) {
+                return (test_case.identifier() && test_case.has(Rule::match_1)) ||
+                       test_case.has(Rule::locate_1);
             },
-            [](Draft& draft) {
-                if (draft.has(Rule::match_1) || draft.has(Rule::match_3))
-                    draft.change_routes([](Route& route) { respell(route.broker_instance); });
+            [](MutableCase& test_case) {
+                if (test_case.has(Rule::match_1) || test_case.has(Rule::match_3))
+                    test_case.change_routes([](Route& route) { respell(route.broker_instance); });
                 else
-                    for (auto& database : draft.scenario.databases) respell(database.service_broker_guid);
+                    for (auto& database : test_case.scenario.databases) respell(database.service_broker_guid);
             }};
 }
 
@@ -119,9 +121,9 @@ Transformation without_braces(Transformation transformation) {
     transformation.id += "-without-braces";
     transformation.description =
         transformation.description.substr(0, transformation.description.rfind(" and braces"));
-    transformation.apply = [apply = std::move(transformation.apply)](Draft& draft) {
-        apply(draft);
-        generation::for_each_identifier(draft.scenario, [](BrokerIdentifier& one) {
+    transformation.apply = [apply = std::move(transformation.apply)](MutableCase& test_case) {
+        apply(test_case);
+        generation::for_each_identifier(test_case.scenario, [](BrokerIdentifier& one) {
             if (one.is_guid() && one.text().starts_with('{'))
                 one = BrokerIdentifier(one.text().substr(1, 36));
         });
@@ -133,17 +135,17 @@ Transformation without_braces(Transformation transformation) {
 Transformation respelled_addresses() {
     return {"respelled-addresses", "LOCAL, TRANSPORT and the instance's addresses are in another case",
             std::nullopt,
-            [](Draft const& draft) {
-                return draft.has(Rule::loop_1) ||
-                       std::ranges::any_of(draft.candidates(),
+            [](MutableCase const& test_case) {
+                return test_case.has(Rule::loop_1) ||
+                       std::ranges::any_of(test_case.candidates(),
                                            [](Route const& route) { return !route.address.is_network(); });
             },
-            [](Draft& draft) {
-                draft.change_routes([](Route& route) {
+            [](MutableCase& test_case) {
+                test_case.change_routes([](Route& route) {
                     if (!route.address.is_network())
                         route.address = Address(ascii::lower(route.address.text()));
                 });
-                for (auto& address : draft.scenario.addresses)
+                for (auto& address : test_case.scenario.addresses)
                     address = Address(with_other_case(address.text()));
             }};
 }
@@ -153,33 +155,36 @@ Transformation long_names() {
     return {"long-names",
             "service names are long, and other routes differ from them only in an accent or at the end",
             Rule::name_1,
-            [](Draft const& draft) {
-                return draft.searches(draft.scenario.searched()) && draft.service().text().size() <= 50 &&
-                       !Address::that_begins(draft.service().text());
+            [](MutableCase const& test_case) {
+                return test_case.searches(test_case.scenario.searched()) &&
+                       test_case.service().text().size() <= 50 &&
+                       !Address::that_begins(test_case.service().text());
             },
-            [](Draft& draft) {
+            [](MutableCase& test_case) {
                 auto const padding = std::string(190, 'x') + "/";
-                auto const short_name = draft.service().text();
-                draft.prefix_service_names("//caf\xC3\xA9/" + padding);
+                auto const short_name = test_case.service().text();
+                test_case.prefix_service_names("//caf\xC3\xA9/" + padding);
                 std::vector<Route> decoys;
                 for (auto const& kind : route_kinds) {
                     if (kind.scope != RouteScope::named && kind.scope != RouteScope::identified) continue;
-                    decoys.emplace_back(decoy_route(draft, kind, "longer")).remote_service_name =
-                        ServiceName(draft.service().text() + "2");
-                    decoys.emplace_back(decoy_route(draft, kind, "unaccented")).remote_service_name =
+                    decoys.emplace_back(decoy_route(test_case, kind, "longer")).remote_service_name =
+                        ServiceName(test_case.service().text() + "2");
+                    decoys.emplace_back(decoy_route(test_case, kind, "unaccented")).remote_service_name =
                         ServiceName("//cafe/" + padding + short_name);
                 }
-                add_routes(draft.scenario.searched(), std::move(decoys), Placement::first);
+                add_routes(test_case.scenario.searched(), std::move(decoys), Placement::first);
             }};
 }
 
 // CHOOSE-0.
 Transformation duplicate_routes() {
     return {"duplicates", "every route is repeated", Rule::choose_0,
-            [](Draft const& draft) { return !draft.candidates().empty() && !draft.has(Rule::match_4); },
-            [](Draft& draft) {
-                add_routes(draft.scenario.searched(), draft.table(), Placement::last);
-                draft.rules.insert(Rule::choose_0);
+            [](MutableCase const& test_case) {
+                return !test_case.candidates().empty() && !test_case.has(Rule::match_4);
+            },
+            [](MutableCase& test_case) {
+                add_routes(test_case.scenario.searched(), test_case.table(), Placement::last);
+                test_case.rules.insert(Rule::choose_0);
             }};
 }
 
@@ -188,16 +193,17 @@ Transformation duplicate_routes() {
 Transformation large_instance(Placement placement) {
     return {
         fmt::format("large-{}", id(placement)), "40 unrelated routes and 12 unrelated databases are added",
-        std::nullopt, any_case, [=](Draft& draft) {
+        std::nullopt, any_case, [=](MutableCase& test_case) {
             std::vector<Route> routes;
             for (int number = 1; number <= 40; ++number)
                 routes.push_back({fmt::format("r{}", number), ServiceName(fmt::format("Unrelated{}", number)),
                                   std::nullopt, std::nullopt,
                                   Address(number % 2 == 0 ? "LOCAL" : "TCP://unrelated:4022"), std::nullopt});
-            add_routes(draft.scenario.searched(), std::move(routes), placement);
+            add_routes(test_case.scenario.searched(), std::move(routes), placement);
             for (int number = 1; number <= 12; ++number) {
                 auto const name = fmt::format("Unrelated{}", number);
-                add_database(draft, {name, std::nullopt, Broker::enabled, {ServiceName(name)}}, placement);
+                add_database(test_case, {name, std::nullopt, Broker::enabled, {ServiceName(name)}},
+                             placement);
             }
         }};
 }
@@ -206,15 +212,15 @@ Transformation large_instance(Placement placement) {
 Transformation similar_services(Placement placement) {
     return {fmt::format("similar-services-{}", id(placement)),
             "every database has services with similar names", Rule::name_1, looks_at_databases,
-            [=](Draft& draft) {
-                add_database(draft,
+            [=](MutableCase& test_case) {
+                add_database(test_case,
                              {"Similar",
-                              unused_identifier(draft.scenario),
+                              unused_identifier(test_case.scenario),
                               Broker::enabled,
                               {ServiceName(dynamic_routing_service)}},
                              placement);
-                for (auto& database : draft.scenario.databases)
-                    for (auto const& miss : near_misses(draft.service()))
+                for (auto& database : test_case.scenario.databases)
+                    for (auto const& miss : near_misses(test_case.service()))
                         insert(database.services, miss.value, placement);
             }};
 }
@@ -223,10 +229,11 @@ Transformation similar_services(Placement placement) {
 Transformation disabled_database(Placement placement) {
     return {fmt::format("disabled-database-{}", id(placement)),
             "a database with a disabled broker has the service and the identifier", Rule::enabled_1, any_case,
-            [=](Draft& draft) {
-                auto identifier = wanted_identifier(draft);
-                if (!identifier || !identifier->is_guid()) identifier = unused_identifier(draft.scenario);
-                add_database(draft, {"Disabled", identifier, Broker::disabled, {draft.service()}}, placement);
+            [=](MutableCase& test_case) {
+                auto identifier = wanted_identifier(test_case);
+                if (!identifier || !identifier->is_guid()) identifier = unused_identifier(test_case.scenario);
+                add_database(test_case, {"Disabled", identifier, Broker::disabled, {test_case.service()}},
+                             placement);
             }};
 }
 
@@ -234,22 +241,24 @@ Transformation disabled_database(Placement placement) {
 Transformation rival_databases(Placement placement) {
     return {fmt::format("rival-databases-{}", id(placement)),
             "more databases have the service, under similar identifiers", std::nullopt,
-            [](Draft const& draft) {
-                auto const identifier = wanted_identifier(draft);
-                bool const is_located =
-                    draft.has(Rule::locate_1) || draft.has(Rule::locate_2) || draft.has(Rule::locate_4);
-                return is_located && draft.is_service_here() && !draft.may_loop() &&
+            [](MutableCase const& test_case) {
+                auto const identifier = wanted_identifier(test_case);
+                bool const is_located = test_case.has(Rule::locate_1) || test_case.has(Rule::locate_2) ||
+                                        test_case.has(Rule::locate_4);
+                return is_located && test_case.is_service_here() && !test_case.may_loop() &&
                        (!identifier || identifier->is_guid());
             },
-            [=](Draft& draft) {
-                auto const model = wanted_identifier(draft).value_or(unused_identifier(draft.scenario));
+            [=](MutableCase& test_case) {
+                auto const model =
+                    wanted_identifier(test_case).value_or(unused_identifier(test_case.scenario));
                 for (auto const& miss : near_misses(model))
-                    add_database(draft, {"Rival", miss.value, Broker::enabled, {draft.service()}}, placement);
+                    add_database(test_case, {"Rival", miss.value, Broker::enabled, {test_case.service()}},
+                                 placement);
                 // Only the database with the identifier counts, even if the sender has the service too.
-                auto& sender = draft.scenario.searched();
-                if (draft.identifier() && sender.service_broker_guid != draft.identifier() &&
-                    !offers(sender, draft.service()))
-                    sender.services.push_back(draft.service());
+                auto& sender = test_case.scenario.searched();
+                if (test_case.identifier() && sender.service_broker_guid != test_case.identifier() &&
+                    !offers(sender, test_case.service()))
+                    sender.services.push_back(test_case.service());
             }};
 }
 
@@ -258,12 +267,13 @@ Transformation harmless_own_addresses() {
     return {
         "own-addresses",
         "the instance has the next hop's address, or similar ones if the message is outgoing", Rule::loop_1,
-        [](Draft const& draft) { return !draft.may_loop() && !next_hops(draft).empty(); },
-        [](Draft& draft) {
-            auto const hops = next_hops(draft);
-            auto& own = draft.scenario.addresses;
+        [](MutableCase const& test_case) { return !test_case.may_loop() && !next_hops(test_case).empty(); },
+        [](MutableCase& test_case) {
+            auto const hops = next_hops(test_case);
+            auto& own = test_case.scenario.addresses;
             for (auto const& hop : hops)
-                for (auto const& address : draft.is_outgoing() ? similar_addresses(hop) : std::vector{hop})
+                for (auto const& address :
+                     test_case.is_outgoing() ? similar_addresses(hop) : std::vector{hop})
                     own.push_back(address);
         }};
 }

@@ -1,4 +1,4 @@
-#include "conformance/derived/draft.hpp"
+#include "conformance/derived/mutable_case.hpp"
 
 #include <fmt/format.h>
 #include <iterator>
@@ -23,7 +23,7 @@ bool has_route(ScenarioParts const& scenario, Predicate predicate) {
 
 }  // namespace
 
-std::optional<Draft> Draft::of(formats::GoldenCase const& golden) {
+std::optional<MutableCase> MutableCase::of(formats::GoldenCase const& golden) {
     auto parts = ScenarioParts::of(golden.scenario);
     auto const& message = parts.message;
     auto const& name = message.to_service_name.text();
@@ -34,20 +34,20 @@ std::optional<Draft> Draft::of(formats::GoldenCase const& golden) {
                                      message.conversation_begun_at.has_value() ||
                                      (message.to_broker_instance && !message.to_broker_instance->is_guid());
     if (has_unusual_route || has_unusual_message) return std::nullopt;
-    return Draft{
+    return MutableCase{
         std::move(parts), {golden.rules.begin(), golden.rules.end()}, golden.permitted, golden.contested};
 }
 
-void Draft::replace(Rule old_rule, Rule new_rule) {
+void MutableCase::replace(Rule old_rule, Rule new_rule) {
     if (rules.erase(old_rule) > 0) rules.insert(new_rule);
 }
 
-bool Draft::searches(DatabaseParts const& database) const {
+bool MutableCase::searches(DatabaseParts const& database) const {
     return (has(Rule::scope_1) && database.name == scenario.message.origin_database) ||
            (has(Rule::scope_2) && database.name == "msdb");
 }
 
-bool Draft::may_loop() const {
+bool MutableCase::may_loop() const {
     if (!is_outgoing() || scenario.addresses.empty()) return false;
     auto const is_own = [&](std::optional<Address> const& address) {
         return address && std::ranges::find(scenario.addresses, *address) != scenario.addresses.end();
@@ -58,15 +58,17 @@ bool Draft::may_loop() const {
            });
 }
 
-bool Draft::may_gain_identifier() const {
+bool MutableCase::may_gain_identifier() const {
     return may_loop() && std::ranges::any_of(candidates(), [&](Route const& route) {
                return step_of(route) == Rule::match_3;
            });
 }
 
-bool Draft::is_live(Route const& route) const { return !route.lifetime || route.lifetime > scenario.now; }
+bool MutableCase::is_live(Route const& route) const {
+    return !route.lifetime || route.lifetime > scenario.now;
+}
 
-std::optional<Rule> Draft::step_of(Route const& route) const {
+std::optional<Rule> MutableCase::step_of(Route const& route) const {
     auto const scope = scope_of(route);
     if (scope == RouteScope::dynamic_routing) return Rule::match_4;
     if (scope == RouteScope::catch_all) return Rule::match_5;
@@ -76,11 +78,11 @@ std::optional<Rule> Draft::step_of(Route const& route) const {
     return route.broker_instance == identifier() ? std::optional(Rule::match_1) : std::nullopt;
 }
 
-bool Draft::is_matched_by_name() const {
+bool MutableCase::is_matched_by_name() const {
     return !may_loop() && (has(Rule::match_1) || has(Rule::match_2) || has(Rule::match_3));
 }
 
-std::vector<Route> Draft::candidates() const {
+std::vector<Route> MutableCase::candidates() const {
     if (!searches(scenario.searched())) return {};
     for (auto const step : {Rule::match_1, Rule::match_2, Rule::match_3, Rule::match_5}) {
         std::vector<Route> found;
@@ -91,12 +93,12 @@ std::vector<Route> Draft::candidates() const {
     return {};
 }
 
-void Draft::change_outcomes(std::function<void(Outcome&)> const& change) {
+void MutableCase::change_outcomes(std::function<void(Outcome&)> const& change) {
     for (auto& outcome : permitted) change(outcome);
     for (auto& one : contested) change(one.outcome);
 }
 
-void Draft::change_hops(std::function<void(Address&)> const& change) {
+void MutableCase::change_hops(std::function<void(Address&)> const& change) {
     change_outcomes([&](Outcome& outcome) {
         std::visit(Match{[](Deliver&) {}, [](Delay&) {}, [](Drop&) {},
                          [&](auto& hop) {
@@ -107,12 +109,12 @@ void Draft::change_hops(std::function<void(Address&)> const& change) {
     });
 }
 
-Outcome Draft::hop_to(Route const& route) const {
+Outcome MutableCase::hop_to(Route const& route) const {
     if (is_outgoing()) return Send{route.address, route.mirror_address};
     return Forward{route.address, route.mirror_address};
 }
 
-void Draft::replace_address(Address const& from, Address const& to) {
+void MutableCase::replace_address(Address const& from, Address const& to) {
     generation::replace_address(scenario, from, to);
     // TRANSPORT-1 ends the address at its port.
     auto const reported = has(Rule::transport_1) ? Address::that_begins(to.text()).value() : to;
@@ -121,7 +123,7 @@ void Draft::replace_address(Address const& from, Address const& to) {
     });
 }
 
-void Draft::rename_database(std::string const& from, std::string const& to) {
+void MutableCase::rename_database(std::string const& from, std::string const& to) {
     // `from` may refer to one of the names that change.
     Outcome const old_delivery = Deliver{from};
     generation::rename_database(scenario, std::get<Deliver>(old_delivery).database, to);
@@ -130,11 +132,11 @@ void Draft::rename_database(std::string const& from, std::string const& to) {
     });
 }
 
-void Draft::change_routes(std::function<void(Route&)> const& change) {
+void MutableCase::change_routes(std::function<void(Route&)> const& change) {
     for (auto& database : scenario.databases) std::ranges::for_each(database.routes, change);
 }
 
-void Draft::prefix_service_names(std::string const& prefix) {
+void MutableCase::prefix_service_names(std::string const& prefix) {
     auto const rename = [&](ServiceName& name) {
         if (name.text() != dynamic_routing_service) name = ServiceName(prefix + name.text());
     };
@@ -146,7 +148,7 @@ void Draft::prefix_service_names(std::string const& prefix) {
     });
 }
 
-UtcTime Draft::fix_now() {
+UtcTime MutableCase::fix_now() {
     bool const has_times = scenario.message.conversation_begun_at.has_value() ||
                            has_route(scenario, [](Route const& route) { return route.lifetime.has_value(); });
     if (!has_times) scenario.now = UtcTime::parse("2026-06-15T12:30:30Z");
@@ -159,9 +161,10 @@ Deviations deviating_in(Reading reading) {
     return deviations;
 }
 
-Transformation restricted(Transformation transformation, bool (*condition)(Draft const&)) {
-    transformation.applies = [condition, applies = std::move(transformation.applies)](Draft const& draft) {
-        return condition(draft) && applies(draft);
+Transformation restricted(Transformation transformation, bool (*condition)(MutableCase const&)) {
+    transformation.applies = [condition,
+                              applies = std::move(transformation.applies)](MutableCase const& test_case) {
+        return condition(test_case) && applies(test_case);
     };
     return transformation;
 }

@@ -17,7 +17,7 @@
 
 namespace ssbroute::conformance::derivation {
 
-struct Draft {
+struct MutableCase {
     generation::ScenarioParts scenario;
     std::set<Rule> rules;
     std::vector<Outcome> permitted;
@@ -27,7 +27,7 @@ struct Draft {
 
     /// Returns nullopt if the side conditions do not cover the case: it has an invalid route, an unusual
     /// service name or identifier, or a time that a reading depends on.
-    static std::optional<Draft> of(formats::GoldenCase const& golden);
+    static std::optional<MutableCase> of(formats::GoldenCase const& golden);
 
     [[nodiscard]] bool has(Rule rule) const { return rules.contains(rule); }
     /// Does nothing if the case does not have `old_rule`.
@@ -97,16 +97,16 @@ struct Transformation {
     /// The rule that is most likely broken if only the changed case fails.
     std::optional<Rule> tested_rule;
     /// The side condition.
-    std::function<bool(Draft const&)> applies;
+    std::function<bool(MutableCase const&)> applies;
     /// Changes the scenario, and the rules and outcomes with it.
-    std::function<void(Draft&)> apply;
+    std::function<void(MutableCase&)> apply;
 };
 
 /// The readings of an outcome that needs one non-preferred answer.
 Deviations deviating_in(Reading reading);
 
 /// The transformation with an additional side condition.
-Transformation restricted(Transformation transformation, bool (*condition)(Draft const&));
+Transformation restricted(Transformation transformation, bool (*condition)(MutableCase const&));
 
 /// `name`, with a number appended if one of `things` already has it.
 template <typename Named>

@@ -1,4 +1,4 @@
-#include "conformance/derived/sites.hpp"
+#include "conformance/derived/rule_paths.hpp"
 
 #include <algorithm>
 
@@ -7,16 +7,16 @@
 namespace ssbroute::conformance::derivation {
 namespace {
 
-bool has_only_steps(Draft const& draft, std::vector<Rule> const& steps) {
-    return std::ranges::all_of(draft.rules, [&](Rule rule) {
+bool has_only_steps(MutableCase const& test_case, std::vector<Rule> const& steps) {
+    return std::ranges::all_of(test_case.rules, [&](Rule rule) {
         return std::ranges::find(steps, rule) != steps.end() || rule == Rule::scope_1 ||
                rule == Rule::scope_2 || rule == Rule::send_1 || rule == Rule::forward_2 ||
                rules[static_cast<std::size_t>(rule)].kind != RuleKind::step;
     });
 }
 
-bool is_plain(Draft const& draft) {
-    auto const& scenario = draft.scenario;
+bool is_plain(MutableCase const& test_case) {
+    auto const& scenario = test_case.scenario;
     auto const is_plain_database = [&](generation::DatabaseParts const& database) {
         return database.broker == Broker::enabled && database.services.size() <= 1 &&
                std::ranges::none_of(database.routes,
@@ -27,63 +27,66 @@ bool is_plain(Draft const& draft) {
            scenario.addresses.empty();
 }
 
-bool is_remote(Draft const& draft) {
-    return draft.identifier() && generation::identified(draft.scenario) == nullptr;
+bool is_remote(MutableCase const& test_case) {
+    return test_case.identifier() && generation::identified(test_case.scenario) == nullptr;
 }
 
-bool has_one_outcome(Draft const& draft) { return draft.permitted.size() == 1; }
+bool has_one_outcome(MutableCase const& test_case) { return test_case.permitted.size() == 1; }
 
-bool has_local_route(Draft const& draft) {
-    return std::ranges::any_of(draft.candidates(),
+bool has_local_route(MutableCase const& test_case) {
+    return std::ranges::any_of(test_case.candidates(),
                                [](Route const& route) { return route.address.is_local(); });
 }
 
-bool has_local_default(Draft const& draft) {
-    return route_kind("catch-all-local").contains(draft.table().front());
+bool has_local_default(MutableCase const& test_case) {
+    return route_kind("catch-all-local").contains(test_case.table().front());
 }
 
-Sites make_sites() {
+RulePaths make_rule_paths() {
     using enum Rule;
     return {
         .catch_all_hop = {{match_5, choose_3}},
-        .outgoing_hop = {{match_5, choose_3}, [](Draft const& d) { return d.is_outgoing(); }},
-        .incoming_hop = {{match_5, choose_3}, [](Draft const& d) { return !d.is_outgoing(); }},
-        .hop_past_the_service = {{match_5, choose_3}, [](Draft const& d) { return d.is_service_here(); }},
+        .outgoing_hop = {{match_5, choose_3}, [](MutableCase const& d) { return d.is_outgoing(); }},
+        .incoming_hop = {{match_5, choose_3}, [](MutableCase const& d) { return !d.is_outgoing(); }},
+        .hop_past_the_service = {{match_5, choose_3},
+                                 [](MutableCase const& d) { return d.is_service_here(); }},
         .remote_catch_all_hop = {{match_5, choose_3},
-                                 [](Draft const& d) { return is_remote(d) && d.is_service_here(); }},
+                                 [](MutableCase const& d) { return is_remote(d) && d.is_service_here(); }},
         .hop_instead_of_local = {{match_5, choose_3},
-                                 [](Draft const& d) { return !d.identifier() && has_local_route(d); },
+                                 [](MutableCase const& d) { return !d.identifier() && has_local_route(d); },
                                  2},
         .named_hop = {{match_2, choose_3}},
         .remote_identified_hop = {{match_1, choose_3}, is_remote},
         .any_identifier_hop = {{match_3, choose_3}},
         .mirrored_hop = {{match_3, choose_1}},
-        .balanced_hop = {{match_2, choose_3}, [](Draft const& d) { return d.permitted.size() == 2; }, 2},
+        .balanced_hop = {{match_2, choose_3},
+                         [](MutableCase const& d) { return d.permitted.size() == 2; },
+                         2},
         .transport_hop = {{match_5, choose_4, transport_1}},
         .outgoing_transport_hop = {{match_5, choose_4, transport_1},
-                                   [](Draft const& d) { return d.is_outgoing(); }},
+                                   [](MutableCase const& d) { return d.is_outgoing(); }},
         .dropped_hop = {{match_2, choose_3, forward_1}},
         .transport_without_address = {{match_5, choose_4, transport_2, choose_5}},
         .request = {{match_4},
-                    [](Draft const& d) {
+                    [](MutableCase const& d) {
                         return d.scenario.pending_route_requests.empty() && !d.is_service_here();
                     }},
         .request_while_others_pending = {{match_4},
-                                         [](Draft const& d) {
+                                         [](MutableCase const& d) {
                                              return !d.scenario.pending_route_requests.empty();
                                          }},
         .hop_while_pending = {{match_5, choose_3},
-                              [](Draft const& d) {
+                              [](MutableCase const& d) {
                                   return std::ranges::any_of(d.table(), generation::is_to_dynamic_routing);
                               },
                               2},
-        .no_match = {{match_7}, [](Draft const& d) { return d.identifier() && !is_remote(d); }, 0},
+        .no_match = {{match_7}, [](MutableCase const& d) { return d.identifier() && !is_remote(d); }, 0},
         .delivery_to_sender = {{match_5, choose_2, locate_2}},
         .delivery_to_any = {{match_5, choose_2, locate_3}, has_one_outcome},
         .outgoing_delivery = {{match_5, choose_2, locate_3},
-                              [](Draft const& d) { return has_one_outcome(d) && d.is_outgoing(); }},
+                              [](MutableCase const& d) { return has_one_outcome(d) && d.is_outgoing(); }},
         .incoming_delivery = {{match_5, choose_2, locate_3},
-                              [](Draft const& d) { return has_one_outcome(d) && !d.is_outgoing(); }},
+                              [](MutableCase const& d) { return has_one_outcome(d) && !d.is_outgoing(); }},
         .delivery_by_identifier = {{match_5, choose_2, locate_1}},
         .delivery_by_route_identifier = {{match_3, choose_2, locate_1}},
         .delivery_without_route = {{match_6, choose_2, locate_1}, nullptr, 0},
@@ -94,14 +97,14 @@ Sites make_sites() {
 
 }  // namespace
 
-bool Site::contains(Draft const& draft) const {
-    return std::ranges::all_of(rules, [&](Rule rule) { return draft.has(rule); }) &&
-           has_only_steps(draft, rules) && draft.table().size() == routes && is_plain(draft) &&
-           (condition == nullptr || condition(draft));
+bool RulePath::contains(MutableCase const& test_case) const {
+    return std::ranges::all_of(rules, [&](Rule rule) { return test_case.has(rule); }) &&
+           has_only_steps(test_case, rules) && test_case.table().size() == routes && is_plain(test_case) &&
+           (condition == nullptr || condition(test_case));
 }
 
-Sites const& sites() {
-    static auto const all = make_sites();
+RulePaths const& rule_paths() {
+    static auto const all = make_rule_paths();
     return all;
 }
 
