@@ -111,7 +111,7 @@ test('conformance', conformance_tests, args: inputs_directory, protocol: 'gtest'
 
 derived_tests = executable(
     'derived-tests',
-    'derived/derived_cases_test.cpp',
+    files('derived/derived_cases_test.cpp', 'derived/required_cases_test.cpp'),
     dependencies: [conformance_dep, gtest_without_main],
     override_options: 'optimization=0',
 )
