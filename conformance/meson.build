@@ -49,6 +49,7 @@ conformance_library = static_library(
         'results/majority.cpp',
         'results/relaxed_cases.cpp',
         'results/report.cpp',
+        'review/passages.cpp',
         'runner/distribution.cpp',
         'runner/error_case.cpp',
         'runner/investigation.cpp',

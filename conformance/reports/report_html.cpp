@@ -188,7 +188,8 @@ std::string case_section(CaseReport const& one, Report const& report) {
     text += frequencies_of(one, report.repeat) + question_html(one, report.suite) + decision_steps_html(one);
     auto const source = one.transcribes.empty()
                             ? "Based on: " + one.source
-                            : fmt::format("Transcribed from: {} ({})", one.source, one.transcribes);
+                            : fmt::format("Transcribed from: {} ({})", one.source,
+                                          one.departure.empty() ? one.transcribes : one.departure);
     text += fmt::format("<p class=\"none\">{}</p>\n<pre>{} --filter {}</pre>\n", escaped(source),
                         escaped(report.reproduce), escaped(one.id));
     return text + "</div></details>\n";

@@ -48,6 +48,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     if (one.known == Known::yes) value["known"] = true;
     if (!one.convention.empty()) value["optional"] = one.convention;
     if (!one.transcribes.empty()) value["transcribes"] = one.transcribes;
+    if (!one.departure.empty()) value["departure"] = one.departure;
     if (!one.was_asked) value["asked"] = false;
     if (!one.error_tail.empty()) value["standard_error"] = printable(one.error_tail);
     if (!one.violated_rule.empty()) value["violated_rule"] = one.violated_rule;
@@ -234,9 +235,11 @@ Expected<Selection> read_selection(Json const& value) {
 // As CaseReport has it.
 Expected<CaseReport> read_case(Json const& value, Suite suite) {
     auto const question = question_member(suite);
-    ObjectReader reader(value, {"position", "id", "title", "source", "verdict", "explanation", "known",
-                                "standard_error", "rules", question, "permitted", "contested", "answers",
-                                "evidence", "seconds", "asked", "violated_rule", "optional", "transcribes"});
+    ObjectReader reader(
+        value,
+        {"position",       "id",    "title",         "source",    "verdict",     "explanation", "known",
+         "standard_error", "rules", question,        "permitted", "contested",   "answers",     "evidence",
+         "seconds",        "asked", "violated_rule", "optional",  "transcribes", "departure"});
     CaseReport one{reader.made("position", reader.require("position"), read_count).value_or(0),
                    reader.required_text("id"),
                    reader.required_text("title"),
@@ -254,6 +257,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
     one.transcribes = reader.text("transcribes").value_or("");
+    one.departure = reader.text("departure").value_or("");
     one.convention = reader.text("optional").value_or("");
     one.violated_rule = reader.made("violated_rule", reader.find("violated_rule"), read_rule).value_or("");
     if (reader.fault()) return tl::unexpected(*reader.fault());

@@ -62,6 +62,9 @@ void overrule(CaseReport& one, Answers profile, Answers declared) {
     if (!is_failure(one.verdict)) {
         auto const changes = smallest_changes(*first, profile, declared);
         auto const disputed = changes.empty() ? first->met : changes.front();
+        if (one.verdict == Verdict::conforms && !one.transcribes.empty() && one.departure.empty())
+            one.departure =
+                fmt::format("the answer agrees with {}, but not with the other answers", one.transcribes);
         one.verdict = Verdict::violates;
         one.explanation += fmt::format("; this contradicts {}, which other answers show",
                                        text(PartialProfile{disputed, profile & disputed}));

@@ -63,6 +63,8 @@ struct CaseReport {
     std::string convention = {};
     /// The passage of `source` that the case transcribes, if any.
     std::string transcribes = {};
+    /// Why the verdict does not follow from that passage. Empty if it does.
+    std::string departure = {};
 };
 
 enum class Held : std::uint8_t { no, yes };

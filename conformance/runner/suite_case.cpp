@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/review/passages.hpp"
 #include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
@@ -82,6 +83,7 @@ CaseReport DecisionCase::report() const {
     auto const golden = under(declared_, golden_);
     auto report = report_of(golden);
     report.transcribes = golden.transcribes;
+    report.departure = departure_from_passage(golden_, golden.permitted);
     report.question = golden.scenario_json;
     report.permitted = OrderedJson::array();
     for (auto const& one : golden.permitted) report.permitted.push_back(formats::write_outcome(one));

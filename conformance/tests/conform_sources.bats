@@ -5,10 +5,27 @@ load conform
 
 @test "only transcribed cases are attributed to Microsoft, and they are listed first" {
     run -1 conform --cases "$examples" --impl "$drops"
-    shows "of the $(cat "$examples"/*.json | grep -c '"transcribes"') cases transcribed from Microsoft's examples fail"
+    shows "of the $(cat "$examples"/*.json | grep '"transcribes"' | grep -vc 'Example 1 ¶2') cases transcribed from Microsoft's examples fail"
     [ "$(grep -c '^violates ' <<<"$output")" -eq "$(grep -c "^violates .*(Microsoft's Example " <<<"$output")" ]
     run -1 conform --cases "$examples" --impl "$router --deviate disabled-services-seen"
     shows_not Microsoft
+}
+
+@test "a router that does what a passage says is not told that it violates the passage" {
+    local first=(--cases "$examples" --filter '*/1-*/outgoing-service-absent') second=(--cases "$examples" --filter '*/2-*/outgoing-other-service-absent')
+    run -1 conform "${first[@]}" --impl "$drops" --profile "$root/spec/profiles/preferred.json" --report json=report.json --report html=report.html
+    shows '^violates .*Example 1 ¶2 says drop, but .* see C-1'
+    shows_not Microsoft
+    grep -q 'Example 1 ¶2 says drop' report.html
+    run -1 "$SSBROUTE" report merge report.json
+    shows 'Example 1 ¶2 says drop'
+
+    echo '{"readings": {"absent-service-outgoing": "drop"}}' >drop.json
+    run -1 conform "${second[@]}" --impl "$router" --profile drop.json
+    shows '^violates .*Example 2 ¶3 says delay, but the profile'
+    shows_not Microsoft
+    run -1 conform "${first[@]}" --impl "$router" --profile drop.json
+    shows "^violates .*Microsoft's Example 1 ¶2"
 }
 
 @test "a failure names exactly the inferred rules, with the sources in the specification" {

@@ -11,6 +11,7 @@ namespace {
 // to the database with that identifier, provided that it has the service.
 //
 // If not, LOCATE-4 follows: LOCATE-2 and LOCATE-3 are for the case without identifier only.
+// "Provided that it has the service" is our addition to Microsoft's text (C-26).
 Database const* locate_1(Decision const& decision, BrokerIdentifier const& identifier) {
     auto const* identified = database_with_identifier(decision, identifier);
     if (identified == nullptr) {

@@ -27,7 +27,7 @@ answers() {
 
 @test "a contested outcome is shown with the reading that it needs" {
     run ssbroute decide absent.json
-    contains drop "the documents disagree" delay absent-service-incoming
+    contains drop "contested: delay" absent-service-incoming
 }
 
 @test "a case is shown by its id and title" {

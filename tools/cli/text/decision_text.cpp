@@ -25,7 +25,8 @@ std::string contested_text(std::string const& outcome, Deviations deviations) {
     std::vector<std::string_view> ids;
     for (auto const& reading : readings)
         if (deviations.contains(reading.reading)) ids.push_back(reading.id);
-    return fmt::format("the documents disagree; they also permit: {} ({})", outcome, fmt::join(ids, ", "));
+    return fmt::format("contested: {} (under the other answer{} to {})", outcome, ids.size() > 1 ? "s" : "",
+                       fmt::join(ids, ", "));
 }
 
 namespace {

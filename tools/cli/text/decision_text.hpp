@@ -32,7 +32,7 @@ std::string decision_text(DecisionToPrint const& decision);
 
 /// A line with the rule and what it looked at.
 std::string step_line(TraceStep const& step);
-/// `the documents disagree; they also permit: drop (absent-service-outgoing)`; `outcome` is in words.
+/// `contested: drop (under the other answer to absent-service-outgoing)`; `outcome` is in words.
 std::string contested_text(std::string const& outcome, Deviations deviations);
 
 }  // namespace ssbroute::cli

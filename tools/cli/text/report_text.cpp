@@ -228,7 +228,8 @@ std::string known_failures_text(Report const& report) {
 
 std::string case_text(CaseReport const& one) {
     auto const known = one.known == conformance::Known::yes ? " (known)" : "";
-    auto const passage = is_example(one) ? fmt::format(" (Microsoft's {})", printable(one.transcribes)) : "";
+    auto passage = is_example(one) ? fmt::format(" (Microsoft's {})", printable(one.transcribes)) : "";
+    if (!one.departure.empty()) passage = fmt::format(" ({})", printable(one.departure));
     auto text = fmt::format("{}{} {}{}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
                             styled(printable(one.id), Style::bold), passage, printable(one.explanation));
     if (!one.error_tail.empty())

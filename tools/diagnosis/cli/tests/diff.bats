@@ -91,7 +91,7 @@ JSON
     [ "$status" -eq 0 ]
     diff_of --contested a.json b.json
     [ "$status" -eq 1 ]
-    contains "from Sales to Orders" "- delay" "+ delay" "+ the documents disagree; they also permit: send to TCP://a:1 (expiry-instant)"
+    contains "from Sales to Orders" "- delay" "+ delay" "+ contested: send to TCP://a:1 (under the other answer to expiry-instant)"
 }
 
 @test "--json prints each difference with its witness" {

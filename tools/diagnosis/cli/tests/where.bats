@@ -63,7 +63,7 @@ where() {
     where --explain --to Nobody --from Sales tables.sql
     contains "Nobody from Sales: delay" "transmission_status: 9796" 9793 MATCH-5 AutoCreatedLocal \
         "CHOOSE-2    no database of the instance has the service" CHOOSE-5 \
-        "the documents disagree; they also permit: drop (absent-service-outgoing)"
+        "contested: drop (under the other answer to absent-service-outgoing)"
 }
 
 @test "the cause stands below the answer, and below it the statement that mends it" {

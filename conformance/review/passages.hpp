@@ -1,0 +1,15 @@
+// Where a case expects something other than the passage that it transcribes.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "formats/json/golden_json.hpp"
+
+namespace ssbroute::conformance {
+
+/// Says what the passage says, and why `expected` differs from it. Empty if they agree, or if the case
+/// transcribes no passage.
+std::string departure_from_passage(formats::GoldenCase const& golden, std::span<Outcome const> expected);
+
+}  // namespace ssbroute::conformance
