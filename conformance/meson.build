@@ -50,6 +50,7 @@ conformance_library = static_library(
         'results/relaxed_cases.cpp',
         'results/report.cpp',
         'review/passages.cpp',
+        'review/reading_impact.cpp',
         'runner/distribution.cpp',
         'runner/error_case.cpp',
         'runner/investigation.cpp',

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Generates data to embed: bundle.py corpus GOLDEN|rules ROOT OUTPUT DEPFILE.
+"""Generates data to embed: bundle.py corpus GOLDEN|rules ROOT|properties ROOT OUTPUT DEPFILE.
 
 `corpus` writes two lines for each golden file: its path and its minified JSON. `rules` writes a JSON object that maps each rule id to
-the source locations of the comments that begin with it.
+the source locations of the comments that begin with it. `properties` maps each rule or reading id to its property tests.
 """
 import json
 import pathlib
@@ -10,6 +10,7 @@ import re
 import sys
 
 RULE_COMMENT = re.compile(r"^\s*///? ([A-Z]+-\d+)\. ")
+PROPERTY = re.compile(r'^PROPERTY\(\s*(\w+),((?:\s*"[^"]*")+),', re.MULTILINE)
 CODE = ("src", "tools/diagnosis")
 
 
@@ -36,12 +37,29 @@ def places_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
     return locations
 
 
+def properties_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
+    properties: dict[str, list[str]] = {}
+    for path in sorted((root / "property-tests").glob("*_test.cpp")):
+        text = path.read_text(encoding="utf-8")
+        found = PROPERTY.findall(text)
+        if len(found) != text.count("\nPROPERTY("):
+            sys.exit(f"{path}: a PROPERTY does not name its rules in a string literal")
+        for name, about in found:
+            for identifier in re.findall(r"[\w-]+", about):
+                properties.setdefault(identifier, []).append(f"{name} ({path.relative_to(root).as_posix()})")
+    return properties
+
+
 def main() -> None:
     folder, output, depfile = map(pathlib.Path, sys.argv[2:])
-    text = "\n".join(corpus_lines(folder)) if sys.argv[1] == "corpus" else json.dumps(places_of_rules(folder))
-    output.write_text(text + "\n", encoding="utf-8")
     # Directories are dependencies too, so that a new file triggers a rebuild.
-    read = contents(folder) if sys.argv[1] == "corpus" else [path for name in CODE for path in contents(folder / name)]
+    if sys.argv[1] == "corpus":
+        text, read = "\n".join(corpus_lines(folder)), contents(folder)
+    elif sys.argv[1] == "rules":
+        text, read = json.dumps(places_of_rules(folder)), [path for name in CODE for path in contents(folder / name)]
+    else:
+        text, read = json.dumps(properties_of_rules(folder)), contents(folder / "property-tests")
+    output.write_text(text + "\n", encoding="utf-8")
     depfile.write_text(f"{output}: {' '.join(map(str, read))}\n", encoding="utf-8")
 
 

@@ -46,6 +46,7 @@ if not for_browsers
         'options/seconds.cpp',
         'options/timeline_input.cpp',
         'text/history_text.cpp',
+        'text/impact_text.cpp',
         'text/message_summary.cpp',
         'text/report_text.cpp',
     )
@@ -55,10 +56,15 @@ if not for_browsers
         depfile: 'code-of-rules.d',
         command: [python, bundle, 'rules', meson.project_source_root(), '@OUTPUT@', '@DEPFILE@'],
     )
+    properties_of_rules = custom_target(
+        output: 'properties-of-rules.json',
+        depfile: 'properties-of-rules.d',
+        command: [python, bundle, 'properties', meson.project_source_root(), '@OUTPUT@', '@DEPFILE@'],
+    )
     cli_sources += custom_target(
         'bundled.cpp',
         output: 'bundled.cpp',
-        input: [code_of_rules, error_cases, files('../../spec/errata.md', '../../spec/sources.md')],
+        input: [code_of_rules, error_cases, files('../../spec/errata.md', '../../spec/sources.md'), properties_of_rules],
         depend_files: embed,
         command: [
             python,
@@ -69,6 +75,7 @@ if not for_browsers
             'error_cases=@INPUT1@',
             'errata=@INPUT2@',
             'sources=@INPUT3@',
+            'properties_of_rules=@INPUT4@',
         ],
     )
 endif

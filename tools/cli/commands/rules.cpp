@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,10 +12,12 @@
 #include "api/catalogue.hpp"
 #include "api/embedded.hpp"
 #include "cli/bundled.hpp"
+#include "cli/text/impact_text.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/suggestion.hpp"
 #include "conformance/derived/built_in_cases.hpp"
-#include "formats/json/corpus.hpp"
+#include "conformance/review/passages.hpp"
+#include "conformance/review/reading_impact.hpp"
 #include "formats/json/json_text.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
 #include "model/ascii.hpp"
@@ -35,30 +38,62 @@ std::vector<CatalogueEntry> rules_readings_and_conflicts() {
     return entries;
 }
 
-// For each rule and reading the ids of the cases that show it.
-using Cases = std::map<std::string_view, std::vector<std::string>>;
-
-// The decisions that pass a rule, or that another answer to a reading changes.
-Cases decisions(std::vector<formats::GoldenCase> const& corpus) {
-    Cases cases;
-    for (auto const& golden : corpus) {
-        for (auto const rule : golden.rules) cases[id(rule)].push_back(golden.id);
-        for (auto const& reading : readings)
-            if (std::any_of(golden.contested.begin(), golden.contested.end(),
-                            [&](auto const& one) { return one.readings.contains(reading.reading); }))
-                cases[reading.id].push_back(golden.id);
-    }
-    return cases;
+// Whether the decision applies the rule, or has an outcome that the reading contests.
+bool depends_on(formats::GoldenCase const& golden, std::string_view wanted) {
+    auto const reading = reading_with_id(wanted);
+    return std::any_of(golden.rules.begin(), golden.rules.end(),
+                       [&](Rule rule) { return id(rule) == wanted; }) ||
+           std::any_of(golden.contested.begin(), golden.contested.end(),
+                       [&](auto const& one) { return reading && one.readings.contains(*reading); });
 }
 
-Cases timelines(std::vector<formats::GoldenTimeline> const& corpus) {
-    Cases cases;
-    for (auto const& golden : corpus) {
-        for (auto const rule : golden.rules) cases[id(rule)].push_back(golden.id);
-        for (auto const& otherwise : golden.otherwise)
-            for (auto const reading : otherwise.readings) cases[id(reading)].push_back(golden.id);
+bool depends_on(formats::GoldenTimeline const& golden, std::string_view wanted) {
+    auto const has_wanted = [&](auto const& values) {
+        return std::any_of(values.begin(), values.end(), [&](auto one) { return id(one) == wanted; });
+    };
+    return has_wanted(golden.rules) ||
+           std::any_of(golden.otherwise.begin(), golden.otherwise.end(),
+                       [&](auto const& other) { return has_wanted(other.readings); });
+}
+
+// `changed` has the cases that a reading changes, which need not name it.
+template <typename Case>
+std::vector<std::string> cases_for(std::string_view wanted, std::vector<Case> const& corpus,
+                                   std::set<std::string> const& changed) {
+    std::vector<std::string> ids;
+    for (auto const& golden : corpus)
+        if (depends_on(golden, wanted) || changed.contains(golden.id)) ids.push_back(golden.id);
+    return ids;
+}
+
+std::vector<std::string> transcriptions_for(std::string_view rule) {
+    std::vector<std::string> lines;
+    for (auto const& golden : conformance::golden_decisions()) {
+        if (golden.transcribes.empty() || !depends_on(golden, rule)) continue;
+        auto const departure = conformance::departure_from_passage(golden, golden.permitted);
+        lines.push_back(
+            fmt::format("{} ({})", golden.id, departure.empty() ? golden.transcribes : departure));
     }
-    return cases;
+    return lines;
+}
+
+std::vector<std::string> bundled_for(std::string const& wanted, std::string const& json) {
+    return formats::parse_json(json).value().value(wanted, std::vector<std::string>());
+}
+
+// The rule's own code comes before the code that only refers to it.
+std::vector<std::string> code_for(std::string const& rule) {
+    auto places = bundled_for(rule, embedded::code_of_rules());
+    std::stable_partition(places.begin(), places.end(), [](std::string const& place) {
+        return place.starts_with("src/routing/") || place.starts_with("src/delivery/rules/");
+    });
+    return places;
+}
+
+std::vector<formats::GoldenTimeline> golden_timelines() {
+    auto sources = conformance::golden_corpus();
+    std::erase_if(sources, [](formats::Source const& one) { return !one.name.starts_with("timelines/"); });
+    return formats::timelines_of(sources).value();
 }
 
 // All of a short list. Of a long one, the first case of each of the groups that have the most cases.
@@ -75,31 +110,35 @@ std::vector<std::string> samples_of(std::vector<std::string> const& ids) {
     return samples;
 }
 
-std::string listed(std::string_view title, std::vector<std::string> const& values) {
+std::string listed(std::string_view title, std::vector<std::string> const& values, bool all = true) {
     if (values.empty()) return "";
     auto text = fmt::format("\n{} ({}):\n", title, values.size());
-    auto const shown = samples_of(values);
+    auto const shown = all ? values : samples_of(values);
     for (auto const& value : shown) text += fmt::format("  {}\n", value);
-    if (shown.size() < values.size()) text += fmt::format("  and {} more\n", values.size() - shown.size());
+    if (shown.size() < values.size())
+        text += fmt::format("  and {} more; --all lists them\n", values.size() - shown.size());
     return text;
 }
 
-Expected<std::string> text_of(CatalogueEntry const& entry) {
+std::string text_of(CatalogueEntry const& entry, bool all) {
     auto text = fmt::format("{}\n{}\n\n{}\n", styled(entry.id, Style::bold), entry.text, entry.details);
-    auto const code = formats::parse_json(embedded::code_of_rules()).value();
-    text += listed("Code", code.value(entry.id, std::vector<std::string>()));
+    text += listed("Code", code_for(entry.id));
 
-    auto const sources = conformance::golden_corpus();
-    auto const decided = formats::decisions_of(sources).map(decisions);
-    if (!decided) return tl::unexpected(decided.error());
-    auto const over_time = formats::timelines_of(sources).map(timelines);
-    if (!over_time) return tl::unexpected(over_time.error());
-    auto const of_entry = [&](Cases const& cases) {
-        auto const found = cases.find(entry.id);
-        return found == cases.end() ? std::vector<std::string>() : found->second;
-    };
-    text += listed("Golden cases", of_entry(*decided));
-    text += listed("Golden timelines", of_entry(*over_time));
+    auto const& decisions = conformance::golden_decisions();
+    auto const timelines = golden_timelines();
+    std::set<std::string> changed;
+    auto const reading = std::find_if(conformance::all_readings.begin(), conformance::all_readings.end(),
+                                      [&](auto const& one) { return one.id == entry.id; });
+    if (reading == conformance::all_readings.end()) {
+        text += listed("Transcribed from Microsoft's examples", transcriptions_for(entry.id));
+    } else {
+        auto const impact = conformance::impact_of({reading, 1}, decisions, timelines).front();
+        for (auto const& one : impact.changed) changed.insert(one.id);
+        text += impact_text(impact);
+    }
+    text += listed("Properties", bundled_for(entry.id, embedded::properties_of_rules()));
+    text += listed("Golden cases", cases_for(entry.id, decisions, changed), all);
+    text += listed("Golden timelines", cases_for(entry.id, timelines, changed), all);
     if (entry.id.starts_with("DEFINE-"))
         text += listed("Golden definitions", {fmt::format("golden/definitions/{}.sql", entry.id)});
     return text;
@@ -121,13 +160,22 @@ Rules::Rules(CLI::App& program, std::vector<CatalogueEntry> (*findings)())
     : command_(program.add_subcommand("rules",
                                       "List the rules, readings and documentation conflicts, or show one")),
       findings_(findings) {
-    command_->add_option(
+    auto* entry = command_->add_option(
         "ID", id_, "The id of a rule, reading, conflict or finding, such as MATCH-2, expiry-instant or C-1");
+    command_->add_flag("--all", all_, "List every golden case of the rule or reading, instead of a sample")
+        ->needs(entry);
+    command_->add_flag("--impact", impact_, "Rank the readings by what their other answer would change")
+        ->excludes(entry);
 }
 
 ExitStatus Rules::run() const {
     auto entries = rules_readings_and_conflicts();
     Output output;
+    if (impact_) {
+        output.write(impact_table(conformance::impact_of(
+            conformance::all_readings, conformance::golden_decisions(), golden_timelines())));
+        return output.finish();
+    }
     if (id_.empty()) {
         for (auto const& entry : entries)
             output.line(
@@ -141,9 +189,7 @@ ExitStatus Rules::run() const {
         return ascii::equal_without_case(one.id, id_);
     });
     if (entry == entries.end()) return complain(unknown_id(id_, entries));
-    auto const text = text_of(*entry);
-    if (!text) return complain(text.error());
-    output.write(*text);
+    output.write(text_of(*entry, all_));
     return output.finish();
 }
 

@@ -21,6 +21,8 @@ private:
     CLI::App* command_;
     std::vector<api::CatalogueEntry> (*findings_)();
     std::string id_;
+    bool all_ = false;
+    bool impact_ = false;
 };
 
 }  // namespace ssbroute::cli

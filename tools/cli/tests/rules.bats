@@ -125,8 +125,58 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 
 @test "a rule with many cases shows a few and counts the rest" {
     run -0 ssbroute rules SCOPE-1
-    [ "${#lines[@]}" -lt 30 ]
+    # The transcribed cases and the properties are always complete.
+    [ "$(grep -vcE '\((Example |property-tests/)' <<<"$output")" -lt 30 ]
     contains "Golden cases (" "  and " " more"
+}
+
+@test "--all lists every golden case of a rule" {
+    local expected
+    expected=$(ssbroute cases --no-derived | grep '"rules":[^]]*"MATCH-3"' | cut -d'"' -f4)
+    run -0 ssbroute rules --all MATCH-3
+    [ "$(sed -n '/^Golden cases/,/^$/s/^  //p' <<<"$output")" = "$expected" ]
+    refused "--all" ssbroute rules --all
+}
+
+@test "a rule shows its own code, then the transcribed cases, then its properties" {
+    run -0 ssbroute rules FORWARD-2
+    [ "$(grep -oE '^(Code|Transcribed|Properties|Golden cases)' <<<"$output" | xargs)" = "Code Transcribed Properties Golden cases" ]
+    contains "/incoming-elsewhere-service-here (Example 6 ¶2)"
+    run -0 ssbroute rules EXPIRY-1
+    [[ $(grep -A1 '^Code' <<<"$output") == *"  src/routing/"* ]]
+    contains "AnExpiredRouteIsAsIfItWereNotThere (property-tests/main_invariants_test.cpp)"
+}
+
+@test "a reading shows the passages that its other answer changes, with both outcomes" {
+    run -0 ssbroute rules forwarding-inactive
+    [ "$(grep -oE '^  Example [0-9] ¶[0-9]' <<<"$output" | xargs)" = "Example 6 ¶2 Example 7 ¶2" ]
+    contains 'with `drop` (preferred): drop' 'with `delay`: delay'
+    run -0 ssbroute rules absent-service-outgoing
+    contains "Example 1 ¶2 says drop" "C-1"
+    run -0 ssbroute rules expiry-instant
+    contains "No outcome in Microsoft's examples changes."
+}
+
+@test "the impact of a reading counts the cases that a router with the other answer fails" {
+    local failing
+    failing=$(ssbroute conform --no-derived --profile "$specification/profiles/preferred.json" --report tap=- \
+        --impl "'$SSBROUTE' serve --reading no-match-incoming=drop" | grep '^not ok' | grep -vc TODO)
+    [ "$failing" -gt 0 ]
+    run -0 ssbroute rules no-match-incoming
+    contains "Required golden cases that change: $failing"$'\n'
+}
+
+@test "the impact of a reading over time is measured on the timelines" {
+    run -0 ssbroute rules picked-identifier
+    contains "Required golden timelines that change: " "Based on Example 5  timelines/example-5-two-targets/" \
+        'with `anew` (preferred): 4 histories' 'with `kept`: 2 histories'
+}
+
+@test "--impact ranks every reading, starting with those that change an example" {
+    run -0 ssbroute rules --impact
+    [ "$(awk 'NR > 1 { print $1 }' <<<"$output" | sort)" = "$(ids_of readings.md | sort)" ]
+    [ "$(awk 'NR > 1 && NR < 5 { print $1 }' <<<"$output" | xargs)" = "absent-service-outgoing absent-service-incoming forwarding-inactive" ]
+    refused "--impact" ssbroute rules --impact MATCH-1
 }
 
 # bats test_tags=diagnosis
