@@ -119,6 +119,8 @@ TEST_F(Advice, NamesTheServicesWithoutAReturnRoute) {
     EXPECT_THAT(return_route_notes(), IsEmpty());
     sales.services = {"Audit", "Orders", "Refunds"};
     EXPECT_THAT(return_route_notes(), ElementsAre(HasSubstr("'Audit' and 'Refunds'")));
+    order.message.to_service_name = ServiceName("Audit");
+    EXPECT_THAT(return_route_notes(), ElementsAre(HasSubstr("from 'Refunds' would")));
     parts.routes.push_back(route("Any").at("TCP://shop:4022"));
     EXPECT_THAT(return_route_notes(), IsEmpty());
 }

@@ -22,6 +22,11 @@ bool has_route_for(Estate const& estate, Site const& table, ServiceName const& s
     return !estate.database(table).routes.named(service.text()).empty();
 }
 
+// Such a service has a known purpose, so nothing suggests that it begins dialogs too.
+bool is_known_target(Estate const& estate, ServiceName const& service) {
+    return estate.index().conversations_to.contains(service.text());
+}
+
 // A target with other services answers the service, so the service presumably talks only to that one.
 bool belongs_to_another_link(Estate const& estate, RemoteTargets const& targets, ServiceName const& reached,
                              ServiceName const& service) {
@@ -82,7 +87,7 @@ std::vector<Diagnostic> partial_return_routes(Estate const& estate, std::vector<
             for (auto const* service : services) {
                 if (has_route_for(estate, target, *service))
                     has_return_route = true;
-                else if (!checked.contains(*service) &&
+                else if (!checked.contains(*service) && !is_known_target(estate, *service) &&
                          !belongs_to_another_link(estate, targets, reached, *service))
                     unrouted.emplace_back(service->text());
             }
