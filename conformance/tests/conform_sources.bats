@@ -28,6 +28,20 @@ load conform
     shows "^violates .*Microsoft's Example 1 ¶2"
 }
 
+@test "an answer that agrees with its passage but contradicts the other answers is not attributed to Microsoft" {
+    cat >mostly_drops.py <<'EOF'
+import json, sys
+for line in sys.stdin:
+    request = json.loads(line)
+    reply = {"id": request.get("id"), "outcome": {"outcome": "delay" if "OrderPartsRoute" in line else "drop"}}
+    print(json.dumps({"protocol": 1, "implementation": "mostly drops", "version": "1"} if "protocol" in request else reply), flush=True)
+EOF
+    run -1 conform --cases "$examples" --filter '*/[17]-*/outgoing-service-absent' --filter '*/2-*/outgoing-other-service-absent' \
+        --impl 'python3 mostly_drops.py'
+    shows '^violates .*the answer agrees with Example 2 ¶3'
+    shows_not "^violates .*Microsoft"
+}
+
 @test "a failure names exactly the inferred rules, with the sources in the specification" {
     local marked rule source
     marked=$(awk '/^### /{rule=$2} /Source:\*\* inferred/{print rule, $0}' "$root/spec/routing.md" | tr -d '*`')

@@ -176,7 +176,7 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     run -0 ssbroute rules --impact
     [ "$(awk 'NR > 1 { print $1 }' <<<"$output" | sort)" = "$(ids_of readings.md | sort)" ]
     [ "$(awk 'NR > 1 && NR < 5 { print $1 }' <<<"$output" | xargs)" = "absent-service-outgoing absent-service-incoming forwarding-inactive" ]
-    refused "--impact" ssbroute rules --impact MATCH-1
+    refused "ID excludes --impact" ssbroute rules --impact MATCH-1
 }
 
 # bats test_tags=diagnosis
