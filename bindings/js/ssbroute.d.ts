@@ -173,6 +173,8 @@ export interface Remark {
     column: number;
     severity: 'note' | 'warning' | 'error';
     message: string;
+    /** A part of the input was left out, although it could affect an answer. */
+    is_omission?: boolean;
 }
 
 /** The instances that scripts and exports describe. */

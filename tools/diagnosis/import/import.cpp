@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/exports/enqueue_times.hpp"
 #include "diagnosis/import/exports/exports.hpp"
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/relevance.hpp"
@@ -284,6 +285,8 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
         auto reported = apply_rows(rows.servers[i], server);
         if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
         report(std::move(reported));
+        report(settle_enqueue_times(rows.servers[i].messages,
+                                    server.facts().exported_at.value_or(options_.now)));
         if (result_.messages.empty()) result_.messages.reserve(rows.servers[i].messages.size());
         for (auto& one : rows.servers[i].messages)
             result_.messages.push_back({server.name(), std::move(one.message),
@@ -351,7 +354,13 @@ std::optional<Reported> Importer::cleanup_warning(ImportedMessage const& message
     auto const& service = message.message.to_service_name;
     auto const origin = message.message.origin_database.value_or("");
     // Waiting messages come from exports, and there can be millions.
-    if (has_origin && message.dialog.source == MessageSource::transmission_queue) return std::nullopt;
+    bool const is_waiting = message.dialog.source == MessageSource::transmission_queue;
+    if (has_origin && is_waiting) return std::nullopt;
+    if (is_waiting && ascii::equal_without_case(origin, "master"))
+        return omission(
+            message.place, Severity::warning,
+            "skipped the waiting messages of master, which has no Service Broker; DB_NAME() returns "
+            "the session's database, so run the query in the database that has the queue");
     for (auto const& server : servers_.all()) {
         bool const is_sender = !has_origin && ascii::equal_without_case(server.name(), message.instance);
         auto const* dropped = is_sender ? server.dropped_database(origin) : server.dropped_with(service);
@@ -361,9 +370,9 @@ std::optional<Reported> Importer::cleanup_warning(ImportedMessage const& message
                                     dropped->name, service.text(), cleanup_advice(dropped->place))};
     }
     if (has_origin) return std::nullopt;
-    return Reported{message.place, Severity::note,
+    return omission(message.place, Severity::note,
                     fmt::format("the message to '{}' is left out: its database '{}' does not exist",
-                                service.text(), origin)};
+                                service.text(), origin));
 }
 
 ImportedSource const* Importer::source_at(Place const& place) const {
@@ -407,6 +416,7 @@ void Importer::leave_out_lost_messages() {
     std::unordered_map<std::string, Instance const*> instances;
     for (auto const& one : result_.instances) instances.emplace(ascii::lower(one.name), &one.instance);
     auto& messages = result_.messages;
+    std::set<std::pair<std::string, std::string>> omissions;  // by file and text
     auto const is_lost = [&](ImportedMessage const& message) {
         auto const instance = instances.find(ascii::lower(message.instance));
         auto const& origin = message.message.origin_database;
@@ -415,7 +425,9 @@ void Importer::leave_out_lost_messages() {
         auto const senders = senders_.find(static_cast<std::size_t>(&message - messages.data()));
         auto const removed =
             is_here && senders != senders_.end() ? removal(message, senders->second) : std::nullopt;
-        if (auto warning = removed ? removed : cleanup_warning(message, is_here))
+        auto warning = removed ? removed : cleanup_warning(message, is_here);
+        if (warning &&
+            (!warning->is_omission || omissions.emplace(warning->place.file, warning->message).second))
             result_.reported.push_back(std::move(*warning));
         return !is_here || removed;
     };

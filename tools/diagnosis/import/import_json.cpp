@@ -111,7 +111,8 @@ Expected<Severity> read_severity(Json const& value) {
 }
 
 Expected<Reported> read_reported(Json const& value) {
-    ObjectReader reader(value, {"file", "line", "column", "severity", "message", "is_certain"});
+    ObjectReader reader(value,
+                        {"file", "line", "column", "severity", "message", "is_certain", "is_omission"});
     Reported reported;
     reported.place.file = reader.required_text("file");
     reported.place.line = reader.made("line", reader.require("line"), read_count_from_one).value_or(1);
@@ -120,6 +121,8 @@ Expected<Reported> read_reported(Json const& value) {
         reader.made("severity", reader.require("severity"), read_severity).value_or(Severity::error);
     reported.message = reader.required_text("message");
     if (!reader.flag("is_certain", true)) reported.certainty = Certainty::assumed;
+    // Earlier releases did not save this member.
+    reported.is_omission = reader.flag("is_omission", reported.message.starts_with(dialog_not_evaluated));
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return reported;
 }
@@ -169,6 +172,7 @@ OrderedJson write_reported(Reported const& reported) {
                          {"severity", std::string(name(reported.severity))},
                          {"message", reported.message}};
     if (reported.certainty == Certainty::assumed) value["is_certain"] = false;
+    if (reported.is_omission) value["is_omission"] = true;
     return value;
 }
 

@@ -16,7 +16,7 @@ import { emptyEstate, withFiles } from './state.mjs';
 
 function Remarks({ reported }) {
     if (reported.length === 0) return null;
-    return html`<details class="remarks" open=${reported.some(({ severity }) => severity !== 'note')}>
+    return html`<details class="remarks" open=${reported.some(({ severity, is_omission: isOmission }) => isOmission || severity !== 'note')}>
         <summary>${countText(reported.length, 'remark')} about the files</summary>
         <${Paged} items=${reported} size=${5}>
             ${({ file, line, severity, message }) => html`<p class=${severity}><b>${severity}</b> ${file}:${line}: ${message}</p>`}

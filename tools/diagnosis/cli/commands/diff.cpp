@@ -46,7 +46,7 @@ ExitStatus Diff::run() const {
         auto const sources = file.sources();
         if (!sources) return tl::unexpected(sources.error());
         auto import = formats::import(*sources, *reading);
-        if (import) tell(import->reported, Severity::warning);
+        if (import) tell_important(import->reported);
         return import;
     };
     auto const first = read(first_);

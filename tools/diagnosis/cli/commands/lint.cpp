@@ -62,7 +62,8 @@ bool may_hide_finding(diagnosis::Estate const& estate, diagnosis::Assumed const&
 }
 
 void print_findings(Output& output, diagnosis::Estate const& estate, diagnosis::LintReport const& report,
-                    std::vector<Severity> const& in_input, bool lists_assumptions) {
+                    std::vector<formats::Reported> const& reported, std::vector<Severity> const& in_input,
+                    bool lists_assumptions) {
     auto shown = report.unseen;
     constexpr std::size_t most_statements = 3;
     std::size_t statements = 0;
@@ -75,7 +76,8 @@ void print_findings(Output& output, diagnosis::Estate const& estate, diagnosis::
         output.write(finding_text(estate, finding));
         shown.insert(shown.end(), finding.assumptions.begin(), finding.assumptions.end());
     }
-    output.write(closing + other_assumptions_text(estate, shown, {}, lists_assumptions));
+    output.write(closing + other_assumptions_text(estate, shown, {}, lists_assumptions) +
+                 omissions_line(reported));
     if (report.findings.empty()) output.write(labeled_line("note", diagnosis::not_checked));
 }
 
@@ -160,9 +162,10 @@ ExitStatus Lint::run() const {
     auto const least = severity_named(fail_on_);
     auto const in_input = input_failures(input->reported, least);
     if (fix_file_ == "-" || format_ == "text") {
-        if (fix_file_ != "-") print_findings(output, input->estate, report, in_input, lists_assumptions_);
+        if (fix_file_ != "-")
+            print_findings(output, input->estate, report, input->reported, in_input, lists_assumptions_);
         output.flush();
-        tell(input->reported, Severity::warning);
+        tell_important(input->reported);
     } else {
         output.line(formats::to_line(format_ == "json"
                                          ? api::write_findings(report, input->reported, now)

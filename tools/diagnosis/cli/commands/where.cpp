@@ -101,29 +101,25 @@ ExitStatus Where::print(diagnosis::Diagnosis const& found,
         for (auto const index : found.order)
             output.write(json_ ? texts[index] : std::exchange(texts[index], ""));
     }
-    if (!json_)
-        output.write(
-            closing_text(found, to_ ? std::vector<formats::Reported>() : reported, lists_assumptions_));
+    if (!json_) output.write(closing_text(found, reported, lists_assumptions_));
     return output.finish();
 }
 
-static Error no_conversations(std::vector<formats::Reported> const& reported) {
-    std::string const advice = "; name a service with --to SERVICE, or use lint";
-    for (auto const& one : reported)
-        if (one.message.starts_with(formats::dialog_not_evaluated))
-            return {file_and_line(one.place), one.message + advice};
-    return {"", "there are no dialogs or waiting messages to check" + advice};
-}
-
 ExitStatus Where::run() const {
-    auto const input = options_.read();
+    auto input = options_.read();
     if (!input) return complain(input.error());
+    // The dialogs of the input do not affect the answer about another message.
+    if (to_)
+        for (auto& one : input->reported)
+            if (one.message.starts_with(formats::dialog_not_evaluated)) one.is_omission = false;
     if (!to_ && input->estate.index().conversations.empty()) {
-        tell(input->reported, Severity::warning);
-        return complain(no_conversations(input->reported));
+        tell_important(input->reported);
+        return complain({"",
+                         "there are no dialogs or waiting messages to check; name a service with --to "
+                         "SERVICE, or use lint"});
     }
     auto const status = answer(*input);
-    tell(input->reported, Severity::warning);
+    tell_important(input->reported);
     return status;
 }
 

@@ -251,12 +251,9 @@ void tell(std::vector<formats::Reported> const& reported) {
     for (auto const& one : reported) print_remark(one);
 }
 
-void tell(std::vector<formats::Reported> const& reported, Severity least) {
-    auto shown = reported;
-    std::erase_if(shown, [&](formats::Reported const& one) {
-        return one.weight() < least && one.message.find(formats::alter_not_applied) == std::string::npos;
-    });
-    tell(summarized(std::move(shown)));
+void tell_important(std::vector<formats::Reported> reported) {
+    std::erase_if(reported, [](formats::Reported const& one) { return !one.is_always_shown(); });
+    tell(summarized(std::move(reported)));
 }
 
 }  // namespace ssbroute::cli

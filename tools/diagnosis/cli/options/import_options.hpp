@@ -57,8 +57,7 @@ Expected<NameAndValue> name_and_value(std::string_view option, std::string const
 /// Prints every remark about the input on standard error.
 void tell(std::vector<formats::Reported> const& reported);
 
-/// Prints the remarks of at least this severity, but only the first few of any that are alike.
-/// An ALTER ROUTE that could not be applied is always printed, because it may be all that a script does.
-void tell(std::vector<formats::Reported> const& reported, Severity least);
+/// Prints the errors, warnings and omissions, but only the first few of any that are alike.
+void tell_important(std::vector<formats::Reported> reported);
 
 }  // namespace ssbroute::cli

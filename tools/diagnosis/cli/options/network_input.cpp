@@ -88,7 +88,7 @@ Expected<delivery::Timeline> NetworkInput::network(std::vector<formats::Instance
     if (!input) return tl::unexpected(input.error());
     origin = api::imported_origin(input->estate, origin);
     auto network = diagnosis::simulated_network(input->estate);
-    tell(input->reported, Severity::warning);
+    tell_important(input->reported);
     for (auto const& remark : network.remarks) complain({"", remark});
     return delivery::Timeline::create(std::move(network.parts));
 }

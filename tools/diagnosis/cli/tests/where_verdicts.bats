@@ -197,5 +197,5 @@ local_dialog() {
 @test "a dialog in the dynamic SQL of a procedure is named as not evaluated" {
     local_dialog "CREATE PROC p AS" "EXEC ('BEGIN DIALOG @h FROM SERVICE Till TO SERVICE ''Other''')"
     run -0 ssbroute where shop.sql
-    contains "Stock from Shop: deliver" "The dialog at shop.sql:5 was not evaluated"
+    contains "Stock from Shop: deliver" "not used, at shop.sql:5" "dialog not evaluated"
 }

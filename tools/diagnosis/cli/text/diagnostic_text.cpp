@@ -107,6 +107,19 @@ std::string other_assumptions_text(diagnosis::Estate const& estate,
                                             counted(others.size(), "other assumption")));
 }
 
+std::string omissions_line(std::vector<formats::Reported> const& reported) {
+    auto const is_omission = [](formats::Reported const& one) { return one.is_omission; };
+    auto const first = std::find_if(reported.begin(), reported.end(), is_omission);
+    if (first == reported.end()) return "";
+    auto const others = static_cast<std::size_t>(std::count_if(first + 1, reported.end(), is_omission));
+    return labeled_line(
+        "note", fmt::format("Part of the input was not used, at {}{}. The reasons are on standard error.",
+                            first->is_advisory && first->place == Place{first->place.file}
+                                ? first->place.file
+                                : file_and_line(first->place),
+                            others > 0 ? " and " + counted(others, "other place") : ""));
+}
+
 std::string finding_text(diagnosis::Estate const& estate, diagnosis::Diagnostic const& finding) {
     auto subject = finding.database.empty() ? finding.server : finding.database;
     if (estate.size() > 1 && !finding.database.empty()) subject.insert(0, finding.server + ".");

@@ -7,6 +7,7 @@
 
 #include "cli/text/output.hpp"
 #include "diagnosis/diagnose.hpp"
+#include "diagnosis/import/catalog/reported.hpp"
 
 namespace ssbroute::cli {
 
@@ -32,6 +33,9 @@ bool is_about_statement(diagnosis::Assumed const& assumption);
 std::string other_assumptions_text(diagnosis::Estate const& estate,
                                    std::vector<diagnosis::Assumed> const& shown,
                                    std::vector<diagnosis::Assumed> omitted, bool lists_all);
+
+/// Says where the input has parts that were not used, so that a result never looks complete without them.
+std::string omissions_line(std::vector<formats::Reported> const& reported);
 
 /// A diagnostic with a heading, as lint prints it.
 std::string finding_text(diagnosis::Estate const& estate, diagnosis::Diagnostic const& finding);

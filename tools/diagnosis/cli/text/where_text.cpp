@@ -183,19 +183,6 @@ std::string example_line(diagnosis::Diagnosis const& found, diagnosis::MessageGr
                     message_in_words(found.estate, example)));
 }
 
-std::string skipped_dialogs_line(std::vector<formats::Reported> const& reported) {
-    auto const is_skipped = [](formats::Reported const& one) {
-        return one.message.starts_with(formats::dialog_not_evaluated);
-    };
-    auto const first = std::find_if(reported.begin(), reported.end(), is_skipped);
-    if (first == reported.end()) return "";
-    auto const others = std::count_if(first + 1, reported.end(), is_skipped);
-    return labeled_line(
-        "note", fmt::format("The dialog at {} was not evaluated: {}.{}", place_text(first->place),
-                            first->message.substr(formats::dialog_not_evaluated.size()),
-                            others > 0 ? fmt::format(" `ssbroute import` lists {} more.", others) : ""));
-}
-
 }  // namespace
 
 std::string message_in_words(diagnosis::Estate const& estate, MessageAnswer const& answer) {
@@ -269,8 +256,8 @@ std::string closing_text(diagnosis::Diagnosis const& found, std::vector<formats:
         has_clean_answer |= answer.verdict != diagnosis::Verdict::blocked;
         for (auto const& one : answer.diagnostics) lacks_server |= !one.unknown_address.empty();
     }
-    auto text = skipped_dialogs_line(reported) +
-                other_assumptions_text(found.estate, shown, omitted, lists_assumptions);
+    auto text =
+        other_assumptions_text(found.estate, shown, omitted, lists_assumptions) + omissions_line(reported);
     if (lacks_server)
         text += labeled_line("note",
                              "To follow a message further, add --instance NAME=FILE or --alias HOST=NAME.");

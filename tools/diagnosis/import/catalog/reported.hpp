@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "diagnosis/model/place.hpp"
 #include "diagnosis/model/severity.hpp"
@@ -22,9 +23,6 @@ enum class Certainty : std::uint8_t { certain, assumed };
 /// How the remark on a dialog with a run-time target begins.
 inline constexpr std::string_view dialog_not_evaluated = "dialog not evaluated: ";
 
-/// Part of the remark on an ALTER ROUTE whose route was not given.
-inline constexpr std::string_view alter_not_applied = ", so ALTER ROUTE could not be applied";
-
 /// A remark on an input.
 struct Reported {
     Place place;
@@ -35,13 +33,25 @@ struct Reported {
     /// It concerns which files were read, or a file that is not about Service Broker. It never fails a check.
     bool is_advisory = false;
     bool is_missing_include = false;
+    /// A statement, table, row or value was left out, although it could affect an answer.
+    bool is_omission = false;
 
     /// How much it matters.
     [[nodiscard]] Severity weight() const {
         return certainty == Certainty::certain ? severity : Severity::note;
     }
 
+    /// Whatever was given is used, or reported as unused: every command prints these remarks, not only
+    /// `import`.
+    [[nodiscard]] bool is_always_shown() const { return is_omission || weight() >= Severity::warning; }
+
     friend bool operator==(Reported const&, Reported const&) = default;
 };
+
+/// The remark on a part of the input that is left out.
+inline Reported omission(Place place, Severity severity, std::string message) {
+    return {
+        .place = std::move(place), .severity = severity, .message = std::move(message), .is_omission = true};
+}
 
 }  // namespace ssbroute::formats

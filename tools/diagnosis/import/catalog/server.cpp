@@ -394,8 +394,9 @@ Complaints Server::alter_unknown_route(DatabaseEntry& entry, std::string_view ro
     if (!own.has_effect) return own.complaints();
     bool const says_enough = definition.service_name && judge(route, definition, now).has_effect;
     if (says_enough) entry.routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    complaints.front().is_omission = true;
     complaints.front()
-        .message.append(alter_not_applied)
+        .message.append(", so ALTER ROUTE could not be applied")
         .append(says_enough ? "; assuming a route with only these options"
                             : "; list an export or the script that creates the route first");
     for (auto& one : own.complaints()) complaints.push_back(std::move(one));

@@ -42,6 +42,8 @@ struct Complaint {
     /// With the number in sys.messages and the rule where there is one: `message 9661: DEFINE-3: ...`.
     std::string message;
     Certainty certainty = Certainty::certain;
+    /// As in Reported.
+    bool is_omission = false;
 
     friend bool operator==(Complaint const&, Complaint const&) = default;
 };

@@ -10,6 +10,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "diagnosis/import/exports/ignored_columns.hpp"
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "diagnosis/import/exports/view_rows.hpp"
 #include "model/ascii.hpp"
@@ -101,6 +102,14 @@ bool may_name_database(std::string_view header) {
            });
 }
 
+bool contradicts(EndpointFacts const& a, EndpointFacts const& b) {
+    auto const differ = [](auto const& one, auto const& other) {
+        return one && other && one->value != other->value;
+    };
+    return differ(a.name, b.name) || differ(a.port, b.port) || differ(a.state, b.state) ||
+           differ(a.forwarding, b.forwarding);
+}
+
 class ExportReader {
 public:
     ExportReader(std::string const& file, std::optional<std::string> const& database,
@@ -128,6 +137,7 @@ private:
         has_several_servers_ = has_several_servers(tables);
         servers_ = std::vector<ServerRows>(has_several_servers_ ? 0 : 1);
         indexes_.clear();
+        unlabeled_names_.clear();
         has_tables_per_database_ = std::count_if(tables.begin(), tables.end(), [](Table const& table) {
                                        return view_of(KnownColumns(table.columns)) == CatalogueView::routes;
                                    }) > 1;
@@ -152,17 +162,24 @@ private:
         return {file_, position.line, position.column};
     }
 
+    // In an export, an error always means that a row or table is left out.
     void report(Position position, Severity severity, std::string message) {
-        result_.reported.push_back({place_in_file(position), severity, std::move(message)});
+        result_.reported.push_back({.place = place_in_file(position),
+                                    .severity = severity,
+                                    .message = std::move(message),
+                                    .is_omission = severity == Severity::error});
+    }
+    void report_omission(Position position, Severity severity, std::string message) {
+        result_.reported.push_back(omission(place_in_file(position), severity, std::move(message)));
     }
     void report(Fault const& fault) { report(fault.position, Severity::error, fault.message); }
 
     void report_other(Table const& table) {
         auto const missing = missing_column(table.columns);
-        report(table.position, missing ? Severity::warning : Severity::note,
-               fmt::format("skipped a table with the columns {}{}",
-                           shortened(fmt::format("{}", fmt::join(table.columns, ", "))),
-                           missing ? "; " + *missing : ""));
+        report_omission(table.position, missing ? Severity::warning : Severity::note,
+                        fmt::format("skipped a table with the columns {}{}",
+                                    shortened(fmt::format("{}", fmt::join(table.columns, ", "))),
+                                    missing ? "; " + *missing : ""));
     }
 
     void read(Table const& table) {
@@ -176,9 +193,51 @@ private:
         if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints &&
             view != CatalogueView::tcp_endpoints)
             report_other_databases(table, columns);
-        for (auto const& row : table.rows)
+        if (auto remark = view ? ignored_columns(table, *view, columns) : std::nullopt)
+            report_omission(table.position, Severity::note, std::move(*remark));
+        std::vector<SkippedValue> skipped;
+        for (auto const& row : rows_to_read(table, view, columns)) {
             if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view)
-                read(*of_row, RowValues(*of_row, row, columns));
+                read(*of_row, RowValues(*of_row, row, columns, &skipped));
+            for (auto const& [column, fault] : std::exchange(skipped, {}))
+                if (reported_in_table_.emplace(name(column)).second)
+                    report_omission(fault.position, Severity::warning,
+                                    fault.message + "; such values are skipped");
+        }
+    }
+
+    // Without a database column, a repeated name is the only sign that the rows of another database begin:
+    // with a table that repeats a name from an earlier one, or at a table's second AutoCreatedLocal.
+    std::span<Row const> rows_to_read(Table const& table, std::optional<CatalogueView> view,
+                                      KnownColumns const& columns) {
+        std::span<Row const> const rows = table.rows;
+        if (!database_ || columns.has(Column::database_name) ||
+            (view != CatalogueView::routes && view != CatalogueView::services))
+            return rows;
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            RowValues const values(*view, rows[i], columns);
+            auto const object = values.text(Column::name).value_or("");
+            auto const [first, is_new] = unlabeled_names_.try_emplace(
+                fmt::format("{}\n{}\n{}", name(*view), server_name_in(values).value_or(""),
+                            view == CatalogueView::routes ? ascii::lower(object) : object),
+                &table);
+            bool const is_same_table = first->second == &table;
+            if (is_new || object.empty() || (is_same_table && object != "AutoCreatedLocal")) continue;
+            auto const repeated =
+                fmt::format("{}: '{}' appears twice in {}", name(*view), shortened(object), *database_);
+            // Two queries of one database can return different columns for the same services.
+            if (view == CatalogueView::services) {
+                report(rows[i].position, Severity::warning,
+                       repeated + "; if the tables are from different databases, add a database_name column");
+                return rows;
+            }
+            report(rows[i].position, Severity::error,
+                   fmt::format(
+                       "{}, so {} another database or server; add a database_name or server_name column",
+                       repeated, is_same_table ? "the rows from here on are from" : "this table is from"));
+            return rows.first(is_same_table ? i : 0);
+        }
+        return rows;
     }
 
     bool has_required(Table const& table, CatalogueView view, KnownColumns const& columns) {
@@ -198,8 +257,8 @@ private:
     void report_repeated(Table const& table, KnownColumns const& columns) {
         for (std::size_t i = 0; i < column_count; ++i)
             if (auto const column = static_cast<Column>(i); columns.is_repeated(column))
-                report(table.position, Severity::warning,
-                       fmt::format("column {} is repeated; the first is read", name(column)));
+                report_omission(table.position, Severity::warning,
+                                fmt::format("column {} is repeated; the first is read", name(column)));
     }
 
     // Rows are about to go to the default database, although an unknown column seems to name another one.
@@ -291,7 +350,7 @@ private:
     }
 
     void report_once(RowValues const& row, Severity severity, std::string const& message) {
-        if (reported_in_table_.insert(message).second) report(row.position(), severity, message);
+        if (reported_in_table_.insert(message).second) report_omission(row.position(), severity, message);
     }
 
     ServerRows* server_of(RowValues const& row) {
@@ -344,7 +403,14 @@ private:
                 fmt::format(
                     "the Service Broker endpoint is {}, so this server cannot exchange messages with others",
                     shortened(*state)));
-        if (auto endpoint = parsed(row, endpoint_row)) server.endpoint = std::move(*endpoint);
+        auto endpoint = parsed(row, endpoint_row);
+        if (!endpoint) return;
+        if (auto const& earlier = server.endpoint;
+            is_known_to_be(earlier.exists, true) && contradicts(earlier, *endpoint))
+            report_omission(row.position(), Severity::warning,
+                            "sys.service_broker_endpoints: this row replaces an earlier one; rows from "
+                            "several servers need a server_name column");
+        server.endpoint = std::move(*endpoint);
     }
 
     void read_tcp_endpoint(RowValues const& row, ServerRows& server) {
@@ -402,6 +468,8 @@ private:
     bool has_tables_per_database_ = false;
     std::unordered_map<std::string, std::size_t> indexes_;  // of servers, by lower-case name
     std::unordered_set<std::string> reported_in_table_;
+    // The first table that has each route or service without naming its database.
+    std::unordered_map<std::string, Table const*> unlabeled_names_;
 };
 
 }  // namespace

@@ -11,7 +11,9 @@ exports_library = static_library(
     files(
         'collection_results.cpp',
         'delimited_table.cpp',
+        'enqueue_times.cpp',
         'exports.cpp',
+        'ignored_columns.cpp',
         'json_table.cpp',
         'listed_table.cpp',
         'nested_rows.cpp',

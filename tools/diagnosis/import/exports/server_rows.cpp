@@ -93,6 +93,7 @@ private:
         for (auto const& row : rows_.databases)
             if (!row.read_error && row.service_broker_guid)
                 guids.insert(row.service_broker_guid->canonical());
+        report_repeated_databases();
         for (auto const& row : rows_.databases) {
             auto const guid =
                 row.service_broker_guid ? row.service_broker_guid : server_.identifier(row.name);
@@ -102,6 +103,23 @@ private:
             server_.set_database(row.name, guid, is_copy ? Broker::disabled : broker);
             write_facts(row);
             report_unread(row);
+        }
+    }
+
+    void report_repeated_databases() {
+        InOrder<DatabaseRow const*, WithoutCase> seen;
+        for (auto const& row : rows_.databases) {
+            if (seen.add(row.name, &row) != nullptr) continue;
+            auto const& earlier = **seen.find(row.name);
+            if ((earlier.service_broker_guid && row.service_broker_guid &&
+                 earlier.service_broker_guid != row.service_broker_guid) ||
+                (earlier.facts.broker && row.facts.broker &&
+                 earlier.facts.broker->value != row.facts.broker->value))
+                reported_.push_back(
+                    omission(row.facts.place, Severity::warning,
+                             fmt::format("sys.databases: this row replaces an earlier one for '{}'; rows "
+                                         "from several servers need a server_name column",
+                                         shortened(row.name))));
         }
     }
 
@@ -147,6 +165,12 @@ private:
         };
         rows_.services.for_each(check);
         rows_.routes.for_each(check);
+        rows_.contracts.for_each(check);
+        rows_.bindings.for_each(check);
+        std::unordered_set<std::string> senders;
+        for (auto const& row : rows_.messages)
+            if (auto const& origin = *row.message.origin_database; senders.insert(origin).second)
+                check(DatabaseRows<ExportedMessage>{origin, row.place});
     }
 
     void write_tcp_endpoint() {
@@ -199,9 +223,15 @@ private:
     void write_contracts(DatabaseRows<ContractRow> const& rows) {
         ByName<std::vector<std::string>> contracts;
         for (auto const& row : rows.elements) contracts[row.service].push_back(row.contract);
-        for (auto& [name, service] : server_.facts(rows.database).services)
-            if (auto const found = contracts.find(name); found != contracts.end())
-                service.contracts = {std::move(found->second), service.place};
+        auto& services = server_.facts(rows.database).services;
+        for (auto& [name, accepted] : contracts)
+            if (auto const found = services.find(name); found != services.end())
+                found->second.contracts = {std::move(accepted), found->second.place};
+            else
+                reported_.push_back(omission(
+                    rows.place, Severity::note,
+                    fmt::format("skipped the contracts of '{}', which is not in sys.services of '{}'",
+                                shortened(name), shortened(rows.database))));
     }
 
     void write_routes(DatabaseRows<RouteRow> const& rows) {
@@ -210,11 +240,11 @@ private:
         ByName<Place> places;
         for (auto const& [route, place] : rows.elements) {
             if (exported.add(route.name, &route) == nullptr) {
-                reported_.push_back(
-                    {place, Severity::error,
-                     fmt::format("sys.routes: route '{}' appears twice in {} (DEFINE-11); rows from several "
-                                 "databases or servers need a database_name or server_name column",
-                                 shortened(route.name), rows.database)});
+                reported_.push_back(omission(
+                    place, Severity::error,
+                    fmt::format("sys.routes: route '{}' appears twice in {} (DEFINE-11); rows from several "
+                                "databases or servers need a database_name or server_name column",
+                                shortened(route.name), rows.database)));
                 continue;
             }
             routes.push_back(route);

@@ -64,6 +64,8 @@ public:
                 found_.end = {lines_.here().position(), too_many_tables};
         }
         add(single_objects_.take());
+        if (!found_.of_views.empty())
+            std::move(lookalikes_.begin(), lookalikes_.end(), std::back_inserter(found_.others));
         // JSON that has no rows of a view is harmless; it may be a string in a script.
         if (json_fragment_ && !found_.end && !found_.of_views.empty())
             found_.end = {*json_fragment_, "the beginning of the JSON is missing; copy or save all of it"};
@@ -94,9 +96,31 @@ private:
             found_.of_views.push_back(read_delimited(lines_, *separator, is_header_of_a_view, found_.faults));
             return true;
         }
-        if (!begins_list()) return false;
-        found_.of_views.push_back(read_listed(lines_));
-        return true;
+        if (begins_list()) {
+            found_.of_views.push_back(read_listed(lines_));
+            return true;
+        }
+        detect_delimited_lookalike(line);
+        return false;
+    }
+
+    void add_lookalike(std::vector<std::string> header) {
+        if (lookalikes_.size() < most_columns)
+            lookalikes_.push_back({.position = lines_.here().position(), .columns = std::move(header)});
+    }
+
+    // Without a rule under it, only known column names and a matching row tell a header from prose.
+    void detect_delimited_lookalike(std::string_view line) {
+        if (!may_be_header(line) || lines_.here().offset < list_end_) return;
+        auto const row = trimmed(lines_.behind().here().text);
+        for (char const separator : separators) {
+            if (static_cast<std::size_t>(std::count(line.begin(), line.end(), separator)) >= most_columns)
+                return;
+            auto header = values_in(line, separator);
+            if (!row.empty() && KnownColumns(header).count() >= std::min<std::size_t>(header.size(), 2) &&
+                values_in(row, separator).size() == header.size())
+                return add_lookalike(std::move(header));
+        }
     }
 
     bool read_json() {
@@ -157,6 +181,8 @@ private:
             table.server_label = server;
         }
         add(std::move(inside.of_views));
+        for (auto& table : inside.others)
+            lookalikes_.push_back({.position = position, .columns = std::move(table.columns)});
         if (inside.warning) found_.warning = {position, std::move(inside.warning->message)};
         if (inside.end) found_.end = {position, std::move(inside.end->message)};
         return true;
@@ -181,6 +207,9 @@ private:
         if (header.size() > 1 && !is_document(header.back()))
             found_.others.push_back(
                 {.position = lines_.here().position(), .columns = header, .is_ruled = true});
+        // Any other single word over a rule is probably a title.
+        else if (header.size() == 1 && column_named(header.front()))
+            add_lookalike(header);
         lines_ = rule;
         return true;
     }
@@ -222,6 +251,7 @@ private:
         if (lines_.here().offset < list_end_) return false;
         auto const names = names_in_list(lines_);
         if (names.empty() || is_of_a_view("", names)) return !names.empty();
+        if (KnownColumns(names).count() > 1) add_lookalike(names);
         auto rest = lines_;
         for (std::size_t i = 0; i < names.size(); ++i) rest.advance();
         list_end_ = rest.here().offset;
@@ -250,6 +280,8 @@ private:
     Level level_;
     Tables found_;
     NestedRows single_objects_;
+    // Possible tables, which count only beside a table of a view.
+    std::vector<Table> lookalikes_;
     std::optional<Position> json_fragment_;
     std::size_t results_ = 0;  // of the collection query
     // The offset after the last line that has more than words.

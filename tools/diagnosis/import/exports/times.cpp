@@ -25,8 +25,6 @@ struct Date {
 
 std::string text_of(Date date) { return fmt::format("{:04}-{:02}-{:02}", date.year, date.month, date.day); }
 
-bool is_valid_date(Date date) { return UtcTime::parse(text_of(date) + "T00:00:00Z").has_value(); }
-
 std::optional<int> number(std::string_view digits) {
     int value = 0;
     auto const parsed = std::from_chars(digits.data(), digits.data() + digits.size(), value);
@@ -134,27 +132,38 @@ std::optional<UtcTime> powershell_time(std::string_view text) {
     return UtcTime::from_unix_seconds(milliseconds / 1000);
 }
 
+// Every time that the text can mean.
+std::vector<UtcTime> times_in(std::string_view text) {
+    if (auto const time = UtcTime::parse(text)) return {*time};
+    if (auto const time = powershell_time(text)) return {*time};
+    TimeScanner pieces(text);
+    auto const dates = dates_in(pieces);
+    if (!pieces.sign('T')) pieces.spaces();
+    auto const time_of_day = time_of_day_in(pieces);
+    if (!time_of_day) return {};
+    pieces.spaces();
+    std::vector<UtcTime> times;
+    for (auto const date : dates)
+        if (auto const time =
+                UtcTime::parse(fmt::format("{}T{}{}", text_of(date), *time_of_day, pieces.rest())))
+            times.push_back(*time);
+    return times;
+}
+
 }  // namespace
 
 tl::expected<UtcTime, std::string> read_time(std::string_view text) {
-    if (auto const time = UtcTime::parse(text)) return *time;
-    if (auto const time = powershell_time(text)) return *time;
-    TimeScanner pieces(text);
-    auto dates = dates_in(pieces);
-    dates.erase(std::remove_if(dates.begin(), dates.end(), [](Date date) { return !is_valid_date(date); }),
-                dates.end());
-    if (!pieces.sign('T')) pieces.spaces();
-    auto const time_of_day = time_of_day_in(pieces);
-    pieces.spaces();
-    if (dates.size() == 2)
-        return tl::unexpected(
-            fmt::format("may be {} or {}; write it in that form", text_of(dates[0]), text_of(dates[1])));
-    auto const time =
-        dates.size() == 1 && time_of_day
-            ? UtcTime::parse(fmt::format("{}T{}{}", text_of(dates[0]), *time_of_day, pieces.rest()))
-            : std::nullopt;
-    if (!time) return tl::unexpected(std::string("is not a time such as 2026-01-01T00:00:00"));
-    return *time;
+    auto const times = times_in(text);
+    if (times.empty()) return tl::unexpected(std::string("is not a time such as 2026-01-01T00:00:00"));
+    if (times.size() == 1) return times.front();
+    return tl::unexpected(
+        fmt::format("may be {} or {}; write it in that form", times[0].text(), times[1].text()));
+}
+
+std::optional<std::pair<UtcTime, UtcTime>> read_ambiguous_time(std::string_view text) {
+    auto const times = times_in(trimmed(text));
+    if (times.size() != 2) return std::nullopt;
+    return std::pair(std::min(times[0], times[1]), std::max(times[0], times[1]));
 }
 
 }  // namespace ssbroute::formats

@@ -1,9 +1,11 @@
 // Times as people, tools and spreadsheets write them.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
+#include <utility>
 
 #include "model/utc_time.hpp"
 
@@ -13,5 +15,8 @@ namespace ssbroute::formats {
 /// fractional digits, a space before the offset, `31.12.2026 13:00`, `31 Dec 2026`, and unambiguous dates
 /// such as `12/31/2026 1:00 PM`. The error for an ambiguous date gives both meanings.
 tl::expected<UtcTime, std::string> read_time(std::string_view text);
+
+/// Both meanings of a time whose day and month can be swapped, the earlier one first.
+std::optional<std::pair<UtcTime, UtcTime>> read_ambiguous_time(std::string_view text);
 
 }  // namespace ssbroute::formats

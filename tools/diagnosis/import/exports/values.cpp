@@ -60,8 +60,9 @@ std::string without_number_format(std::string_view number) {
 
 }  // namespace
 
-RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns)
-    : view_(view), row_(row) {
+RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns,
+                     std::vector<SkippedValue>* skipped)
+    : view_(view), row_(row), skipped_(skipped) {
     for (auto const& cell : row.cells) {
         auto const column = columns.at(cell.column);
         if (column && !is_null(cell, *column)) cells_[place(*column)] = &cell;
@@ -165,6 +166,10 @@ std::optional<Fault> RowValues::fault_of_row() const {
 
 Fault RowValues::fault(Column column, std::string_view message) const {
     return {position(column), fmt::format("{}, {}: {}", name(view_), name(column), message)};
+}
+
+void RowValues::skip(Column column, Fault why) const {
+    if (skipped_ != nullptr) skipped_->push_back({column, std::move(why)});
 }
 
 }  // namespace ssbroute::formats

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "diagnosis/import/exports/table.hpp"
 #include "diagnosis/import/exports/views.hpp"
@@ -18,11 +19,19 @@ namespace ssbroute::formats {
 template <typename Value>
 using Read = tl::expected<Value, Fault>;
 
+/// An optional value that cannot be read. The rest of its row is still used.
+struct SkippedValue {
+    Column column;
+    Fault fault;
+};
+
 /// The values of a row, by column. NULL is a missing cell or a word such as `NULL`. In a column that cannot
 /// be NULL, such a word is a name if it is quoted.
 class RowValues {
 public:
-    RowValues(CatalogueView view, Row const& row, KnownColumns const& columns);
+    /// `skipped` receives the values that `skip` is called for.
+    RowValues(CatalogueView view, Row const& row, KnownColumns const& columns,
+              std::vector<SkippedValue>* skipped = nullptr);
 
     [[nodiscard]] Position position() const { return row_.position; }
     [[nodiscard]] Position position(Column column) const;
@@ -43,6 +52,7 @@ public:
 
     /// Formats a fault as `sys.routes, address: MESSAGE`.
     [[nodiscard]] Fault fault(Column column, std::string_view message) const;
+    void skip(Column column, Fault why) const;
 
 private:
     template <typename Value, typename Parse>
@@ -51,6 +61,7 @@ private:
 
     CatalogueView view_;
     Row const& row_;
+    std::vector<SkippedValue>* skipped_;
     std::array<Cell const*, column_count> cells_{};
     std::optional<Column> missing_;
 };

@@ -5,7 +5,9 @@
 #include <string_view>
 #include <utility>
 
+#include "diagnosis/import/exports/times.hpp"
 #include "model/ascii.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -20,6 +22,10 @@ std::optional<Value> optional_of(std::optional<std::string> text) {
     return text ? std::optional<Value>(Value(std::move(*text))) : std::nullopt;
 }
 
+void skip_unknown_word(RowValues const& row, Column column) {
+    row.skip(column, row.fault(column, in_quotes(row.text(column).value_or("")) + " is not a known value"));
+}
+
 // Reads columns as facts, and keeps the first fault.
 class FactReader {
 public:
@@ -30,6 +36,14 @@ public:
         if (read) return std::move(*read);
         if (!fault_) fault_ = std::move(read.error());
         return {};
+    }
+
+    // For a value that the row is still useful without.
+    template <typename T>
+    [[nodiscard]] std::optional<T> optional_value(Column column, Read<std::optional<T>> read) const {
+        if (read) return *read;
+        row_.skip(column, std::move(read.error()));
+        return std::nullopt;
     }
 
     template <typename T>
@@ -55,6 +69,7 @@ public:
         auto const written = row_.text(column).value_or("");
         for (auto const& [word, value] : words)
             if (ascii::equal_without_case(word, written)) return Known<T>{value, place_};
+        if (!written.empty()) skip_unknown_word(row_, column);
         return std::nullopt;
     }
 
@@ -94,7 +109,9 @@ std::optional<bool> is_offline(RowValues const& row, DatabaseFacts const& facts)
     for (std::string const word : {"OFFLINE", "SUSPECT", "EMERGENCY", "RECOVERY_PENDING", "RECOVERING"})
         if (has_database_state(row, word)) return true;
     if (reason == "The database is RESTORING." && !facts.role) return true;
-    return ascii::equal_without_case(state, "ONLINE") ? std::optional(false) : std::nullopt;
+    if (ascii::equal_without_case(state, "ONLINE")) return false;
+    if (!state.empty() && !has_database_state(row, "RESTORING")) skip_unknown_word(row, Column::state_desc);
+    return std::nullopt;
 }
 
 }  // namespace
@@ -104,7 +121,7 @@ Read<PropertiesRow> properties_row(RowValues const& row, Place const& place) {
     FactReader read(row, place);
     PropertiesRow result{.version = read.text(Column::product_version),
                          .is_sysadmin = read.bit(Column::is_sysadmin),
-                         .utc_time = row.time(Column::utc_time).value_or(std::nullopt)};
+                         .utc_time = read.optional_value(Column::utc_time, row.time(Column::utc_time))};
     if (auto const edition = read.take(row.count(Column::engine_edition)))
         result.is_managed_instance = {*edition == managed_instance, place};
     return read.result(std::move(result));
@@ -156,7 +173,8 @@ Read<ServiceRow> service_row(RowValues const& row, Place const& place) {
                        .queue_schema = row.text(Column::queue_schema).value_or(""),
                        .queue = read.text(Column::queue_name),
                        .is_queue_enabled = read.bit(Column::is_enqueue_enabled)};
-    if (row.text(Column::contracts) == "0") facts.contracts = {std::vector<std::string>(), place};
+    if (read.optional_value(Column::contracts, row.count(Column::contracts)) == 0U)
+        facts.contracts = {std::vector<std::string>(), place};
     return read.result(ServiceRow{ServiceName(read.take(row.required(Column::name))), std::move(facts)});
 }
 
@@ -191,12 +209,13 @@ Read<ExportedMessage> message_row(RowValues const& row, Place const& place) {
         optional_of<BrokerIdentifier>(row.text(Column::to_broker_instance))};
     DialogFacts dialog{.source = MessageSource::transmission_queue,
                        .count = std::max(read.take(row.count(Column::message_count)).value_or(1), 1U),
-                       .contract = row.text(Column::service_contract_name),
-                       // The age is optional, so an ambiguous date is not an error.
-                       .enqueue_time = row.time(Column::enqueue_time).value_or(std::nullopt)};
+                       .contract = row.text(Column::service_contract_name)};
+    auto sent = row.time(Column::enqueue_time);
+    auto const readings = sent ? std::nullopt : read_ambiguous_time(*row.text(Column::enqueue_time));
+    if (!readings) dialog.enqueue_time = read.optional_value(Column::enqueue_time, std::move(sent));
     return read.result(ExportedMessage{std::move(message), row.text(Column::transmission_status), place,
                                        optional_of<ServiceName>(row.text(Column::from_service_name)),
-                                       std::move(dialog)});
+                                       std::move(dialog), readings});
 }
 
 }  // namespace ssbroute::formats

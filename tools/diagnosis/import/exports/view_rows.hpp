@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/import/exports/values.hpp"
@@ -52,6 +53,8 @@ struct ExportedMessage {
     Place place;
     std::optional<ServiceName> from_service_name;
     DialogFacts dialog;
+    /// The readings of an ambiguous enqueue_time (enqueue_times.hpp).
+    std::optional<std::pair<UtcTime, UtcTime>> ambiguous_time = {};
 };
 
 Read<PropertiesRow> properties_row(RowValues const& row, Place const& place);

@@ -118,15 +118,6 @@ std::string header_key(std::string_view header) {
     return key;
 }
 
-// A quick filter: every header of a view contains one of these words, and most other lines do not.
-bool may_be_header(std::string_view line) {
-    auto const has = [&](std::string_view word) {
-        return std::search(line.begin(), line.end(), word.begin(), word.end(),
-                           [](char a, char b) { return ascii::lower(a) == b; }) != line.end();
-    };
-    return has("name") || has("forwarding") || has("enabled") || has("guid");
-}
-
 }  // namespace
 
 std::string_view name(CatalogueView view) { return view_names[static_cast<std::size_t>(view)]; }
@@ -224,6 +215,15 @@ bool is_of_a_view(std::string const& table_name, std::vector<std::string> const&
     KnownColumns const columns(headers);
     return view_named(table_name) || view_of(columns) ||
            (columns.has(Column::view_name) && columns.count() > 1);
+}
+
+// Every header of a view contains one of these words, and most other lines do not.
+bool may_be_header(std::string_view line) {
+    auto const has = [&](std::string_view word) {
+        return std::search(line.begin(), line.end(), word.begin(), word.end(),
+                           [](char a, char b) { return ascii::lower(a) == b; }) != line.end();
+    };
+    return has("name") || has("forwarding") || has("enabled") || has("guid");
 }
 
 bool is_header_of_a_view(std::string_view line, char separator) {

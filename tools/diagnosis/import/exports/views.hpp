@@ -130,6 +130,9 @@ bool is_of_a_view(std::string const& table_name, std::vector<std::string> const&
 /// Whether a line is the header of such a table.
 bool is_header_of_a_view(std::string_view line, char separator);
 
+/// Whether a line may be a header. This is a quick filter that rejects most other lines.
+bool may_be_header(std::string_view line);
+
 /// Whether this is the name that the server generates for the result column of FOR JSON or FOR XML.
 bool is_document(std::string_view header);
 

@@ -161,8 +161,11 @@ Reported skip_summary(std::string const& folder, Skipped::Kind kind, std::vector
                                some_file_names(paths));
     if (kind == Skipped::Kind::generated) message += "; to preview a script, name it after the folder";
     if (kind == Skipped::Kind::unreadable) message += "; name a file to see why";
-    return {
-        .place = {folder}, .severity = Severity::warning, .message = std::move(message), .is_advisory = true};
+    return {.place = {folder},
+            .severity = Severity::warning,
+            .message = std::move(message),
+            .is_advisory = true,
+            .is_omission = kind == Skipped::Kind::unreadable};
 }
 
 }  // namespace ssbroute::formats

@@ -270,7 +270,8 @@ private:
                                      "skipped Service Broker scripts that the project does not publish: {}; "
                                      "if they are run by hand, name them after the project",
                                      some_file_names(scripts)),
-                                 .is_advisory = true});
+                                 .is_advisory = true,
+                                 .is_omission = true});
         }
     }
 

@@ -45,8 +45,8 @@ void Dialogs::add(CreateEventNotification const& statement, Context context) {
 
 // It is normal for a procedure to take its target as a parameter.
 void Dialogs::report_unknown(std::string_view what, Place const& place, Context const& context) {
-    remarks_.add({place, context.sender ? Severity::note : Severity::warning,
-                  fmt::format("{}{} is only known at run time", dialog_not_evaluated, what)});
+    remarks_.add(omission(place, context.sender ? Severity::note : Severity::warning,
+                          fmt::format("{}{} is only known at run time", dialog_not_evaluated, what)));
 }
 
 void Dialogs::add(Target const& target, std::string const& origin, std::optional<ServiceName> from_service,
@@ -59,7 +59,7 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
                               target.service.place, context);
     if (service.kind == Value::Kind::null)
         return remarks_.add(
-            {target.service.place, Severity::note, "the target service is NULL; dialog skipped"});
+            omission(target.service.place, Severity::note, "the target service is NULL; dialog skipped"));
     auto const broker =
         target.broker_instance ? context.evaluation.value(*target.broker_instance) : Value{Value::Kind::null};
     if (broker.kind == Value::Kind::not_known)

@@ -424,7 +424,11 @@ void Interpreter::run(Statement const& statement) {
 bool Interpreter::report(Complaints complaints) {
     bool const took_effect = !has_error(complaints);
     for (auto& one : complaints)
-        report(Reported{place(), one.severity, std::move(one.message), one.certainty});
+        report(Reported{.place = place(),
+                        .severity = one.severity,
+                        .message = std::move(one.message),
+                        .certainty = one.certainty,
+                        .is_omission = one.is_omission});
     return took_effect;
 }
 
@@ -561,8 +565,11 @@ void Interpreter::operator()(Assignment const& one) {
 
 void Interpreter::operator()(ExecuteString const& one) {
     if (one.linked_server)
-        return note(place(), fmt::format("statements for linked server '{}' are skipped",
-                                         shortened(shown(one.linked_server->text))));
+        return remarks_.add({.place = place(),
+                             .severity = Severity::note,
+                             .message = fmt::format("statements for linked server '{}' are skipped",
+                                                    shortened(shown(one.linked_server->text))),
+                             .is_omission = mentions_broker_});
     auto const text = evaluation().value(one.text);
     if (text.kind == Value::Kind::text) return run_dynamic(text.text, one);
     if (text.kind != Value::Kind::not_known) return;  // NULL does nothing

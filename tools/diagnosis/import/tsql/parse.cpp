@@ -162,8 +162,11 @@ Parsed parse_within(Batch const& batch, std::size_t most) {
     if (fatal != findings.end()) parsed.rejected_at = batch.place_of(fatal->offset);
     parsed.reported.reserve(findings.size());
     for (auto& finding : findings)
-        parsed.reported.push_back({batch.place_of(finding.offset), finding.severity,
-                                   std::move(finding.message), finding.certainty});
+        parsed.reported.push_back({.place = batch.place_of(finding.offset),
+                                   .severity = finding.severity,
+                                   .message = std::move(finding.message),
+                                   .certainty = finding.certainty,
+                                   .is_omission = finding.is_omission});
     return parsed;
 }
 

@@ -767,10 +767,12 @@ private:
         if (!has_phrase(source_.text(module), "begin dialog")) return;
         for (auto const token : split_into_tokens(source_.text(module)))
             if (token.ends_with('\'') && has_phrase(token, "begin dialog"))
-                findings_.push_back({static_cast<std::uint32_t>(token.data() - source_.text().data()),
-                                     Severity::note,
-                                     fmt::format("{}it is in the dynamic SQL of a procedure or trigger",
-                                                 dialog_not_evaluated)});
+                findings_.push_back(
+                    {.offset = static_cast<std::uint32_t>(token.data() - source_.text().data()),
+                     .severity = Severity::note,
+                     .message = fmt::format("{}it is in the dynamic SQL of a procedure or trigger",
+                                            dialog_not_evaluated),
+                     .is_omission = true});
     }
 
     SourceText source_;

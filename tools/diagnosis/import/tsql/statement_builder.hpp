@@ -20,6 +20,7 @@ struct Finding {
     /// A syntax error that SQL Server is known to raise, so none of the batch runs.
     bool rejects_batch = false;
     Certainty certainty = Certainty::certain;
+    bool is_omission = false;
 };
 
 /// A part of the batch, from `begin` up to `end`.

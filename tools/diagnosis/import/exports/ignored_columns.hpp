@@ -1,0 +1,17 @@
+// Columns that are not read, although they may be renamed columns of the view.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "diagnosis/import/exports/table.hpp"
+#include "diagnosis/import/exports/views.hpp"
+
+namespace ssbroute::formats {
+
+/// A remark if the table has values in an unknown column, and lacks an optional column that affects answers.
+/// The collection query writes no unknown column, so any in its result gets a remark.
+std::optional<std::string> ignored_columns(Table const& table, CatalogueView view,
+                                           KnownColumns const& columns);
+
+}  // namespace ssbroute::formats
