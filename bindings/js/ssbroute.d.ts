@@ -280,7 +280,7 @@ export interface LintOptions extends EstateOptions {
 }
 
 /** Checks the configuration for errors and risks. */
-export function lint(tables: Tables, options?: LintOptions): { findings: Finding[]; reported: Remark[] };
+export function lint(tables: Tables, options?: LintOptions): { findings: Finding[]; reported: Remark[]; waiting?: string };
 
 export interface WhereOptions extends EstateOptions {
     /** Ask about this target service instead of the messages in the input. */
@@ -348,6 +348,14 @@ export interface MessageAnswer {
     path: Hop[];
     /** Assumptions that the answer depends on but the input does not state. */
     assumptions: { id: string; instance: string; database: string; sentence: string }[];
+    /** The count and age of the messages in `sys.transmission_queue` that have this answer. */
+    waiting?: {
+        state: 'in-flight' | 'delayed' | 'backlog' | 'unknown-age' | 'copy';
+        count: number;
+        enqueue_time?: string;
+        seconds?: number;
+        sentence: string;
+    };
     /** The status in `sys.transmission_queue`, and whether it agrees with the answer. */
     transmission_status?: { number?: number; agrees?: boolean; sentence: string };
 }

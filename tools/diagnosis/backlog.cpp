@@ -1,63 +1,40 @@
 #include "diagnosis/backlog.hpp"
 
 #include <algorithm>
-#include <cstdint>
 #include <fmt/format.h>
 #include <map>
+#include <utility>
 
-#include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/fixes/grading.hpp"
-#include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/status/waiting.hpp"
+#include "diagnosis/walk/export_time.hpp"
+#include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
 
-namespace {
-
-constexpr std::int64_t one_day = 86'400;
-
-std::int64_t days_waited(Estate const& estate, ServerId server, UtcTime since) {
-    auto const end = estate.server(server).background.facts.exported_at.value_or(estate.now());
-    return (end.unix_seconds() - since.unix_seconds()) / one_day;
-}
-
-// A standby's queue is a delayed copy of the active database's.
-bool is_replicated_queue(Estate const& estate, Conversation const& conversation) {
-    auto const site = origin_of(conversation);
-    if (!estate.server(site.server).is_standby(site.database)) return false;
-    auto const* active = active_copy_of(estate, site);
-    return active != nullptr && is_same_database(estate, *active, site);
-}
-
-}  // namespace
-
 std::optional<UtcTime> backlog_since(Estate const& estate, Conversation const& conversation) {
-    auto const& sent = conversation.dialog.enqueue_time;
-    return sent && days_waited(estate, conversation.server, *sent) >= 1 &&
-                   !is_replicated_queue(estate, conversation)
-               ? sent
-               : std::nullopt;
+    auto const waiting = waiting_of(estate, conversation);
+    return waiting && waiting->state == Waiting::State::backlog ? waiting->since : std::nullopt;
 }
 
-std::optional<Diagnostic> backlog_warning(Estate const& estate, Conversation const& conversation) {
-    auto const since = backlog_since(estate, conversation);
-    if (!since) return std::nullopt;
-    auto const& server = estate.server(conversation.server);
-    auto const count = conversation.dialog.count;
-    auto const days = days_waited(estate, conversation.server, *since);
-    auto message = fmt::format("{} {} for '{}' {} waited for {}{} {}, since {}.", count,
-                               count == 1 ? "message" : "messages",
-                               conversation.message.to_service_name.text(), count == 1 ? "has" : "have",
-                               count == 1 ? "" : "up to ", days, days == 1 ? "day" : "days", since->text());
-    if (!server.background.facts.exported_at)
-        message += " The export has no time of its own, so the age is measured from --now or the clock.";
-    return Diagnostic{.kind = Kind::message_backlog,
-                      .severity = Severity::warning,
-                      .server = server.name,
-                      .database = conversation.message.origin_database.value_or(""),
-                      .message = std::move(message),
-                      .place = conversation.place};
+Diagnostic backlog_warning(Estate const& estate, Conversation const& conversation, std::string message) {
+    return {.kind = Kind::message_backlog,
+            .severity = Severity::warning,
+            .server = estate.server(conversation.server).name,
+            .database = conversation.message.origin_database.value_or(""),
+            .message = std::move(message),
+            .place = conversation.place};
+}
+
+std::string backlog_sentence(Estate const& estate, Conversation const& conversation) {
+    return describe(*waiting_of(estate, conversation), conversation.message.to_service_name.text());
+}
+
+Diagnostic unexplained_backlog(Estate const& estate, Conversation const& conversation) {
+    auto const trip = round_trip(estate_at_export(estate, conversation).value_or(estate), conversation);
+    return backlog_warning(estate, conversation,
+                           backlog_sentence(estate, conversation) + destination_sentence(trip));
 }
 
 std::string backlog_note(std::optional<UtcTime> const& oldest) {

@@ -1,4 +1,4 @@
-// Backlogs: messages that have waited for a day or more.
+// Backlogs: messages that have waited too long (model/message_age.hpp).
 #pragma once
 
 #include <optional>
@@ -12,8 +12,14 @@ namespace ssbroute::diagnosis {
 /// When the oldest message of the conversation was sent. Empty unless it is a backlog.
 std::optional<UtcTime> backlog_since(Estate const& estate, Conversation const& conversation);
 
-/// A warning with the count and age of the conversation's backlog, if it has one.
-std::optional<Diagnostic> backlog_warning(Estate const& estate, Conversation const& conversation);
+/// The count, target service and age of a backlog.
+std::string backlog_sentence(Estate const& estate, Conversation const& conversation);
+
+/// A `message-backlog` warning at the conversation's row.
+Diagnostic backlog_warning(Estate const& estate, Conversation const& conversation, std::string message);
+
+/// The warning for a backlog without a known cause. It also names the destination.
+Diagnostic unexplained_backlog(Estate const& estate, Conversation const& conversation);
 
 /// A note for a fix that releases a backlog. Empty if there is none.
 std::string backlog_note(std::optional<UtcTime> const& oldest);

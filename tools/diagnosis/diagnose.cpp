@@ -19,6 +19,7 @@
 #include "diagnosis/status/queue_evidence.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/walk/cannot_tell.hpp"
+#include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/omitted_input.hpp"
 
@@ -39,6 +40,10 @@ public:
     // `given` is the estate before the fixes, which differs from the builder's own in a preview.
     void build(std::vector<Diagnostic> causes, std::vector<Diagnostic> move, Estate const& given,
                Estate const& fixed, QueueEvidence& evidence) {
+        // A route that expired after the export is not why the messages were waiting, so it comes last.
+        auto const later_causes = is_blocked_only_since_export(estate_, conversation_)
+                                      ? std::exchange(causes, {})
+                                      : std::vector<Diagnostic>();
         for (auto& cause : causes) report(std::move(cause));
         // Problems outside routing are checked on the path that the message takes after the fixes.
         auto const& later = trip_.is_blocked() ? fixed : estate_;
@@ -56,13 +61,18 @@ public:
         for (auto& one : move) report(std::move(one));
         for (auto& one : cannot_tell_reasons(estate_, conversation_, trip_)) report(std::move(one));
         for (auto& one : others) report(std::move(one));
+        report_backlog(given);
+        for (auto const& cause : later_causes) report(cause);
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
-        report_backlog(given);
         answer_.verdict = verdict();
+        answer_.waiting = waiting_of(estate_, conversation_);
+        if (answer_.verdict == Verdict::blocked && answer_.waiting &&
+            answer_.waiting->state == Waiting::State::in_flight)
+            answer_.waiting->state = Waiting::State::delayed;
         if (auto const* failure = answer_.verdict == Verdict::arrives ||
                                           (answer_.verdict == Verdict::cannot_tell && question_.message)
-                                      ? evidence.against(conversation_)
+                                      ? evidence.against(conversation_, trip_)
                                       : nullptr) {
             report(failure->warning);
             if (!failure->is_explained) answer_.verdict = Verdict::cannot_tell;
@@ -84,16 +94,14 @@ private:
 
     // A backlog is a note on its cause, or else a warning of its own.
     void report_backlog(Estate const& given) {
-        auto backlog = backlog_warning(estate_, conversation_);
-        if (!backlog || is_fixed(given)) return;
-        answer_.backlog_since = conversation_.dialog.enqueue_time;
+        if (!backlog_since(estate_, conversation_) || is_fixed(given)) return;
         auto& all = answer_.diagnostics;
         auto const cause = std::find_if(
             all.begin(), all.end(), [](Diagnostic const& one) { return one.severity == Severity::error; });
         if (cause != all.end())
-            cause->notes.push_back(std::move(backlog->message));
+            cause->notes.push_back(backlog_sentence(estate_, conversation_));
         else
-            report(std::move(*backlog));
+            report(unexplained_backlog(estate_, conversation_));
     }
 
     // Whether a fix has changed this trip since SQL Server wrote the message's status.

@@ -13,6 +13,7 @@
 #include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/progress.hpp"
 #include "diagnosis/status/transmission_status.hpp"
+#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
 #include "model/scenario.hpp"
 #include "oracle/explanation.hpp"
@@ -79,8 +80,8 @@ struct MessageAnswer {
     std::vector<Assumed> assumptions = {};
     /// The message's transmission_status, compared with the outcomes.
     std::optional<StatusComparison> status = {};
-    /// When the oldest message was sent, if it has waited for a day or more.
-    std::optional<UtcTime> backlog_since = {};
+    /// For messages from a transmission queue. The diagnostics also describe a backlog.
+    std::optional<Waiting> waiting = {};
 
     static constexpr std::size_t most_explained = most_explained_outcomes;
 };

@@ -71,11 +71,10 @@ std::vector<MessageGroup> groups_of(std::vector<MessageAnswer> const& answers) {
         auto key = result_key(answers[index]);
         return similar.at(key) > most_similar_groups ? key : service_key(index);
     });
-    // The oldest backlog is the example, so that a summary does not hide it.
+    // The oldest message is the example, so that a summary does not hide a backlog.
     auto const is_older = [&](std::size_t a, std::size_t b) {
-        auto const& first = answers[a].backlog_since;
-        auto const& second = answers[b].backlog_since;
-        return first && (!second || *first < *second);
+        return answers[a].waiting.value_or(Waiting()).seconds >
+               answers[b].waiting.value_or(Waiting()).seconds;
     };
     for (auto& group : groups)
         std::iter_swap(group.answers.begin(),

@@ -57,9 +57,11 @@ public:
     }
 };
 
-TEST_F(Outage, ABacklogIsAWarningAfterOneDay) {
-    wait_for(day - 1);
+TEST_F(Outage, ABacklogIsAWarningAfterFifteenMinutes) {
+    wait_for(899);
     EXPECT_EQ(findings(), "");
+    wait_for(900);
+    EXPECT_EQ(findings(), "warning message-backlog shop");
     wait_for(day);
     EXPECT_EQ(findings(), "warning message-backlog shop");
     EXPECT_EQ(result(), "cannot tell; message-backlog shop");

@@ -219,6 +219,22 @@ bool is_blank_status(std::string_view transmission_status) {
     return transmission_status.find_first_not_of(" \t\r\n") == std::string_view::npos;
 }
 
+bool is_temporary_status(std::string_view transmission_status) {
+    auto const* status = known_status(transmission_status);
+    return status != nullptr && status->advice == wait_for_the_retry;
+}
+
+bool is_ended_status(std::string_view transmission_status) {
+    auto const* status = known_status(transmission_status);
+    return status != nullptr && status->advice == end_the_conversation;
+}
+
+bool is_connection_status(std::string_view transmission_status) {
+    auto const* status = known_status(transmission_status);
+    return status != nullptr && status->goes_with == GoesWith::network &&
+           status->number != unreachable_broker_status;
+}
+
 std::string summarize_status(std::string_view transmission_status) {
     auto const* status = known_status(transmission_status);
     auto const* inner = inner_error(transmission_status);

@@ -35,11 +35,23 @@ struct KnownStatus {
     std::string_view advice;
 };
 
+/// The sender gets this status whatever keeps the destination from accepting the message.
+inline constexpr int unreachable_broker_status = 9753;
+
 /// Recognizes a status by its English text. Null if unknown.
 KnownStatus const* known_status(std::string_view transmission_status);
 
 /// SQL Server leaves the status blank until an attempt to send fails.
 bool is_blank_status(std::string_view transmission_status);
+
+/// Whether the condition normally passes by itself, as while the server starts.
+bool is_temporary_status(std::string_view transmission_status);
+
+/// Whether the other side has ended the conversation, so that the message will never be sent.
+bool is_ended_status(std::string_view transmission_status);
+
+/// Whether no connection to the route's address could be used, whatever the message's target is.
+bool is_connection_status(std::string_view transmission_status);
 
 /// The most specific known meaning, as a clause with its error numbers. Empty if the status is unknown.
 std::string summarize_status(std::string_view transmission_status);

@@ -63,6 +63,14 @@ OrderedJson write_status(diagnosis::StatusComparison const& status) {
     return value;
 }
 
+OrderedJson write_waiting(diagnosis::Waiting const& waiting) {
+    OrderedJson value = {{"state", id(waiting.state)}, {"count", waiting.count}};
+    if (waiting.since) value["enqueue_time"] = waiting.since->text();
+    if (waiting.seconds) value["seconds"] = *waiting.seconds;
+    value["sentence"] = describe(waiting);
+    return value;
+}
+
 // `causes` and `obstacle` are views of the diagnostics. `causes` covers the sender, and `obstacle` covers the
 // first later hop that has a problem.
 
@@ -112,6 +120,7 @@ OrderedJson write_message_answer(diagnosis::Estate const& estate, MessageAnswer 
     // other members.
     for (auto const* list : {"permitted", "contested", "causes", "diagnostics", "path", "assumptions"})
         value[list] = OrderedJson::array();
+    if (answer.waiting) value["waiting"] = write_waiting(*answer.waiting);
     if (answer.status) value["transmission_status"] = write_status(*answer.status);
     if (answer.verdict == diagnosis::Verdict::arrives) value["not_checked"] = diagnosis::not_checked;
     if (auto const* obstacle = first_obstacle(estate, answer))

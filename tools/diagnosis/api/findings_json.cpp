@@ -104,6 +104,7 @@ OrderedJson write_findings(diagnosis::LintReport const& report,
     for (auto const& one : report.findings) value["findings"].push_back(write_diagnostic(one, now));
     for (auto const& one : reported) value["reported"].push_back(formats::write_reported(one));
     for (auto const& one : report.unseen) value["assumptions"].push_back(write_assumed(one));
+    if (!report.waiting.empty()) value["waiting"] = report.waiting;
     return value;
 }
 

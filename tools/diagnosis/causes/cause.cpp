@@ -14,6 +14,7 @@
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/omitted_input.hpp"
 
@@ -278,6 +279,9 @@ Diagnostic cause_of(TripHop const& at) {
     if (found.kind == Kind::route_missing || found.kind == Kind::route_expired ||
         found.kind == Kind::route_in_another_database)
         mention_live_routes(at, found);
+    if (found.kind == Kind::route_expired && is_blocked_only_since_export(at.estate, at.conversation))
+        found.notes.emplace_back(
+            "The route was live when the queue was exported, so it is not why those messages were waiting.");
 
     if (found.place.file.empty()) found.place = at.conversation.place;
     for (auto const* hop = &at.hop; hop != nullptr; hop = at.walk.before(*hop))

@@ -41,6 +41,7 @@ MaybeCause chosen_route_is_stale(TripHop const& at);
 MaybeCause stale_conversation(TripHop const& at);
 MaybeCause route_for_another_identifier(TripHop const& at);
 MaybeCause orphaned_notification(TripHop const& at);
+MaybeCause leftover_query_notification(TripHop const& at);
 
 // dead_end_causes.cpp
 MaybeCause forwarding_off(TripHop const& at);

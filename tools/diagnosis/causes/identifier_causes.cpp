@@ -177,4 +177,25 @@ MaybeCause orphaned_notification(TripHop const& at) {
     return found;
 }
 
+// SqlDependency drops its temporary service when the application stops, but the subscriptions remain. The
+// message does not name the service, so that all such services of a database form one finding.
+MaybeCause leftover_query_notification(TripHop const& at) {
+    if (at.is_incoming() || at.walk.is_return() ||
+        at.conversation.dialog.source != MessageSource::transmission_queue ||
+        at.conversation.from_service != ServiceName(std::string(query_notification_service)) ||
+        !at.estate.sites_with(at.service()).empty() || !at.routes().named(at.service().text()).empty())
+        return std::nullopt;
+    auto found = error_at(
+        at, Kind::service_missing, nullptr,
+        fmt::format("Query notifications from {} are for a service that no given database has, as after an "
+                    "application that uses SqlDependency has stopped.",
+                    at.table().database));
+    found.place = at.conversation.place;
+    found.advice =
+        "If the subscriber is gone, discard the messages with END CONVERSATION ... WITH CLEANUP, and remove "
+        "its "
+        "subscriptions in sys.dm_qn_subscriptions with KILL QUERY NOTIFICATION SUBSCRIPTION.";
+    return found;
+}
+
 }  // namespace ssbroute::diagnosis

@@ -14,6 +14,7 @@ Diagnostic routing_cause(TripHop const& at) {
         disabled_broker,
         forwarding_off,
         offline_database,
+        leftover_query_notification,
         local_route_to_moved_database,
         chosen_route_is_stale,
         look_alike_route,

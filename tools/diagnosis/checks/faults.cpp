@@ -77,6 +77,7 @@ public:
         auto group = table_group(finding.fault);
         if (!group) group = explaining_group(finding.diagnostic);
         if (!group) {
+            if (finding.is_detail && !of_paths_.contains(finding.fault)) return;
             auto const [position, is_new] = of_paths_.try_emplace(std::move(finding.fault), groups_.size());
             if (is_new) groups_.emplace_back();
             group = position->second;

@@ -14,6 +14,8 @@ struct PathFinding {
     Fault fault;
     /// The note that replaces it in another finding about the same fault. Empty for its id and message.
     std::string summary = {};
+    /// It only adds a note to an earlier finding about the same fault, if there is one.
+    bool is_detail = false;
 };
 
 /// The faults that the finding of a table check reports, one for each of its routes.

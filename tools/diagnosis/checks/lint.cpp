@@ -90,6 +90,7 @@ LintReport lint(Estate const& estate, LintOptions const& options) {
     std::erase_if(report.findings,
                   [&](Diagnostic const& one) { return is_one_of(one.kind, options.ignored); });
     report.findings = merge_by_fault(std::move(report.findings), std::move(paths.findings));
+    if (paths.other_waiting.count > 0) report.waiting = describe(paths.other_waiting);
 
     for (ServerId id = 0; id < estate.size(); ++id) add_unseen_tables(estate.server(id), report.unseen);
     if (estate.size() > 1) add_unseen_servers(estate, report.unseen);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "diagnosis/diagnostic.hpp"
@@ -25,6 +26,8 @@ struct LintReport {
     /// What could not be checked, because the input does not give it.
     std::vector<Assumed> unseen = {};
     sql::FixPlan plan = {};
+    /// The count and age of the waiting messages that no finding describes. Empty if there are none.
+    std::string waiting = {};
 };
 
 LintReport lint(Estate const& estate, LintOptions const& options = {});

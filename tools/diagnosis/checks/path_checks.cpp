@@ -21,6 +21,7 @@
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
 #include "formats/status/known_status.hpp"
 
@@ -161,28 +162,41 @@ public:
         auto const moves = diagnose_moves(estate_, conversations_);
         for (std::size_t index = 0; index < conversations_.size(); ++index) {
             auto const first_finding = found_.size();
-            for (auto const& cause : plan.causes[index]) report(index, cause);
             auto const& one = conversations_[index];
+            // A route that expired after the export is not why the messages were waiting.
+            auto const later_causes = is_blocked_only_since_export(estate_, one)
+                                          ? std::exchange(plan.causes[index], {})
+                                          : std::vector<Diagnostic>();
+            for (auto const& cause : plan.causes[index]) report(index, cause);
             if (one.is_implied) continue;
             auto const problems = check_dialog(plan.fixed, one, round_trip(plan.fixed, one));
             for (auto const& problem : problems) report(index, problem);
             if (plan.causes[index].empty()) report_status(index, problems);
-            report_backlog(index);
+            count_waiting(index);
             if (found_.size() > first_finding && !moves[index].empty())
                 report_move(index, found_[first_finding].fault, moves[index]);
+            for (auto const& cause : later_causes) report(index, cause);
         }
+        for (auto const& [fault, blocked] : blocked_) report_blocked(fault, blocked);
         if (!is_ignored(Kind::partial_return_routes))
             for (auto const& note : partial_return_routes(estate_, probes_))
                 found_.push_back({note, fault_behind(note)});
         if (has_doubts(estate_))
             for (std::size_t index = 0; index < conversations_.size(); ++index) report_doubts(index);
-        return {std::move(plan), std::move(found_)};
+        return {std::move(plan), std::move(found_), other_waiting_};
     }
 
 private:
     struct Outage {
         Fault fault;
         std::vector<Fault> possible_faults;
+    };
+
+    // The waiting messages that one fault blocks.
+    struct Blocked {
+        std::size_t first = 0;  // of the conversations
+        Waiting waiting = {};
+        bool has_one_service = true;
     };
 
     // The finding of a table check that describes the same fault.
@@ -297,17 +311,41 @@ private:
         if (status.diagnostic) report(index, *status.diagnostic);
     }
 
-    // A backlog joins the finding about its cause, if there is one.
-    void report_backlog(std::size_t index) {
+    // The count and age join the finding about their cause. A backlog without one is a finding of its own.
+    void count_waiting(std::size_t index) {
         auto const& one = conversations_[index];
-        auto backlog = backlog_warning(estate_, one);
-        if (!backlog || is_ignored(backlog->kind) || uses_previewed_fix(estate_, round_trip(estate_, one)))
+        auto const waiting = waiting_of(estate_, one);
+        if (!waiting || waiting->state == Waiting::State::copy) return;
+        bool const is_backlog = waiting->state == Waiting::State::backlog;
+        if (is_backlog &&
+            (is_ignored(Kind::message_backlog) || uses_previewed_fix(estate_, round_trip(estate_, one))))
             return;
-        backlog->advice = entry(backlog->kind).remedy;
-        PathFinding found{*backlog, fault_behind(*backlog)};
         if (auto const outage = outages_.find(index); outage != outages_.end()) {
-            found.fault = outage->second.fault;
-            found.diagnostic.possible_faults = outage->second.possible_faults;
+            auto& blocked = blocked_.try_emplace(outage->second.fault, Blocked{index}).first->second;
+            blocked.waiting.add(*waiting);
+            blocked.waiting.state = std::max(blocked.waiting.state, Waiting::State::delayed);
+            if (conversations_[blocked.first].message.to_service_name != one.message.to_service_name)
+                blocked.has_one_service = false;
+        } else if (is_backlog) {
+            auto backlog = unexplained_backlog(estate_, one);
+            backlog.advice = entry(backlog.kind).remedy;
+            found_.push_back({backlog, fault_behind(backlog)});
+        } else {
+            other_waiting_.add(*waiting);
+        }
+    }
+
+    void report_blocked(Fault const& fault, Blocked const& blocked) {
+        auto const& first = conversations_[blocked.first];
+        auto const sentence =
+            describe(blocked.waiting, blocked.has_one_service ? first.message.to_service_name.text() : "");
+        PathFinding found{backlog_warning(estate_, first, sentence), fault};
+        found.diagnostic.advice = entry(Kind::message_backlog).remedy;
+        found.diagnostic.possible_faults = outages_.at(blocked.first).possible_faults;
+        if (blocked.waiting.state != Waiting::State::backlog) {
+            found.diagnostic.severity = Severity::note;
+            found.summary = sentence;
+            found.is_detail = true;
         }
         found_.push_back(std::move(found));
     }
@@ -358,6 +396,8 @@ private:
     std::map<std::string, Severity> silenced_;
     // The first error of each known conversation.
     std::map<std::size_t, Outage> outages_;
+    std::map<Fault, Blocked> blocked_;
+    Waiting other_waiting_;
     std::vector<PathFinding> found_;
 };
 

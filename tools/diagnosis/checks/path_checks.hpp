@@ -6,6 +6,7 @@
 #include "diagnosis/checks/faults.hpp"
 #include "diagnosis/checks/lint.hpp"
 #include "diagnosis/planner/planner.hpp"
+#include "diagnosis/status/waiting.hpp"
 
 namespace ssbroute::diagnosis {
 
@@ -13,6 +14,8 @@ struct PathResult {
     Plan plan;
     /// Several of them can have the same fault. Ignored kinds are left out.
     std::vector<PathFinding> findings;
+    /// The waiting messages that no finding describes.
+    Waiting other_waiting = {};
 };
 
 /// Also gives the table findings their fixes.

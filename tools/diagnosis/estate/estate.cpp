@@ -20,8 +20,9 @@ std::string route_name_key(std::string_view database, std::string_view route) {
     return std::string(database) + '\0' + folded(route);
 }
 
-// A message for a disabled queue waits in the transmission queue of the database that has received it. Its
-// row has the role of the receiving side.
+// A message for a disabled queue waits in the transmission queue of the database that has received it,
+// even for a while after the queue is enabled. Its row has the role of the receiving side, and a sending
+// service that the database does not have.
 void recognize_held_message(Server const& server, Conversation& one) {
     auto& message = one.message;
     bool const is_waiting = one.transmission_status || one.dialog.source == MessageSource::transmission_queue;
@@ -31,8 +32,12 @@ void recognize_held_message(Server const& server, Conversation& one) {
     auto const own = database.service_broker_guid && !is_stand_in(*database.service_broker_guid)
                          ? database.service_broker_guid
                          : std::nullopt;
-    if (!is_known_to_be(server.facts(database.name, message.to_service_name).is_queue_enabled, false) ||
-        has_service(database, *one.from_service) ||
+    bool const is_from_outside =
+        is_known_to_be(server.facts(database.name, message.to_service_name).is_queue_enabled, false)
+            ? !has_service(database, *one.from_service)
+            : has_service(database, message.to_service_name) &&
+                  server.lacks_service(database.name, *one.from_service);
+    if (!is_from_outside || server.is_standby(database.name) ||
         (own && message.to_broker_instance && message.to_broker_instance != own))
         return;
     if (own) message.to_broker_instance = own;
@@ -172,6 +177,15 @@ void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
     }
 }
 
+std::optional<UtcTime> last_expiry_in(Estate const& estate) {
+    std::optional<UtcTime> last;
+    for (ServerId id = 0; id < estate.size(); ++id)
+        for (auto const& database : estate.routing(id).databases())
+            for (auto const* route : database.routes.as_given())
+                if (!estate.is_live(*route)) last = std::max(last, route->lifetime);
+    return last;
+}
+
 std::vector<std::string> all_service_names(EstateIndex const& index) {
     std::vector<std::string> names;
     for (auto const& one : index.services) names.push_back(one.first);
@@ -223,30 +237,41 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     auto index = std::make_shared<EstateIndex>();
     index->hosts = std::move(*hosts);
     index->neighbors.resize(servers.size());
+    mark_standby_copies(servers);
     for (auto& one : conversations) recognize_held_message(servers[one.server], one);
     index_conversations(std::move(conversations), *index);
     add_sending_services(servers, *index);
-    mark_standby_copies(servers);
 
     Estate estate(now);
+    auto const nodes = std::make_shared<Nodes>();
+    estate.nodes_ = nodes;
     for (ServerId id = 0; id < servers.size(); ++id) {
         index->servers.emplace(servers[id].name, id);
         servers[id].identified = identified_databases(servers[id].instance);
         link_server(id, servers[id], *index);
-        estate.nodes_.push_back(std::make_shared<Node const>(id, std::move(servers[id]), *index));
+        nodes->push_back(std::make_shared<Node const>(id, std::move(servers[id]), *index));
         index_databases(id, estate.targets(id), *index);
     }
     estate.service_names_ = std::make_shared<NameIndex const>(all_service_names(*index));
     estate.index_ = index;
     // This needs the identifiers of all servers.
     for (ServerId id = 0; id < estate.size(); ++id) index_gaps(estate, id, *index);
+    index->last_expiry = last_expiry_in(estate);
     return estate;
 }
 
 Estate Estate::with(std::map<ServerId, Server> changed) const {
-    auto copy = *this;
+    auto nodes = *nodes_;
     for (auto& one : changed)
-        copy.nodes_[one.first] = std::make_shared<Node const>(one.first, std::move(one.second), *index_);
+        nodes[one.first] = std::make_shared<Node const>(one.first, std::move(one.second), *index_);
+    auto copy = *this;
+    copy.nodes_ = std::make_shared<Nodes const>(std::move(nodes));
+    return copy;
+}
+
+Estate Estate::at(UtcTime time) const {
+    auto copy = *this;
+    copy.now_ = time;
     return copy;
 }
 
@@ -256,11 +281,11 @@ std::vector<std::string_view> const& Estate::misspellings(ServiceName const& ser
     return cached->second;
 }
 
-Server const& Estate::server(ServerId id) const { return nodes_[id]->server; }
+Server const& Estate::server(ServerId id) const { return (*nodes_)[id]->server; }
 
-Instance const& Estate::routing(ServerId id) const { return nodes_[id]->routing; }
+Instance const& Estate::routing(ServerId id) const { return (*nodes_)[id]->routing; }
 
-Instance const& Estate::targets(ServerId id) const { return nodes_[id]->targets; }
+Instance const& Estate::targets(ServerId id) const { return (*nodes_)[id]->targets; }
 
 Database const& Estate::database(Site const& site) const {
     return *routing(site.server).database(site.database);
@@ -275,7 +300,7 @@ std::vector<Site> const& Estate::sites_with(BrokerIdentifier const& identifier) 
 }
 
 bool Estate::has_route_named(Site const& table, std::string_view name) const {
-    return nodes_[table.server]->route_names.contains(route_name_key(table.database, name));
+    return (*nodes_)[table.server]->route_names.contains(route_name_key(table.database, name));
 }
 
 bool Estate::is_live(Route const& route) const { return !route.lifetime || !Expiry{now_}.removes(route); }

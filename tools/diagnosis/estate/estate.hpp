@@ -75,6 +75,8 @@ struct EstateIndex {
     std::map<ServiceName, Doubt> doubted_identifiers = {};
     /// The databases that have a route with a broker identifier that no given database has.
     std::set<Site> tables_with_unclaimed_identifiers = {};
+    /// When the last of the expired routes expired.
+    std::optional<UtcTime> last_expiry = {};
 };
 
 /// Immutable. Copies share their data and a cache, so use them from one thread.
@@ -87,7 +89,10 @@ public:
     /// A copy in which some servers have other routes or settings.
     [[nodiscard]] Estate with(std::map<ServerId, Server> changed) const;
 
-    [[nodiscard]] std::size_t size() const { return nodes_.size(); }
+    /// A copy in which route lifetimes are evaluated at another time. Takes constant time.
+    [[nodiscard]] Estate at(UtcTime time) const;
+
+    [[nodiscard]] std::size_t size() const { return nodes_->size(); }
     [[nodiscard]] UtcTime now() const { return now_; }
     [[nodiscard]] EstateIndex const& index() const { return *index_; }
     [[nodiscard]] Identifiers const& identifiers() const { return index_->identifiers; }
@@ -116,7 +121,8 @@ private:
     explicit Estate(UtcTime now) : now_(now) {}
 
     UtcTime now_;
-    std::vector<std::shared_ptr<Node const>> nodes_;
+    using Nodes = std::vector<std::shared_ptr<Node const>>;
+    std::shared_ptr<Nodes const> nodes_;
     std::shared_ptr<EstateIndex const> index_;
     std::shared_ptr<NameIndex const> service_names_;
     using Misspellings = std::unordered_map<std::string, std::vector<std::string_view>>;

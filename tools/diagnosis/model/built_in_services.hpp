@@ -15,6 +15,8 @@ inline constexpr std::array<std::string_view, 3> built_in_services = {
     "http://schemas.microsoft.com/SQL/ServiceBroker/ServiceBroker",
 };
 
+inline constexpr std::string_view query_notification_service = built_in_services[1];
+
 inline bool is_built_in(ServiceName const& service) {
     return std::find(built_in_services.begin(), built_in_services.end(), service.text()) !=
            built_in_services.end();

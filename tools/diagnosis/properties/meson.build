@@ -14,10 +14,10 @@ test(
     timeout: 900,
 )
 
-# Doubt, from T-SQL to the verdict.
+# Doubt and unused input, from the files to the verdict.
 script_properties = executable(
     'script-properties',
-    files('scripts/branches_test.cpp', 'scripts/examples_test.cpp', 'scripts/findings_test.cpp'),
+    files('scripts/branches_test.cpp', 'scripts/examples_test.cpp', 'scripts/findings_test.cpp', 'scripts/omissions_test.cpp'),
     dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
     override_options: 'optimization=0',
 )

@@ -1,13 +1,15 @@
-// What the waiting messages of a sender say about its other messages to the same service.
+// What the waiting messages of a server say about its other messages to the same destination.
 #pragma once
 
 #include <map>
 #include <optional>
-#include <utility>
+#include <string>
+#include <tuple>
 #include <vector>
 
 #include "diagnosis/diagnostic.hpp"
 #include "diagnosis/estate/estate.hpp"
+#include "diagnosis/walk/path.hpp"
 
 namespace ssbroute::diagnosis {
 
@@ -22,20 +24,27 @@ public:
     /// `current` differs from `given` in a preview. Both must outlive this object.
     QueueEvidence(Estate const& given, Estate const& current);
 
-    /// A failure or backlog of the same database and target service; nullptr if there is none.
-    Failure const* against(Conversation const& conversation);
+    /// A failure or backlog of messages from the same database to the same service, identifier and address,
+    /// or a failed connection to that address; nullptr if there is none.
+    Failure const* against(Conversation const& conversation, RoundTrip const& trip);
 
 private:
-    struct Queue {
+    // The address, the sending database, the target service and the broker identifier. A failed connection
+    // has only the address.
+    using Key = std::tuple<std::optional<Address>, std::string, std::string, std::string>;
+    struct Queues {
         std::vector<Conversation const*> unexamined = {};
-        std::optional<Failure> failure = {};
+        std::map<Key, Failure> failures = {};
     };
 
-    [[nodiscard]] std::optional<Failure> failure_of(Conversation const& waiting) const;
+    [[nodiscard]] std::vector<Key> destinations(Conversation const& conversation,
+                                                RoundTrip const& trip) const;
+    void examine(Conversation const& waiting, Queues& queues) const;
+    [[nodiscard]] Failure failure_of(Conversation const& waiting, RoundTrip const& trip) const;
 
     Estate const& given_;
     Estate const& current_;
-    std::map<std::pair<Site, ServiceName>, Queue> queues_;
+    std::map<ServerId, Queues> queues_;
 };
 
 }  // namespace ssbroute::diagnosis

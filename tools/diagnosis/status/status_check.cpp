@@ -4,14 +4,17 @@
 #include <utility>
 
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/cannot_tell.hpp"
+#include "diagnosis/walk/export_time.hpp"
+#include "diagnosis/walk/first_outcomes.hpp"
+#include "diagnosis/walk/round_trip.hpp"
 #include "formats/status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
-// The sender gets this status whatever keeps the destination from accepting the message.
-constexpr int unreachable_status = 9753;
+constexpr int disabled_sender_status = 9791;
 
 bool has_known_cause(WaitingMessage const& waiting) {
     return waiting.trip.is_blocked() ||
@@ -22,7 +25,7 @@ bool is_explained(WaitingMessage const& waiting, StatusComparison const& status)
     if (is_blank_status(*waiting.conversation.transmission_status)) return has_known_cause(waiting);
     return status.agreement == Agreement::agrees &&
            (waiting.trip.outward().hops.front().ending == Ending::not_routed ||
-            (status.number == unreachable_status && has_known_cause(waiting)));
+            (status.number == unreachable_broker_status && has_known_cause(waiting)));
 }
 
 // The usual advice lists suspects, which only distracts from a fault that was found. A connection that fails
@@ -41,31 +44,75 @@ std::string status_advice(WaitingMessage const& waiting, std::string usual) {
            "the target service, the certificates and the firewalls.";
 }
 
+// Such messages have arrived, and were held back by a queue that has been enabled since.
+bool awaits_enabled_queue(WaitingMessage const& waiting, StatusComparison const& status) {
+    auto const* known = known_status(*waiting.conversation.transmission_status);
+    return !waiting.conversation.message.origin_database && known != nullptr &&
+           known->goes_with == GoesWith::local && status.agreement == Agreement::agrees &&
+           any_of(waiting.trip.outward().hops, [&](Hop const& hop) {
+               auto const& service = waiting.conversation.message.to_service_name;
+               return is_known_to_be(
+                   waiting.estate.server(hop.server).facts(hop.database, service).is_queue_enabled, true);
+           });
+}
+
+void report_meaning(WaitingMessage const& waiting, Waiting::State state, StatusComparison const& status,
+                    Diagnostic& found) {
+    auto const& text = *waiting.conversation.transmission_status;
+    auto meaning = explain_status(text);
+    found.kind = Kind::reported_by_the_server;
+    found.message = std::move(meaning.sentence);
+    found.advice = status_advice(waiting, std::move(meaning.advice));
+    if (is_blank_status(text) || (is_temporary_status(text) && state == Waiting::State::delayed)) return;
+    if (!is_ended_status(text)) found.message += destination_sentence(waiting.trip);
+    // The status was written before the fixes, so it may no longer apply.
+    found.severity = waiting.predates_fix ? Severity::warning : Severity::error;
+    if (is_temporary_status(text)) {
+        if (state == Waiting::State::backlog)
+            found.advice =
+                "This status should pass within minutes. If a new export still shows it, read the error log.";
+    } else if (awaits_enabled_queue(waiting, status)) {
+        found.severity = Severity::warning;
+        found.advice =
+            "The messages have reached this database, and the service's queue is enabled. If they are "
+            "still here after a few minutes, read the error log.";
+    }
+}
+
+StatusCheck check_against_routes(WaitingMessage const& waiting, Waiting::State state) {
+    auto const& conversation = waiting.conversation;
+    auto const& text = *conversation.transmission_status;
+    auto const status = compare_status(text, waiting.outcomes);
+    bool const is_outdated = status.agreement == Agreement::disagrees &&
+                             waiting.trip.outward().hops.front().ending != Ending::undecided;
+    if (waiting.predates_fix && (is_outdated || is_blank_status(text))) return {};
+    auto const& server = waiting.estate.server(conversation.server);
+    auto const origin = conversation.message.origin_database.value_or("");
+    bool const is_normal = state == Waiting::State::in_flight || state == Waiting::State::copy ||
+                           (status.number == disabled_sender_status && server.is_standby(origin));
+    if (is_normal || is_explained(waiting, status)) return {status};
+    Diagnostic found{.kind = Kind::status_disagrees,
+                     .server = server.name,
+                     .database = origin,
+                     .message = status.sentence,
+                     .place = conversation.place};
+    if (!is_outdated) report_meaning(waiting, state, status, found);
+    return {status, std::move(found)};
+}
+
 }  // namespace
 
 StatusCheck check_status(WaitingMessage const& waiting) {
     auto const& conversation = waiting.conversation;
-    auto const& text = *conversation.transmission_status;
-    bool const is_blank = is_blank_status(text);
-    auto const status = compare_status(text, waiting.outcomes);
-    bool const is_outdated = status.agreement == Agreement::disagrees &&
-                             waiting.trip.outward().hops.front().ending != Ending::undecided;
-    if (waiting.predates_fix && (is_outdated || is_blank)) return {};
-    if (is_explained(waiting, status)) return {status};
-    Diagnostic found{.kind = Kind::status_disagrees,
-                     .server = waiting.estate.server(conversation.server).name,
-                     .database = conversation.message.origin_database.value_or(""),
-                     .message = status.sentence,
-                     .place = conversation.place};
-    if (!is_outdated) {
-        auto meaning = explain_status(text);
-        found.kind = Kind::reported_by_the_server;
-        found.message = std::move(meaning.sentence);
-        found.advice = status_advice(waiting, std::move(meaning.advice));
-        // The status was written before the fixes, so it may no longer apply.
-        if (!is_blank) found.severity = waiting.predates_fix ? Severity::warning : Severity::error;
-    }
-    return {status, std::move(found)};
+    auto const state = waiting_of(waiting.estate, conversation).value_or(Waiting()).state;
+    auto const earlier = estate_at_export(waiting.estate, conversation);
+    if (!earlier) return check_against_routes(waiting, state);
+    auto const outcomes = first_outcomes(
+        *Scenario::create(earlier->targets(conversation.server), conversation.message, earlier->now()));
+    if (!outcomes) return check_against_routes(waiting, state);
+    return check_against_routes({*earlier, conversation, round_trip(*earlier, conversation), *outcomes,
+                                 waiting.problems, waiting.predates_fix},
+                                state);
 }
 
 }  // namespace ssbroute::diagnosis

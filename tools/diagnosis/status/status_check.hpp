@@ -28,6 +28,7 @@ struct StatusCheck {
     std::optional<Diagnostic> diagnostic = {};
 };
 
+/// Compares the status with the routes that were live when it was exported.
 StatusCheck check_status(WaitingMessage const& waiting);
 
 }  // namespace ssbroute::diagnosis

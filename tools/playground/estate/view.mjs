@@ -25,9 +25,10 @@ function Remarks({ reported }) {
 }
 
 function LintFindings({ lint }) {
-    const { findings } = useMemo(lint, [lint]);
+    const { findings, waiting } = useMemo(lint, [lint]);
     return html`<div class="group">
         ${findings.length === 0 && html`<p>No findings.</p>`}
+        ${waiting && html`<p class="aside">${waiting}</p>`}
         <${Paged} items=${findings} size=${10}>${(diagnostic) => html`<${Diagnostic} diagnostic=${diagnostic} />`}<//>
     </div>`;
 }

@@ -71,7 +71,8 @@ void print_findings(Output& output, diagnosis::Estate const& estate, diagnosis::
         return !lists_assumptions && (!may_hide_finding(estate, one) ||
                                       (is_about_statement(one) && ++statements > most_statements));
     });
-    auto const closing = summary(report.findings, in_input) + assumptions_text(estate, shown);
+    auto const closing = summary(report.findings, in_input) + labeled_line("waiting", report.waiting) +
+                         assumptions_text(estate, shown);
     for (auto const& finding : report.findings) {
         output.write(finding_text(estate, finding));
         shown.insert(shown.end(), finding.assumptions.begin(), finding.assumptions.end());

@@ -272,3 +272,15 @@ END
     run -1 ssbroute lint --fail-on warning spare.json
     run -0 ssbroute lint --fail-on warning live.json spare.json
 }
+
+@test "lint and where report the input that they do not use, also from a saved import" {
+    printf '%s\nGO\n' "USE Sales;" "CREATE PROC Post @to sysname AS BEGIN DIALOG @h FROM SERVICE Orders TO SERVICE @to;" >post.sql
+    printf 'DB_Name,to_service_name\nmaster,Stock\nmaster,Prices\n' >queue.csv
+    ssbroute import post.sql queue.csv >saved.json
+    run -0 ssbroute lint post.sql queue.csv
+    contains "not used, at post.sql:3 and 1 other place" "dialog not evaluated" "waiting messages of master"
+    run -0 ssbroute lint saved.json
+    contains "not used, at post.sql:3 and 1 other place"
+    run -0 ssbroute where --to Stock --from Sales saved.json
+    contains "not used, at queue.csv:2."
+}

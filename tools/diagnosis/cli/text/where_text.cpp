@@ -158,6 +158,28 @@ std::string status_line(MessageAnswer const& answer) {
     return "";
 }
 
+// The diagnostics describe a backlog.
+std::string waiting_line(MessageAnswer const& answer) {
+    if (!answer.waiting || answer.waiting->state == diagnosis::Waiting::State::backlog) return "";
+    return labeled_line("waiting", describe(*answer.waiting));
+}
+
+// The example of a group names only its own destination.
+std::string addresses_line(diagnosis::Diagnosis const& found, diagnosis::MessageGroup const& group) {
+    constexpr std::size_t most_named = 5;
+    std::set<std::string_view> addresses;
+    for (auto const index : group.answers)
+        for (auto const& hop : found.answers[index].path)
+            if (hop.leg == diagnosis::Leg::message && hop.message.origin_database && !hop.address.empty())
+                addresses.insert(hop.address);
+    if (addresses.size() < 2) return "";
+    std::vector<std::string_view> named(addresses.begin(), addresses.end());
+    named.resize(std::min(named.size(), most_named));
+    auto const others = addresses.size() - named.size();
+    return labeled_line("sent to", fmt::format("{}{}", fmt::join(named, ", "),
+                                               others > 0 ? fmt::format(" and {} more", others) : ""));
+}
+
 std::string servers_text(diagnosis::Diagnosis const& found, diagnosis::MessageGroup const& group) {
     constexpr std::size_t most_named = 3;
     std::set<std::string_view> seen;
@@ -177,10 +199,12 @@ std::string example_line(diagnosis::Diagnosis const& found, diagnosis::MessageGr
         return diagnosis::cause_key(found.answers[index]) == diagnosis::cause_key(example);
     });
     if (is_uniform) return "";
-    return labeled_line(
-        "example",
-        fmt::format("{}. The other conversations have the same kind of result; omit --summary to list them.",
-                    message_in_words(found.estate, example)));
+    return addresses_line(found, group) +
+           labeled_line(
+               "example",
+               fmt::format(
+                   "{}. The other conversations have the same kind of result; omit --summary to list them.",
+                   message_in_words(found.estate, example)));
 }
 
 }  // namespace
@@ -216,7 +240,7 @@ std::string answer_text(diagnosis::Estate const& estate, MessageAnswer const& an
     auto const line = fmt::format("{}: {}", message_in_words(estate, answer), headline(answer));
     auto text = styled(visible(line), Style::bold) + "\n" + arrival_line(estate, answer);
     for (auto const& one : answer.diagnostics) text += diagnostic_lines(estate, one, depth);
-    text += labeled_line("sent at", source) + answer_assumptions_text(estate, answer);
+    text += waiting_line(answer) + labeled_line("sent at", source) + answer_assumptions_text(estate, answer);
     // Without a verified fix, the predicted status lets the user check the diagnosis on the server.
     auto const& all = answer.diagnostics;
     bool const is_unconfirmed = !answer.status && answer.verdict == diagnosis::Verdict::blocked &&
@@ -241,6 +265,8 @@ std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGrou
     for (auto const& one : answer.diagnostics)
         text += leads_with_cause && &one == first ? remedy_text(estate, one)
                                                   : diagnostic_lines(estate, one, Depth::causes);
+    // The heading has the count.
+    if (answer.waiting && answer.waiting->since) text += waiting_line(answer);
     return text + answer_assumptions_text(estate, answer);
 }
 

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <string>
 
+#include "diagnosis/import/exports/enqueue_times.hpp"
 #include "diagnosis/import/exports/exports.hpp"
 
 namespace ssbroute::formats {
@@ -110,6 +111,56 @@ TEST_F(ExportedFacts, OmitAnAmbiguousEnqueueTime) {
     load("to_service_name,enqueue_time\nT,03/04/2026\n");
     EXPECT_THAT(export_.reported, IsEmpty());
     EXPECT_FALSE(export_.servers.front().messages.at(0).dialog.enqueue_time);
+}
+
+TEST_F(ExportedFacts, UseAnAmbiguousEnqueueTimeIfBothReadingsGiveOneVerdict) {
+    auto const settled = [&](char const* end) {
+        load("to_service_name,enqueue_time\nT,03/04/2026 9:00 AM\n");
+        auto& messages = export_.servers.front().messages;
+        auto const remarks = settle_enqueue_times(messages, UtcTime::parse(end).value());
+        auto const& sent = messages.at(0).dialog.enqueue_time;
+        return (sent ? sent->text() : "unknown") +
+               (remarks.empty() ? "" : ", " + std::string(name(remarks.front().severity)));
+    };
+    EXPECT_EQ(settled("2026-03-04T09:00:05Z"), "2026-03-04T09:00:00Z");
+    EXPECT_EQ(settled("2026-04-03T09:00:05Z"), "unknown, warning");
+    EXPECT_EQ(settled("2026-04-03T10:00:00Z"), "2026-04-03T09:00:00Z, note");
+}
+
+TEST_F(ExportedFacts, ReportUnreadableValuesOnceForEachColumn) {
+    load("to_service_name,enqueue_time\nT,40:12.0\nT,41:12.0\n");
+    EXPECT_EQ(export_.servers.front().messages.size(), 2U);
+    EXPECT_THAT(export_.reported,
+                ElementsAre(Field(&Reported::message, HasSubstr("enqueue_time: '40:12.0'"))));
+}
+
+TEST_F(ExportedFacts, ReportAColumnOnlyIfItMayBeARenamedOne) {
+    load("conversation_handle,to_service_name,priority\n1,T,5\n");
+    EXPECT_THAT(export_.reported, IsEmpty());
+    load("to_service_name,oldest\nT,2026-01-01\n");
+    EXPECT_THAT(export_.reported, ElementsAre(Field(&Reported::message, HasSubstr("column 'oldest'"))));
+}
+
+TEST_F(ExportedFacts, ExcludeTheRoutesOfASecondUnnamedDatabase) {
+    std::string const header = "name,remote_service_name,broker_instance,address\n";
+    std::string const first = header + "AutoCreatedLocal,,,LOCAL\n";
+    for (auto const& text : {first + "\n" + header + "A,S,,TCP://a:1\nAutoCreatedLocal,,,LOCAL\n",
+                             first + "AutoCreatedLocal,,,LOCAL\nA,S,,TCP://a:1\n"}) {
+        load(text);
+        EXPECT_FALSE(server_.has_route("D", "A")) << text;
+        EXPECT_THAT(export_.reported, ElementsAre(Field(&Reported::is_omission, true))) << text;
+    }
+}
+
+TEST_F(ExportedFacts, ReportATableOfOneColumnButNotATitle) {
+    std::string const routes = "name,remote_service_name,broker_instance,address\nR,,,LOCAL\n";
+    for (std::string const names : {"name\n----\nS\n\n", "name\nS\n\n"}) {
+        load(names + routes);
+        EXPECT_THAT(export_.reported, ElementsAre(Field(&Reported::message, HasSubstr("service_id"))))
+            << names;
+    }
+    load("Routes\n------\n\n" + routes);
+    EXPECT_THAT(export_.reported, IsEmpty());
 }
 
 TEST_F(ExportedFacts, DescribeTheEndpointOnlyIfItsViewWasRead) {

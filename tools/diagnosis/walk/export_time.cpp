@@ -1,0 +1,22 @@
+#include "diagnosis/walk/export_time.hpp"
+
+#include "diagnosis/walk/round_trip.hpp"
+
+namespace ssbroute::diagnosis {
+
+std::optional<Estate> estate_at_export(Estate const& estate, Conversation const& conversation) {
+    auto const& exported_at = estate.server(conversation.server).background.facts.exported_at;
+    auto const& last_expiry = estate.index().last_expiry;
+    if (conversation.dialog.source != MessageSource::transmission_queue || !exported_at || !last_expiry ||
+        *last_expiry < *exported_at)
+        return std::nullopt;
+    return estate.at(*exported_at);
+}
+
+bool is_blocked_only_since_export(Estate const& estate, Conversation const& conversation) {
+    auto const earlier = estate_at_export(estate, conversation);
+    return earlier && !round_trip(*earlier, conversation).is_blocked() &&
+           round_trip(estate, conversation).is_blocked();
+}
+
+}  // namespace ssbroute::diagnosis

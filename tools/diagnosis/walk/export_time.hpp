@@ -1,0 +1,16 @@
+// A queue describes the time of its export. Routes may have expired since then.
+#pragma once
+
+#include <optional>
+
+#include "diagnosis/estate/estate.hpp"
+
+namespace ssbroute::diagnosis {
+
+/// The estate at the time when a waiting message was exported. Empty if no route has expired since.
+std::optional<Estate> estate_at_export(Estate const& estate, Conversation const& conversation);
+
+/// Whether the routes block a waiting message now, but did not when it was exported.
+bool is_blocked_only_since_export(Estate const& estate, Conversation const& conversation);
+
+}  // namespace ssbroute::diagnosis
