@@ -45,7 +45,7 @@ std::string backlog_note(std::optional<UtcTime> const& oldest) {
         time.substr(0, time.find('T')));
 }
 
-void note_backlogs(Plan& plan, std::span<Conversation const> conversations) {
+void note_backlogs(Estate const& given, Plan& plan, std::span<Conversation const> conversations) {
     auto const now = plan.fixed.now();
     auto const key = [&](std::string const& server, sql::Fix const& fix) {
         return fmt::format("{}\n{}\n{}", server, sql::database_of(fix.change),
@@ -54,8 +54,9 @@ void note_backlogs(Plan& plan, std::span<Conversation const> conversations) {
     std::map<std::string, std::optional<UtcTime>> oldest;
     for (std::size_t index = 0; index < conversations.size(); ++index) {
         auto const sent = backlog_since(plan.fixed, conversations[index]);
+        if (!sent || is_blocked_only_since_export(given, conversations[index])) continue;
         for (auto const& cause : plan.causes[index]) {
-            if (!sent || !cause.fix) continue;
+            if (!cause.fix) continue;
             auto& known = oldest[key(cause.fix_server, *cause.fix)];
             known = std::min(known.value_or(*sent), *sent);
         }

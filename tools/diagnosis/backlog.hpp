@@ -25,6 +25,6 @@ Diagnostic unexplained_backlog(Estate const& estate, Conversation const& convers
 std::string backlog_note(std::optional<UtcTime> const& oldest);
 
 /// Adds that note to each fix of the plan, for the oldest of the conversations that need it.
-void note_backlogs(Plan& plan, std::span<Conversation const> conversations);
+void note_backlogs(Estate const& given, Plan& plan, std::span<Conversation const> conversations);
 
 }  // namespace ssbroute::diagnosis

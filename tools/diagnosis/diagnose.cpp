@@ -158,7 +158,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
     PlanOptions const options{question.limits, question.progress};
     Diagnosis found{question.after_fixes ? plan_fixes(estate, conversations, options).fixed : estate};
     auto plan = plan_fixes(found.estate, conversations, options);
-    note_backlogs(plan, conversations);
+    note_backlogs(found.estate, plan, conversations);
     auto moves = diagnose_moves(found.estate, conversations, question.limits);
     QueueEvidence evidence(estate, found.estate);
     bool const has_waiting = any_of(conversations, is_waiting);

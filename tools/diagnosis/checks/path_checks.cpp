@@ -158,7 +158,7 @@ public:
                                {{}, options_.progress, [this](std::size_t index, Diagnostic const& cause) {
                                     return stays_unfixed(index, cause);
                                 }});
-        note_backlogs(plan, conversations_);
+        note_backlogs(estate_, plan, conversations_);
         auto const moves = diagnose_moves(estate_, conversations_);
         for (std::size_t index = 0; index < conversations_.size(); ++index) {
             auto const first_finding = found_.size();

@@ -179,9 +179,10 @@ private:
         for (auto const& row : rows_.tcp_endpoints)
             if (row.is_broker_endpoint || (name && name == known_value(row.facts.name)))
                 return write_endpoint(row.facts);
-        warn(rows_.tcp_endpoints.front().facts.exists->place,
-             "skipped sys.tcp_endpoints, because no row is known to be the Service Broker endpoint; add the "
-             "column type_desc");
+        reported_.push_back(omission(
+            rows_.tcp_endpoints.front().facts.exists->place, Severity::warning,
+            "skipped sys.tcp_endpoints, because no row is known to be the Service Broker endpoint; add the "
+            "column type_desc"));
     }
 
     void write_endpoint(EndpointFacts const& row) {
