@@ -172,7 +172,8 @@ TEST_F(WaitingMessages, FromQueryNotificationsAreEndedInsteadOfRouted) {
     order = notification("SqlQueryNotificationService-1");
     other_conversations = {notification("SqlQueryNotificationService-2")};
     sales.services.emplace_back("SqlQueryNotificationService-3");
-    auto const found = findings();
+    auto const found =
+        diagnosis::lint(estate(), {.ignored = {diagnosis::Kind::partial_return_routes}}).findings;
     ASSERT_EQ(found.size(), 1U);
     EXPECT_THAT(found[0].advice, HasSubstr("END CONVERSATION"));
     EXPECT_THAT(found[0].notes, Contains(HasSubstr("14 messages")));

@@ -190,10 +190,11 @@ private:
         report_repeated(table, columns);
         reported_in_table_.clear();
         if (table.rows.empty() && view) return read_empty(table, *view, columns);
+        std::optional<std::size_t> database_column;
         if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints &&
             view != CatalogueView::tcp_endpoints)
-            report_other_databases(table, columns);
-        if (auto remark = view ? ignored_columns(table, *view, columns) : std::nullopt)
+            database_column = report_other_databases(table, columns);
+        if (auto remark = view ? ignored_columns(table, *view, columns, database_column) : std::nullopt)
             report_omission(table.position, Severity::note, std::move(*remark));
         std::vector<SkippedValue> skipped;
         for (auto const& row : rows_to_read(table, view, columns)) {
@@ -262,8 +263,9 @@ private:
     }
 
     // Rows are about to go to the default database, although an unknown column seems to name another one.
-    void report_other_databases(Table const& table, KnownColumns const& columns) {
-        if (!database_ || columns.has(Column::database_name)) return;
+    // Returns that column.
+    std::optional<std::size_t> report_other_databases(Table const& table, KnownColumns const& columns) {
+        if (!database_ || columns.has(Column::database_name)) return std::nullopt;
         std::vector<bool> is_suspect(columns.size());
         for (std::size_t i = 0; i < columns.size(); ++i)
             is_suspect[i] = !columns.at(i) && may_name_database(table.columns[i]);
@@ -272,12 +274,14 @@ private:
                 if (!is_suspect[cell.column] || cell.text.empty() || is_digit(cell.text.front())) continue;
                 if (ascii::equal_without_case(cell.text, *database_) || cell.text == "[" + *database_ + "]")
                     continue;
-                return report(
+                report_omission(
                     cell.position, Severity::warning,
                     fmt::format("all rows are read into '{}', but column '{}' has '{}'; if that is a "
                                 "database, rename the column to database_name",
                                 *database_, shortened(table.columns[cell.column]), shortened(cell.text)));
+                return cell.column;
             }
+        return std::nullopt;
     }
 
     // A header without rows: the database, or the server, has none.

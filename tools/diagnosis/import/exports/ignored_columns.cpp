@@ -17,7 +17,9 @@ namespace {
 std::vector<Column> significant_columns(CatalogueView view) {
     switch (view) {
         case CatalogueView::databases: return {Column::service_broker_guid, Column::is_broker_enabled};
-        case CatalogueView::routes: return {Column::lifetime, Column::mirror_address};
+        case CatalogueView::routes:
+            return {Column::remote_service_name, Column::broker_instance, Column::lifetime,
+                    Column::mirror_address};
         case CatalogueView::services: return {Column::is_enqueue_enabled};
         case CatalogueView::service_broker_endpoints: return {Column::port, Column::state_desc};
         case CatalogueView::transmission_queue:
@@ -62,7 +64,7 @@ bool is_irrelevant_column(std::string const& header) {
 }  // namespace
 
 std::optional<std::string> ignored_columns(Table const& table, CatalogueView view,
-                                           KnownColumns const& columns) {
+                                           KnownColumns const& columns, std::optional<std::size_t> excepted) {
     std::vector<std::string_view> lacking;
     for (auto const column : significant_columns(view))
         if (!columns.has(column)) lacking.push_back(name(column));
@@ -76,7 +78,7 @@ std::optional<std::string> ignored_columns(Table const& table, CatalogueView vie
     std::vector<std::string> ignored;
     for (std::size_t i = 0; i < columns.size(); ++i)
         if (auto const& header = table.columns[i];
-            has_value[i] && !column_named(header) && !is_irrelevant_column(header))
+            has_value[i] && i != excepted && !column_named(header) && !is_irrelevant_column(header))
             ignored.push_back("'" + header + "'");
     if (ignored.empty()) return std::nullopt;
     auto text = fmt::format("{}: skipped the unknown {} {}", name(view), inflected(ignored.size(), "column"),

@@ -1,6 +1,7 @@
 // Columns that are not read, although they may be renamed columns of the view.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 
@@ -11,7 +12,8 @@ namespace ssbroute::formats {
 
 /// A remark if the table has values in an unknown column, and lacks an optional column that affects answers.
 /// The collection query writes no unknown column, so any in its result gets a remark.
+/// `excepted` is a column that has a remark already.
 std::optional<std::string> ignored_columns(Table const& table, CatalogueView view,
-                                           KnownColumns const& columns);
+                                           KnownColumns const& columns, std::optional<std::size_t> excepted);
 
 }  // namespace ssbroute::formats

@@ -48,6 +48,16 @@ std::vector<std::string> words_in(std::string_view text) {
     return words;
 }
 
+// The header of a table that is not recognized must not become a row of the table before it.
+bool begins_any_table(std::string_view line, char separator) {
+    if (!may_be_header(line) ||
+        static_cast<std::size_t>(std::count(line.begin(), line.end(), separator)) >= most_columns)
+        return false;
+    auto const header = values_in(line, separator);
+    auto const known = KnownColumns(header).count();
+    return is_of_a_view("", header) || (known > 1 && 2 * known >= header.size());
+}
+
 class TableFinder {
 public:
     enum class Level : bool { file, cell };
@@ -93,7 +103,7 @@ private:
         if (line.substr(0, 2) == "/*") return skip_comment();
         if (begins_statement(line)) return skip_statement();
         if (auto const separator = separator_of_header(line)) {
-            found_.of_views.push_back(read_delimited(lines_, *separator, is_header_of_a_view, found_.faults));
+            found_.of_views.push_back(read_delimited(lines_, *separator, begins_any_table, found_.faults));
             return true;
         }
         if (begins_list()) {
