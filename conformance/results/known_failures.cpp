@@ -26,7 +26,9 @@ NamesExistingCase names_one_of(CaseIds const& existing) {
 RunStatus status_of(Report const& report) {
     RunStatus run{report.suite, report.is_strict, report.requires_optional, report.is_partial};
     for (auto const& one : report.cases) run.cases.push_back(status_of_case(one));
-    run.was_relaxed = [&report](std::size_t place) { return was_relaxed(report.cases[place], report.suite); };
+    run.was_stricter = [&report](std::size_t place, std::size_t edition) {
+        return was_stricter(edition, report.cases[place], report.suite);
+    };
     return run;
 }
 

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/edition.hpp"
 
 namespace ssbroute::conformance {
@@ -215,6 +216,36 @@ TEST(KnownFailures, FailARunThatTestsNothingWithoutASectionFromEditionSix) {
     EXPECT_THAT(changes_for("complete decisions edition 6\n", tested), IsEmpty());
     EXPECT_THAT(applied_text("complete decisions edition 5\n", report), IsEmpty());
     EXPECT_THAT(report.notes, ElementsAre(HasSubstr("--update-known")));
+}
+
+TEST(KnownFailures, OnlyNoteAPassingTimelineThatEditionFiveCouldReject) {
+    auto const step = [](char const* second, char const* message, char const* what) {
+        return formats::OrderedJson{{"at", std::string("2026-01-01T00:00:0") + second + "Z"},
+                                    {"instance", "shop"},
+                                    {"message", message},
+                                    {"part", "acknowledgement"},
+                                    {"what", what}};
+    };
+    auto const changes = [&](char const* edition, formats::OrderedJson const& second_step) {
+        auto report = report_of_verdicts({{"t/a", Verdict::conforms}});
+        report.suite = Suite::timelines;
+        auto const history = formats::OrderedJson::array({step("0", "m1", "acknowledge"), second_step});
+        report.cases[0].seen = {{{{"history", history}}, 1}};
+        return applied_text(std::string("complete timelines edition ") + edition + "\nviolates t/a\n", report)
+            .size();
+    };
+    auto refusal = step("5", "m2", "refuse");
+    refusal["identifier"] = "5fb8d92b-ed69-4c80-afbb-2aa6a7d3cb2d";
+    EXPECT_EQ(changes("5", refusal), 0U);
+    EXPECT_EQ(changes("5", step("0", "m2", "acknowledge")), 0U);
+    EXPECT_EQ(changes("5", step("5", "m2", "acknowledge")), 1U);
+    EXPECT_EQ(changes("6", step("0", "m2", "acknowledge")), 1U);
+}
+
+// After an edition is pinned, the first new case must also increase `current_edition`.
+TEST(KnownFailures, RecordAnEditionThatHasEveryCase) {
+    for (auto const& case_id : built_in_decision_ids(true))
+        ASSERT_LE(edition_of(case_id), current_edition) << case_id;
 }
 
 TEST(KnownFailures, RejectAMalformedEdition) {

@@ -69,13 +69,14 @@ public:
     // Whether the line of an older list may be outdated by a change in the suite, not in the implementation.
     [[nodiscard]] bool is_outdated(KnownFailure const& failure, std::size_t listed_edition) const {
         auto const found = places_.find(failure.cases);
-        if (listed_edition >= first_relaxed_edition || found == places_.end()) return false;
+        if (found == places_.end()) return false;
         auto const& one = run_.cases[found->second];
         if (!is_failure(failure.verdict) || failure.verdict > Verdict::error ||
             one.verdict > Verdict::differs)
             return false;
-        if (one.verdict == Verdict::differs) return one.is_tolerated();
-        return failure.verdict == Verdict::violates && run_.was_relaxed(found->second);
+        if (one.verdict == Verdict::differs)
+            return one.is_tolerated() && listed_edition < first_relaxed_edition;
+        return failure.verdict == Verdict::violates && run_.was_stricter(found->second, listed_edition);
     }
 
     // The change that a line needs. Empty if it holds.

@@ -33,8 +33,8 @@ struct RunStatus {
     /// Whether a filter or shard left out cases that could contradict an answer.
     bool is_partial = false;
     std::vector<CaseStatus> cases = {};
-    /// Whether an edition before `first_relaxed_edition` could reject a right answer to the case at an index.
-    std::function<bool(std::size_t)> was_relaxed = {};
+    /// Whether an older edition could give `violates` to the replies that now pass at this index.
+    std::function<bool(std::size_t place, std::size_t edition)> was_stricter = {};
 
     [[nodiscard]] bool is_required(CaseStatus const& one) const {
         return !one.is_optional || requires_optional;

@@ -31,7 +31,7 @@ struct SampleRequest {
 struct PlannedRound {
     std::vector<SampleRequest> requests;
     /// This round and those that are expected to follow, for showing progress.
-    std::size_t rounds_left;
+    std::size_t rounds_left = 1;
 };
 
 class SamplingPlan {

@@ -136,7 +136,6 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
 
 @test "SSBROUTE_TRACE names the case on which a router crashed" {
     SSBROUTE_TRACE=1 run -3 --separate-stderr one_test Crashing $absent
-    # shellcheck disable=SC2154  # run sets it
     [[ $(tail -n 1 <<<"$stderr") == "derived/$absent/"* ]]
 }
 
