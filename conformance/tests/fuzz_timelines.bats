@@ -88,6 +88,60 @@ exits() {
     [[ $stderr == *'the level differs'* ]]
 }
 
+own_parameters='{"acknowledgements":"at-once","match_again_after":20,"resend_after":[7,200]}'
+# with_own_timers OPTIONS...: the Python broker, which ignores the parameters of a timeline and its acknowledge events.
+with_own_timers() { printf "python3 %q --parameters '%s' %s" "$root/conformance/implementations/python/broker.py" "$own_parameters" "$*"; }
+
+@test "declared parameters: every report states them, and shows the timeline as it was sent" {
+    exits 0 conform --timelines --strict --filter '*/second-acknowledgement/*' --impl "$(with_own_timers)" \
+        --report json=own.json --report junit=r.xml --report tap=r.tap --report html=r.html
+    grep -qxF "declared parameters: $own_parameters" <<<"$output"
+    grep -qxF "# declared parameters: $own_parameters" r.tap
+    grep -q 'name="parameters" value=".*match_again_after' r.xml
+    grep -q 'Declared parameters: .*match_again_after' r.html
+    check_report report own.json
+    python3 - "$own_parameters" <<'PYTHON'
+import json, sys
+report, own = json.load(open("own.json")), json.loads(sys.argv[1])
+assert report["parameters"] == own and report["cases"]
+for case in report["cases"]:
+    assert case["timeline"]["parameters"].items() >= own.items()
+    assert all(event["event"] != "acknowledge" for event in case["timeline"]["events"])
+PYTHON
+    exits 0 report merge own.json
+    grep -qxF "declared parameters: $own_parameters" <<<"$output"
+    sed 's/"match_again_after": 20/"match_again_after": 21/' own.json >other.json
+    exits 2 report merge own.json other.json
+    [[ $stderr == *'the set of declared parameters differs'* ]]
+}
+
+@test "declared parameters: each compared implementation gets its own timelines" {
+    exits 0 conform --timelines --filter '*/both-claim/*' --impl "$(with_own_timers)" --impl "'$SSBROUTE' serve" --report html=r.html
+    shows '2 of 2 conform +2 of 2 conform'
+    shows '^declared parameters of python broker'
+    grep -q 'Sent to python broker' r.html
+}
+
+@test "declared parameters: a fuzzed failure keeps them when it is shrunk, and replays" {
+    exits 0 fuzz --timelines --strict --seed 1 --cases 20 --impl "$(with_own_timers)"
+    grep -qxF "declared parameters: $own_parameters" <<<"$output"
+    exits 1 fuzz --timelines --first --seed 1 --impl "$(with_own_timers --deviate never-resends)"
+    exits 1 conform --timelines --cases found --impl "$(with_own_timers --deviate never-resends)" --report json=r.json
+    exits 0 conform --timelines --strict --cases found --impl "$(with_own_timers)"
+    python3 - "$own_parameters" found/*.json <<'PYTHON'
+import json, sys
+saved = json.load(open(sys.argv[2]))["timeline"]
+assert saved["parameters"].items() >= json.loads(sys.argv[1]).items()
+assert json.load(open("r.json"))["cases"][0]["timeline"] == saved
+PYTHON
+}
+
+@test "declared parameters: an invalid one is rejected" {
+    own_parameters='{"resend_after":[0]}'
+    exits 2 conform --timelines --impl "$(with_own_timers)"
+    [[ $stderr == *'/parameters/resend_after/0: expected an integer from 1'* ]]
+}
+
 @test "an unknown level is rejected" {
     exits 2 conform --timelines --impl "$(edited everything none)"
     [[ $stderr == *'/level: expected steps or deliveries'* ]]

@@ -22,6 +22,13 @@ VISIBLE_TO_APPLICATIONS = [
     "sender-ignores-lifetime", "never-retries-the-mirror", "never-retries-the-principal",
 ]
 
+OWN_PARAMETERS = ["--parameters", '{"acknowledgements": "at-once", "resend_after": [4, 8, 16, 32, 64], "match_again_after": 60}']
+# README.md lists these. They show only without resends, or with an acknowledgement on command.
+HIDDEN_BY_OWN_PARAMETERS = [
+    "forwarder-holds-only-the-first-message", "forwarder-loses-replies", "forwarder-retries-without-a-ceiling",
+    "last-acknowledgement-pins", "refused-acknowledgement-counts", "acknowledges-after-the-end",
+]
+
 
 def conform(broker_options, *options):
     """The exit status and the JSON report."""
@@ -49,6 +56,10 @@ class PermittedBrokers(unittest.TestCase):
 
     def test_the_example_conforms_with_deliveries_only(self):
         self.assertEqual(self.assert_conforms("--deliveries-only")["level"], "deliveries")
+
+    def test_the_example_conforms_with_its_own_parameters(self):
+        self.assert_conforms(*OWN_PARAMETERS)
+        self.assert_conforms(*OWN_PARAMETERS, "--deliveries-only")
 
     def test_each_variation_conforms(self):
         for name in VARIATIONS:
@@ -107,6 +118,12 @@ class PlantedBugs(unittest.TestCase):
             with self.subTest(name):
                 for case in self.violations(2, "--deviate", name):
                     self.assertIn(case["violated_rule"], deviation.rules, f"{case['id']}: {case['explanation']}")
+
+    def test_declared_parameters_hide_only_the_listed_bugs(self):
+        for name in DEVIATIONS:
+            with self.subTest(name):
+                _, report = conform([*OWN_PARAMETERS, "--deviate", name], "--max-failures", "2")
+                self.assertEqual(any(case.get("violated_rule") for case in report["cases"]), name not in HIDDEN_BY_OWN_PARAMETERS)
 
     def test_deliveries_reveal_the_bugs_that_applications_see(self):
         for name in VISIBLE_TO_APPLICATIONS:
