@@ -173,6 +173,17 @@ bool loses_messages(Timeline const& timeline) {
     });
 }
 
+// An acknowledgement need not leave if that of another message leaves within the tolerance, and covers it.
+bool may_be_covered(Observation const& step, History const& history) {
+    auto const leaves = [](Observation const& one) {
+        return one.part == Part::acknowledgement && one.kind == ObservationKind::send;
+    };
+    return leaves(step) && std::any_of(history.begin(), history.end(), [&](Observation const& other) {
+               return leaves(other) && other.instance == step.instance && other.message != step.message &&
+                      step.at <= other.at && other.at <= step.at.after_seconds(1);
+           });
+}
+
 PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "FORWARD-2, ACK-1, ORDER-1", at_least(15)) {
     SeededDice dice(*seeds());
     auto const timeline = network(dice, any_focus(dice));
@@ -184,7 +195,8 @@ PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "FORWARD-2, ACK-1, ORDER-1", at
         return one.part == Part::acknowledgement && timeline.is_acknowledged_by_event(one.message);
     };
     for (std::size_t i = 0; i < history.size(); ++i)
-        if (goes_on(history[i]) && !may_be_merged(history[i])) steps.push_back(i);
+        if (goes_on(history[i]) && !may_be_merged(history[i]) && !may_be_covered(history[i], history))
+            steps.push_back(i);
     if (steps.empty()) return;
     interest.when(true);
     history.erase(history.begin() + static_cast<std::ptrdiff_t>(steps[dice.below(steps.size())]));
