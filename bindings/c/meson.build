@@ -35,14 +35,15 @@ c_interface_test = executable(
 )
 test('C interface', c_interface_test, protocol: 'tap', suite: 'units')
 
-# Python cannot load a library that is sanitized.
-if get_option('b_sanitize') == 'none'
+# Python cannot load a library that is sanitized or static.
+if get_option('b_sanitize') == 'none' and get_option('default_library') != 'static'
     test(
         'C interface from Python',
         python,
         args: [files('ctypes_test.py'), c_interface_library.full_path(), meson.project_version(), flat_corpus, program],
         depends: c_interface_library,
         protocol: 'tap',
+        suite: 'long',
     )
     test(
         'C interface as its README shows it',
@@ -51,6 +52,7 @@ if get_option('b_sanitize') == 'none'
         # What is installed.
         depends: installed,
         protocol: 'tap',
+        suite: 'long',
         timeout: 120,
         is_parallel: false,
     )

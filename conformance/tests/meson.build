@@ -26,6 +26,8 @@ conformance_environment = command_environment
 conformance_environment.set('ADAPTER', cpp_adapter.full_path())
 conformance_environment.set('SAMPLE_TESTS', sample_tests.full_path())
 conformance_environment.set('PRINT_VERDICTS', print_verdicts.full_path())
+# The others sweep whole suites, or many variants of a router.
+quick_files = files('../sql_server/tests/sql_server.bats', 'conform_reports.bats', 'interrupts.bats')
 foreach file : conformance_command_tests
     test(
         'command @0@'.format(fs.stem(file)),
@@ -34,7 +36,7 @@ foreach file : conformance_command_tests
         env: conformance_environment,
         depends: [program, cpp_adapter, sample_tests, print_verdicts],
         protocol: 'tap',
-        suite: 'commands',
+        suite: file in quick_files ? 'commands' : ['commands', 'long'],
         # These take longest, so they start first.
         priority: 1,
         timeout: 600,

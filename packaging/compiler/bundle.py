@@ -60,7 +60,8 @@ def main() -> None:
     else:
         text, read = json.dumps(properties_of_rules(folder)), contents(folder / "property-tests")
     output.write_text(text + "\n", encoding="utf-8")
-    depfile.write_text(f"{output}: {' '.join(map(str, read))}\n", encoding="utf-8")
+    names = " ".join(str(path).replace(" ", "\\ ") for path in read)
+    depfile.write_text(f"{output}: {names}\n", encoding="utf-8")
 
 
 if __name__ == "__main__":

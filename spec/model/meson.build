@@ -32,8 +32,8 @@ test(
     'python broker',
     python,
     args: [files('../../conformance/implementations/python/test_broker.py'), program, '-v'],
-    suite: 'evidence',
-    timeout: 1200,
+    suite: ['evidence', 'long'],
+    timeout: 600,
 )
 
 # The rules over time as state machines: the Promela models, and the machines of src/delivery against them.

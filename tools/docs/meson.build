@@ -8,13 +8,14 @@ if get_option('b_sanitize') == 'none' and not get_option('precompile')
         # What is installed.
         depends: installed,
         protocol: 'tap',
-        suite: 'docs',
+        suite: ['docs', 'long'],
         timeout: 300,
         is_parallel: false,
     )
 endif
 test('excerpts', python, args: files('check_excerpts.py', '../../README.md', '../../docs/library.md'), protocol: 'tap', suite: 'docs')
 test('tiers', python, args: files('check_tiers.py'), protocol: 'tap', suite: ['docs', 'src', 'conformance', 'tools'])
+test('setup of dev', bats, args: files('../../.ci/setup.bats'), protocol: 'tap', suite: '.ci')
 # The manual covers the whole program.
 if not with_diagnosis
     subdir_done()
