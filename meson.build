@@ -20,7 +20,7 @@ project(
 )
 
 # A project that has this one as a subproject gets only the libraries.
-whole = not meson.is_subproject()
+whole = not meson.is_subproject() and not get_option('libraries_only')
 golden_directory = meson.current_source_dir() / 'golden'
 subdir('packaging/compiler')
 subdir('packaging/dependencies')
@@ -28,7 +28,7 @@ subdir('packaging/dependencies')
 # The three tiers. Each builds on those before it.
 subdir('src')
 subdir('conformance')
-subdir('packaging/subproject')
+subdir('packaging/libraries')
 if not whole
     subdir_done()
 endif

@@ -59,12 +59,13 @@ setup_file() {
 }
 
 @test "the library can be used with CMake" {
-    documented 'find_package(ssbroute 0.1 REQUIRED)'
+    documented 'find_package(ssbroute 0.6 REQUIRED)'
     documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
+find_package(ssbroute 0.6 REQUIRED)
 find_package(ssbroute 0.5 REQUIRED)
 find_package(ssbroute 0.4 REQUIRED)
 find_package(ssbroute 0.3 REQUIRED)
@@ -86,11 +87,9 @@ project('user', 'cpp', default_options: 'cpp_std=c++20')
 executable('main', 'decide_one.cpp', dependencies: dependency('ssbroute'))
 MESON
     unset PKG_CONFIG_PATH
-    meson setup build -Ddebug=false -Dunity=subprojects -Dunity_size=1000
+    meson setup build -Ddebug=false
     ninja -C build
     decides build/main
     # The testing library is built only on demand.
     [ "$(find build -name '*.a' -printf %f)" = libssbroute.a ]
-    cp "$CHECKOUT"/docs/library/example/* .
-    meson test -C build
 }

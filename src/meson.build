@@ -23,6 +23,7 @@ ssbroute_library = static_library(
     include_directories: source_include,
     cpp_args: coverage_args,
     dependencies: [expected, fmt, utfcpp, test_build_dep],
+    override_options: library_options,
     install: true,
 )
 shared_ssbroute_library = []

@@ -29,7 +29,7 @@ corpus_library = static_library(
     embedded_corpus,
     include_directories: conformance_include,
     dependencies: decision_formats_dep,
-    build_by_default: whole,
+    kwargs: part_of_testing_library,
 )
 derived_library = static_library(
     'ssbroute-derived',
@@ -54,7 +54,7 @@ derived_library = static_library(
     ),
     released_editions,
     dependencies: [decision_formats_dep, scenario_generation_dep],
-    build_by_default: whole,
+    kwargs: part_of_testing_library,
 )
 derived_dep = declare_dependency(
     link_with: [derived_library, corpus_library],

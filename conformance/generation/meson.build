@@ -16,7 +16,7 @@ generation_library = static_library(
     ),
     include_directories: conformance_include,
     dependencies: ssbroute_dep,
-    build_by_default: whole,
+    kwargs: part_of_testing_library,
 )
 scenario_generation_dep = declare_dependency(
     link_with: generation_library,

@@ -9,10 +9,10 @@ testing_library = static_library(
     objects: testing_objects,
     include_directories: [conformance_include, public_include],
     dependencies: [ssbroute_dep, json],
-    build_by_default: whole,
-    install: whole,
+    kwargs: part_of_testing_library,
+    install: not meson.is_subproject(),
 )
 testing_dep = declare_dependency(link_with: testing_library, include_directories: public_include, dependencies: ssbroute_dep)
-if whole
+if not meson.is_subproject()
     install_subdir('include/ssbroute/testing', install_dir: get_option('includedir') / 'ssbroute', install_tag: 'devel')
 endif

@@ -17,6 +17,6 @@ verdicts_library = static_library(
         'verdict.cpp',
     ),
     dependencies: derived_dep,
-    build_by_default: whole,
+    kwargs: part_of_testing_library,
 )
 verdicts_dep = declare_dependency(link_with: verdicts_library, dependencies: derived_dep)

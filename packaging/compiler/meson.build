@@ -28,6 +28,11 @@ endif
 for_browsers = host_machine.system() == 'emscripten'
 for_windows = host_machine.system() == 'windows'
 
+# A subproject's default options do not apply, so its libraries ask for a unity build themselves.
+library_options = meson.is_subproject() ? ['unity=on', 'unity_size=1000'] : []
+# A parent project builds these only if it uses the testing library.
+part_of_testing_library = {'build_by_default': not meson.is_subproject(), 'override_options': library_options}
+
 python = import('python').find_installation()
 # These scripts turn data files into C++ sources.
 embed = files('embed.py')

@@ -29,7 +29,7 @@ if for_browsers or (for_windows and meson.is_cross_build())
 else
     headers = []
     expected = dependency('tl-expected', version: '>=1.0', method: 'cmake', modules: ['tl::expected'])
-    json = dependency('nlohmann_json', version: '>=3.11', required: whole)
+    json = dependency('nlohmann_json', version: '>=3.11', required: not meson.is_subproject())
     cli11 = dependency('CLI11', version: '>=2.1', required: whole)
     pugixml = dependency('pugixml', version: '>=1.13', required: whole)
 

@@ -3,7 +3,7 @@ io_library = static_library(
     'ssbroute-io',
     files('files.cpp', 'source.cpp', 'text_encoding.cpp'),
     dependencies: ssbroute_dep,
-    build_by_default: whole,
+    kwargs: part_of_testing_library,
 )
 io_dep = declare_dependency(link_with: io_library, dependencies: ssbroute_dep)
 if not whole

@@ -13,6 +13,7 @@ if get_option('b_sanitize') == 'none' and not get_option('precompile')
         is_parallel: false,
     )
 endif
+test('other projects', bats, args: files('../../packaging/libraries/projects.bats'), protocol: 'tap', suite: 'projects', timeout: 1800)
 test('excerpts', python, args: files('check_excerpts.py', '../../README.md', '../../docs/library.md'), protocol: 'tap', suite: 'docs')
 test('tiers', python, args: files('check_tiers.py'), protocol: 'tap', suite: ['docs', 'src', 'conformance', 'tools'])
 test('setup of dev', bats, args: files('../../.ci/setup.bats'), protocol: 'tap', suite: '.ci')

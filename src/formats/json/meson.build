@@ -12,7 +12,7 @@ formats_sources = files(
 if not for_browsers
     formats_sources += files('corpus.cpp', 'golden_json.cpp', 'json_patch.cpp')
 endif
-formats_library = static_library('ssbroute-formats', formats_sources, dependencies: [io_dep, json], build_by_default: whole)
+formats_library = static_library('ssbroute-formats', formats_sources, dependencies: [io_dep, json], kwargs: part_of_testing_library)
 decision_formats_dep = declare_dependency(link_with: formats_library, dependencies: [io_dep, json])
 if not whole
     subdir_done()

@@ -1,0 +1,37 @@
+# How other projects find the C++ libraries.
+if for_browsers or (for_windows and whole)
+    subdir_done()
+endif
+
+# The dependencies that a parent project gets. Their headers are spelled as when installed: <ssbroute/ssbroute.hpp>.
+meson.override_dependency('ssbroute', declare_dependency(dependencies: ssbroute_dep, include_directories: public_include))
+if json.found()
+    meson.override_dependency('ssbroute-testing', testing_dep)
+endif
+if meson.is_subproject()
+    subdir_done()
+endif
+
+# The flags are explicit, because Meson would otherwise make users depend on all of the build dependencies.
+pkgconfig = import('pkgconfig')
+pkgconfig.generate(
+    name: 'ssbroute',
+    description: 'The executable specification of SQL Server Service Broker routing',
+    libraries: ['-L${libdir}', '-lssbroute'],
+    libraries_private: '-lfmt',
+    subdirs: ['.', 'ssbroute'],
+)
+pkgconfig.generate(
+    name: 'ssbroute-testing',
+    description: 'Conformance tests and generators for a Service Broker router',
+    libraries: ['-L${libdir}', '-lssbroute-testing'],
+    requires: 'fmt',
+    subdirs: ['.', 'ssbroute'],
+)
+cmake = import('cmake')
+cmake.write_basic_package_version_file(name: 'ssbroute', version: meson.project_version(), compatibility: 'SameMajorVersion')
+cmake.configure_package_config_file(
+    name: 'ssbroute',
+    input: 'ssbroute-config.cmake.in',
+    configuration: {'LIBDIR': get_option('libdir'), 'INCLUDEDIR': get_option('includedir')},
+)
