@@ -31,7 +31,6 @@ if get_option('default_library') != 'static'
     shared_ssbroute_library = shared_library(
         'ssbroute',
         link_whole: ssbroute_library,
-        dependencies: fmt,
         version: meson.project_version(),
         # Increase this and rename the Debian package when an installed type changes its layout, as Profile does with a new reading.
         soversion: '1',

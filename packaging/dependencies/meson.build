@@ -14,7 +14,7 @@ if for_browsers or (for_windows and meson.is_cross_build())
     pegtl = headers
     cli11 = headers
     utfcpp = headers
-    compile_fmt = true
+    fmt_headers = headers
 
     pugixml = declare_dependency(
         link_with: static_library('pugixml', unpacked / 'pugixml/src/pugixml.cpp', cpp_args: '-w'),
@@ -27,7 +27,6 @@ if for_browsers or (for_windows and meson.is_cross_build())
         compile_args: '-DUTF8PROC_STATIC',
     )
 else
-    headers = []
     expected = dependency('tl-expected', version: '>=1.0', method: 'cmake', modules: ['tl::expected'])
     json = dependency('nlohmann_json', version: '>=3.11', required: not meson.is_subproject())
     cli11 = dependency('CLI11', version: '>=2.1', required: whole)
@@ -42,18 +41,11 @@ else
     diagnosis = whole ? get_option('diagnosis') : false
     pegtl = dependency('pegtl', version: ['>=3.2', '<4'], method: 'cmake', modules: ['taocpp::pegtl'], required: diagnosis)
     utf8proc = dependency('libutf8proc', version: '>=2.6', required: diagnosis)
-    # Debian ships fmt only as a shared library.
-    compile_fmt = get_option('prefer_static') and import('fs').is_dir(unpacked / 'fmtlib')
+    fmt_headers = dependency('fmt', version: '>=9').partial_dependency(compile_args: true, includes: true)
 endif
 
-if compile_fmt
-    fmt = declare_dependency(
-        link_with: static_library('fmt', unpacked / 'fmtlib/src/format.cc', cpp_args: '-w', dependencies: headers),
-        dependencies: headers,
-    )
-else
-    fmt = dependency('fmt', version: '>=9')
-endif
+# Only fmt's headers are used, so that a project can link the static libraries beside any version of fmt, or none.
+fmt = declare_dependency(compile_args: '-DFMT_HEADER_ONLY', dependencies: fmt_headers)
 
 with_diagnosis = get_option('diagnosis').allowed() and pegtl.found() and utf8proc.found()
 if whole

@@ -3,10 +3,11 @@ if for_browsers or (for_windows and whole)
     subdir_done()
 endif
 
-# The dependencies that a parent project gets. Their headers are spelled as when installed: <ssbroute/ssbroute.hpp>.
-meson.override_dependency('ssbroute', declare_dependency(dependencies: ssbroute_dep, include_directories: public_include))
+# A parent project gets the headers spelled as when installed, <ssbroute/ssbroute.hpp>, and none of the private dependencies.
+public = {'include_directories': [source_include, public_include], 'dependencies': expected}
+meson.override_dependency('ssbroute', declare_dependency(link_with: ssbroute_library, kwargs: public))
 if json.found()
-    meson.override_dependency('ssbroute-testing', testing_dep)
+    meson.override_dependency('ssbroute-testing', declare_dependency(link_with: testing_library, kwargs: public))
 endif
 if meson.is_subproject()
     subdir_done()
@@ -18,14 +19,12 @@ pkgconfig.generate(
     name: 'ssbroute',
     description: 'The executable specification of SQL Server Service Broker routing',
     libraries: ['-L${libdir}', '-lssbroute'],
-    libraries_private: '-lfmt',
     subdirs: ['.', 'ssbroute'],
 )
 pkgconfig.generate(
     name: 'ssbroute-testing',
     description: 'Conformance tests and generators for a Service Broker router',
     libraries: ['-L${libdir}', '-lssbroute-testing'],
-    requires: 'fmt',
     subdirs: ['.', 'ssbroute'],
 )
 cmake = import('cmake')
