@@ -254,7 +254,7 @@ JSON
 # The output of decide on a terminal.
 on_terminal() {
     command -v script >/dev/null || skip "script (bsdutils) is not installed"
-    TERM=xterm script -qec "\"$SSBROUTE\" decide absent.json" /dev/null </dev/null
+    TERM=${1:-xterm} script -qec "\"$SSBROUTE\" decide absent.json" /dev/null </dev/null
 }
 
 @test "there are colours on a terminal" {
@@ -270,7 +270,7 @@ on_terminal() {
 }
 
 @test "a dumb terminal gets no color" {
-    TERM=dumb run on_terminal
+    run on_terminal dumb
     [[ $output == *drop* && $output != *$'\e'* ]]
 }
 

@@ -10,7 +10,7 @@ command_tests += files(
 )
 
 fs = import('fs')
-command_environment = environment({'SSBROUTE': program.full_path(), 'SANITIZE': get_option('b_sanitize'), 'TERM': 'xterm'})
+command_environment = environment({'SSBROUTE': program.full_path(), 'SANITIZE': get_option('b_sanitize')})
 # These tests start Python hundreds of times: the one that Meson found, not a version manager's slow wrapper.
 command_environment.prepend('PATH', fs.parent(python.full_path()))
 bats_filter = ['--filter-tags', with_diagnosis ? '!browser' : '!browser,!diagnosis']
