@@ -11,7 +11,7 @@ endif()
 
 set(meson_build "${CMAKE_CURRENT_BINARY_DIR}/meson")
 set(prefix "${CMAKE_CURRENT_BINARY_DIR}/prefix")
-string(JOIN " " compiler ${CMAKE_CXX_COMPILER_LAUNCHER} "'${CMAKE_CXX_COMPILER}'")
+string(JOIN " " compiler ${CMAKE_CXX_COMPILER_LAUNCHER} "'${CMAKE_CXX_COMPILER}'" ${CMAKE_CXX_COMPILER_ARG1})
 string(JOIN "," search_path ${CMAKE_PREFIX_PATH})
 
 include(ExternalProject)
