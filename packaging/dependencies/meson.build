@@ -14,7 +14,7 @@ if for_browsers or (for_windows and meson.is_cross_build())
     pegtl = headers
     cli11 = headers
     utfcpp = headers
-    fmt_headers = headers
+    fmt = headers
 
     pugixml = declare_dependency(
         link_with: static_library('pugixml', unpacked / 'pugixml/src/pugixml.cpp', cpp_args: '-w'),
@@ -41,11 +41,14 @@ else
     diagnosis = whole ? get_option('diagnosis') : false
     pegtl = dependency('pegtl', version: ['>=3.2', '<4'], method: 'cmake', modules: ['taocpp::pegtl'], required: diagnosis)
     utf8proc = dependency('libutf8proc', version: '>=2.6', required: diagnosis)
-    fmt_headers = dependency('fmt', version: '>=9').partial_dependency(compile_args: true, includes: true)
+    fmt = dependency('fmt', version: '>=9')
 endif
 
 # Only fmt's headers are used, so that a project can link the static libraries beside any version of fmt, or none.
-fmt = declare_dependency(compile_args: '-DFMT_HEADER_ONLY', dependencies: fmt_headers)
+# The tests' precompiled header is the exception: clang 14 cannot generate fmt's definitions from it.
+if not get_option('precompile')
+    fmt = declare_dependency(compile_args: '-DFMT_HEADER_ONLY', dependencies: fmt.partial_dependency(compile_args: true, includes: true))
+endif
 
 with_diagnosis = get_option('diagnosis').allowed() and pegtl.found() and utf8proc.found()
 if whole

@@ -19,7 +19,7 @@ endif
 
 # Meson precompiles headers per target, which saves nothing in a unity build. This header is shared by all targets, and
 # its functions are compiled only once. It must be built with the same options as the files that use it.
-shared_args = ['-fPIC', '-pthread', '-DFMT_HEADER_ONLY', '-DGTEST_HAS_PTHREAD=1']
+shared_args = ['-fPIC', '-pthread', '-DGTEST_HAS_PTHREAD=1']
 compile = [cpp.cmd_array()[-1], '-std=' + get_option('cpp_std'), '-O' + get_option('optimization'), shared_args, sanitizer_args]
 if get_option('b_sanitize') != 'none'
     compile += '-fsanitize=' + get_option('b_sanitize')
@@ -44,5 +44,5 @@ test_build_dep += declare_dependency(
     compile_args: [shared_args, '-include-pch', precompiled_header.full_path()],
     # Some unused inline functions refer to symbols that their library does not export.
     link_args: cpp.first_supported_link_argument('-Wl,--gc-sections', '-Wl,-dead_strip'),
-    link_with: static_library('precompiled', precompiled_functions, dependencies: [gtest_without_main, gmock]),
+    link_with: static_library('precompiled', precompiled_functions, dependencies: [fmt, gtest_without_main, gmock]),
 )
