@@ -96,7 +96,8 @@ def navigation(documents, specification, schemas):
 
     return [
         ("Home", "index.md"),
-        ("Guide", [*titled("docs/guide.md", "docs/installation.md", "docs/guide/sources.md", "docs/guide/over-time.md"),
+        ("Guide", [*titled("docs/guide.md", "docs/installation.md", "docs/upgrading.md",
+                           "docs/guide/sources.md", "docs/guide/over-time.md"),
                    *others("guide/"), *README_SECTIONS.items()]),
         ("Specification", [("Overview", "specification/index.md"), ("Errata", "specification/errata.md"), *specification.pages(),
                            ("Readings", "specification/readings.md"), ("Sources", "specification/sources.md"),
