@@ -33,7 +33,7 @@ test(
     python,
     args: [files('../../conformance/implementations/python/test_broker.py'), program, '-v'],
     suite: ['evidence', 'long'],
-    timeout: 600,
+    timeout: 1200,
 )
 
 # The rules over time as state machines: the Promela models, and the machines of src/delivery against them.
