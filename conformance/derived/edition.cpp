@@ -14,7 +14,7 @@ class ReleasedIds {
 public:
     ReleasedIds() {
         for (auto const& text : {embedded::edition_1(), embedded::edition_2(), embedded::edition_3(),
-                                 embedded::edition_4(), embedded::edition_5()}) {
+                                 embedded::edition_4(), embedded::edition_5(), embedded::edition_6()}) {
             std::istringstream lines(text);
             for (std::string line; std::getline(lines, line);)
                 if (!line.starts_with('#')) editions_.emplace(line.substr(0, line.find(' ')), current_);

@@ -15,6 +15,7 @@ std::string edition_2();
 std::string edition_3();
 std::string edition_4();
 std::string edition_5();
+std::string edition_6();
 
 }  // namespace ssbroute::embedded
 

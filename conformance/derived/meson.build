@@ -6,11 +6,13 @@ released_editions = custom_target(
         golden_directory / 'editions/edition-3.txt',
         golden_directory / 'editions/edition-4.txt',
         golden_directory / 'editions/edition-5.txt',
+        golden_directory / 'editions/edition-6.txt',
     ],
     depend_files: embed,
     command: [
         [python, embed, 'conformance/derived/edition.hpp', '@OUTPUT@'],
-        ['edition_1=@INPUT0@', 'edition_2=@INPUT1@', 'edition_3=@INPUT2@', 'edition_4=@INPUT3@', 'edition_5=@INPUT4@'],
+        ['edition_1=@INPUT0@', 'edition_2=@INPUT1@', 'edition_3=@INPUT2@'],
+        ['edition_4=@INPUT3@', 'edition_5=@INPUT4@', 'edition_6=@INPUT5@'],
     ],
 )
 bundled_corpus = custom_target(
