@@ -232,10 +232,11 @@ TEST(Edition, IsThatOfTheNewestPartOfAnId) {
     EXPECT_EQ(edition_of("errors/no-msdb"), 1U);
     EXPECT_EQ(edition_of("rules/route-kinds/outgoing-transport"), 2U);
     EXPECT_EQ(edition_of("errata/c-39/outgoing-without-an-identifier"), 4U);
-    EXPECT_EQ(edition_of("rules/route-kinds/unreleased"), 6U);
+    EXPECT_EQ(edition_of("errata/c-16/outgoing-reply-by-the-tutorials-msdb-table"), 6U);
+    EXPECT_EQ(edition_of("rules/route-kinds/unreleased"), 7U);
     EXPECT_EQ(edition_of("derived/choices/databases/outgoing-two-databases/incoming+large-last"), 2U);
-    EXPECT_EQ(edition_of("derived/choices/databases/outgoing-two-databases/incoming+unreleased"), 6U);
-    EXPECT_EQ(edition_of("derived/choices/databases/unreleased/incoming"), 6U);
+    EXPECT_EQ(edition_of("derived/choices/databases/outgoing-two-databases/incoming+unreleased"), 7U);
+    EXPECT_EQ(edition_of("derived/choices/databases/unreleased/incoming"), 7U);
 }
 
 TEST(DerivedId, SplitsIntoOriginalAndTransformation) {
