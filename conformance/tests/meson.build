@@ -27,12 +27,12 @@ conformance_environment.set('ADAPTER', cpp_adapter.full_path())
 conformance_environment.set('SAMPLE_TESTS', sample_tests.full_path())
 conformance_environment.set('PRINT_VERDICTS', print_verdicts.full_path())
 # The others sweep whole suites, or many variants of a router.
-quick_files = files('../sql_server/tests/sql_server.bats', 'conform_reports.bats', 'interrupts.bats')
+quick_files = files('conform_reports.bats', 'interrupts.bats')
 foreach file : conformance_command_tests
     test(
         'command @0@'.format(fs.stem(file)),
         bats,
-        args: [bats_filter, file],
+        args: ['--filter-tags', bats_tags, file],
         env: conformance_environment,
         depends: [program, cpp_adapter, sample_tests, print_verdicts],
         protocol: 'tap',

@@ -29,7 +29,7 @@ test(
     suite: 'docs',
 )
 
-test('pinned bytes', python, args: [files('../editions/pin_bytes.py'), program], suite: 'derived', timeout: 300)
+test('pinned bytes', python, args: [files('../editions/pin_bytes.py'), program], suite: ['derived', 'long'], timeout: 300)
 
 if get_option('rule_coverage') and with_diagnosis
     test(

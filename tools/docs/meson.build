@@ -48,7 +48,7 @@ test(
     suite: 'docs',
     timeout: 120,
 )
-test('demo', python, args: [files('demo.py'), program.full_path()], depends: program, suite: 'docs', timeout: 120)
+test('demo', python, args: [files('demo.py'), program.full_path()], depends: program, suite: ['docs', 'long'], timeout: 120)
 test(
     'links',
     python,

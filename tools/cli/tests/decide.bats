@@ -353,12 +353,14 @@ on_terminal() {
     [[ $stderr == *"expected at most 64 nested arrays and objects" ]]
 }
 
+# bats test_tags=long
 @test "a string of 100 MB is refused in a short message" {
     { printf '{"now": "'; head -c 100000000 /dev/zero | tr '\0' a; printf '"}'; } >string.json
     refused "string.json: /now: expected a time" ssbroute decide string.json
     [ "${#stderr}" -lt 1000 ]
 }
 
+# bats test_tags=long
 @test "a member name of 10 MB is refused in a short message" {
     { printf '{"'; head -c 10000000 /dev/zero | tr '\0' a; printf '": 1}'; } >name.json
     refused "name.json: /aaaa" ssbroute decide name.json

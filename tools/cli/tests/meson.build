@@ -13,17 +13,13 @@ fs = import('fs')
 command_environment = environment({'SSBROUTE': program.full_path(), 'SANITIZE': get_option('b_sanitize')})
 # These tests start Python hundreds of times: the one that Meson found, not a version manager's slow wrapper.
 command_environment.prepend('PATH', fs.parent(python.full_path()))
-bats_filter = ['--filter-tags', with_diagnosis ? '!browser' : '!browser,!diagnosis']
+bats_tags = with_diagnosis ? '!browser' : '!browser,!diagnosis'
 
 foreach file : command_tests
-    test(
-        'command @0@'.format(fs.stem(file)),
-        bats,
-        args: [bats_filter, file],
-        env: command_environment,
-        depends: program,
-        protocol: 'tap',
-        suite: ['commands', 'cli'],
-        timeout: 600,
-    )
+    name = 'command ' + fs.stem(file)
+    common = {'env': command_environment, 'depends': program, 'protocol': 'tap', 'timeout': 600}
+    test(name, bats, args: ['--filter-tags', bats_tags + ',!long', file], suite: ['commands', 'cli'], kwargs: common)
+    if fs.read(file).contains('tags=long') or fs.read(file).contains(',long')
+        test(name + ' (long)', bats, args: ['--filter-tags', bats_tags + ',long', file], suite: ['commands', 'long'], kwargs: common)
+    endif
 endforeach

@@ -91,6 +91,7 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     [ "$(ssbroute rules | grep -oE '^C-[0-9]+' | cut -c3- | sort -n)" = "$(seq 42)" ]
 }
 
+# bats test_tags=long
 @test "every id that is listed can be shown" {
     local id
     for id in $(ids_of routing.md) $(ids_of readings.md); do
