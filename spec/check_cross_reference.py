@@ -43,7 +43,7 @@ def links_to_entries(page: str) -> set[str]:
 
 def links_to_cases() -> set[str]:
     """A link shows the id of a group or of one of its cases, and leads to the group's file."""
-    links = {f"[{folder.name}](../golden/{folder.name})" for folder in GOLDEN.iterdir() if folder.is_dir() and folder.name not in ("checks", "editions")}
+    links = {f"[{folder.name}](../golden/{folder.name})" for folder in GOLDEN.iterdir() if folder.is_dir()}
     for path in GOLDEN.rglob("*.json"):
         group = json.loads(path.read_text(encoding="utf-8"))
         names = [group["group"], *(case["id"] for case in group["cases"])]

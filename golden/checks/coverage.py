@@ -32,7 +32,8 @@ EXEMPT = {
 
 def measure(build: pathlib.Path) -> dict[pathlib.Path, dict[int, int]]:
     """Runs the corpus. For each file, how often each line ran."""
-    programs = [build / name for name in ("golden/checks/corpus-test", "golden/checks/timeline-test", "tools/diagnosis/tests/definition-test")]
+    programs = [build / name for name in ("golden/checks/corpus-test", "golden/checks/timeline-test",
+                                          "tools/diagnosis/tests/definition-test")]
     with tempfile.TemporaryDirectory() as folder:
         for program in programs:
             options = ["--required"] if program.name == "corpus-test" else []
@@ -57,6 +58,8 @@ def exempt_lines(path: pathlib.Path) -> set[int]:
 
 
 def main() -> int:
+    if not any(path.parent.name == "routing" for path in RULES):
+        sys.exit("no rules found in src/routing")
     counts = measure(pathlib.Path(sys.argv[1]).resolve())
     missed = {path: sorted({line for line, count in counts[path].items() if count == 0} - exempt_lines(path)) for path in RULES}
     print(f"1..{len(missed)}")

@@ -51,8 +51,8 @@ Value const& ssbroute_first(Value const& value) {
 """
 UNIT_TESTS = ["src/unit-tests", "src/delivery/delivery-tests"]
 PROPERTY_TESTS = "property-tests/property-tests"
-PROGRAMS = ["ssbroute", "golden/checks/corpus-test", "golden/checks/timeline-test", "tools/diagnosis/tests/definition-test", "conformance/generation/random-scenarios",
-            PROPERTY_TESTS, *UNIT_TESTS]
+PROGRAMS = ["ssbroute", "golden/checks/corpus-test", "golden/checks/timeline-test", "tools/diagnosis/tests/definition-test",
+            "conformance/generation/random-scenarios", PROPERTY_TESTS, *UNIT_TESTS]
 # A mutant that needs this many times the program's normal time is in an endless loop.
 SLOWDOWN_LIMIT = 5
 
@@ -193,7 +193,8 @@ def judges() -> dict[str, dict[str, Judge]]:
     golden = str(ROOT / "golden")
     return {
         "decisions": {"golden": fails("golden/checks/corpus-test", golden), "model": differs_from_model()},
-        "definitions": {"golden": fails("tools/diagnosis/tests/definition-test", golden), "model": lambda number: output_of(number, definitions) is None},
+        "definitions": {"golden": fails("tools/diagnosis/tests/definition-test", golden),
+                        "model": lambda number: output_of(number, definitions) is None},
         "time": {"golden": fails("golden/checks/timeline-test", golden)},
     }
 
@@ -281,6 +282,8 @@ def main() -> int:
 
     folders = [folder for folder in FOLDERS if not arguments.required or subject_of(folder + "/") == "decisions"]
     files = mutants.find(ROOT, folders, ["-std=c++20", f"-I{ROOT / 'src'}"])
+    if empty := [folder for folder in folders if not any(file.name.startswith(folder) for file in files)]:
+        sys.exit(f"no rules found in {', '.join(empty)}")
     disabled = build(files, ["golden/checks/corpus-test"] if arguments.required else PROGRAMS, arguments.jobs)
     chosen = [mutant for file in files if pathlib.PurePath(file.name).is_relative_to(arguments.only)
               for mutant in file.mutants if mutant.number not in disabled]

@@ -7,8 +7,8 @@
 
 #include "diagnosis/import/emit_tsql.hpp"
 #include "diagnosis/import/import.hpp"
-#include "fuzzing/expect.hpp"
 #include "formats/json/scenario_json.hpp"
+#include "fuzzing/expect.hpp"
 
 using namespace ssbroute;
 
