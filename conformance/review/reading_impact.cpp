@@ -89,13 +89,15 @@ void add_changed_timeline(formats::GoldenTimeline const& golden, std::vector<Rea
     auto const preferred = comparable_histories(golden.timeline, {.consulted = &consulted});
     for (auto& impact : impacts) {
         if (!impact.is_over_time() || (consulted & impact.reading.mask) == 0) continue;
-        auto const other = comparable_histories(golden.timeline, profile_over_time(impact.reading.mask));
-        if (std::is_permutation(preferred.begin(), preferred.end(), other.begin(), other.end())) continue;
+        auto const alternative =
+            comparable_histories(golden.timeline, profile_over_time(impact.reading.mask));
+        if (std::is_permutation(preferred.begin(), preferred.end(), alternative.begin(), alternative.end()))
+            continue;
         impact.changed.push_back(
             {golden.id,
              generation::convention_of(golden.timeline).empty(),
              example_behind(golden.id),
-             {histories_in_words(preferred, other), histories_in_words(other, preferred)}});
+             {histories_in_words(preferred, alternative), histories_in_words(alternative, preferred)}});
     }
 }
 

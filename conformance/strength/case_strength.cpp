@@ -9,7 +9,7 @@
 #include "conformance/derived/request_json.hpp"
 #include "test_support/corpus.hpp"
 
-int main(int argc, char** argv) {
+int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape): an exception fails the test.
     using namespace ssbroute;
     std::vector<std::string> arguments(argv + 1, argv + argc);
     bool const with_derived = std::erase(arguments, "--no-derived") == 0;

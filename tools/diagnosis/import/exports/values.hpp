@@ -21,7 +21,7 @@ using Read = tl::expected<Value, Fault>;
 
 /// An optional value that cannot be read. The rest of its row is still used.
 struct SkippedValue {
-    Column column;
+    Column column{};
     Fault fault;
 };
 
