@@ -161,4 +161,5 @@ bool is_scope_complete() {
 }  // namespace
 }  // namespace ssbroute::conformance
 
+// NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the check.
 int main() { return ssbroute::conformance::is_scope_complete() ? 0 : 1; }

@@ -11,3 +11,10 @@ print_verdicts = executable(
     dependencies: [testing_dep, conformance_dep],
     override_options: 'optimization=0',
 )
+# Other tests build the example as its own project. This target gives editors and clang-tidy its compiler options.
+executable(
+    'example-router-test',
+    '../../../docs/library/example/router_test.cpp',
+    dependencies: [testing_dep, gtest, rapidcheck],
+    build_by_default: false,
+)
