@@ -91,6 +91,8 @@ diagnosis_library = static_library(
         'walk/round_trip.cpp',
         'walk/walk.cpp',
     ),
+    # g++ 12 reports the destruction of a vector's old elements, when it inlines the first push_back of a string.
+    cpp_args: cpp.get_id() == 'gcc' ? '-Wno-array-bounds' : [],
     dependencies: [delivery_dep, diagnosis_model_dep, status_dep, utf8proc],
 )
 diagnosis_dep = declare_dependency(link_with: diagnosis_library, dependencies: [delivery_dep, diagnosis_model_dep, status_dep])
