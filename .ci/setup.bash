@@ -165,9 +165,9 @@ available_megabytes() {
     } | smallest || true
 }
 
-# Sets SSBROUTE_JOBS, unless the user has. The largest translation units need 1.4 GB each.
+# Sets SSBROUTE_JOBS, unless the user has. The largest translation units need up to 1.7 GB.
 choose_jobs() {
-    local -r megabytes_per_job=1500
+    local -r megabytes_per_job=1700
     if [ -z "${SSBROUTE_JOBS:-}" ]; then
         local megabytes
         SSBROUTE_JOBS=$(available_cpus) megabytes=$(available_megabytes)
