@@ -9,15 +9,18 @@ import functools
 import json
 import re
 import struct
+import sys
 import unicodedata
 import urllib.parse
 import uuid
 import zlib
 from collections.abc import Callable, Iterable, Iterator
+from pathlib import Path
 from typing import Any
 
-import router
-from variants.deviations import fault
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+import router  # noqa: E402
+from variants.deviations import fault  # noqa: E402
 
 Json = dict[str, Any]
 TOPICS: dict[str, str] = {}
