@@ -117,11 +117,21 @@ def ask(adapter: "subprocess.Popen[str]", request: str) -> str:
     return adapter.stdout.readline()
 
 
+def check_parameters(parameters: Json) -> None:
+    """Only timelines use them, but conform rejects a handshake with invalid ones."""
+    check_members(parameters, {}, {"match_again_after": int, "resend_after": list, "forward_limit": int, "acknowledgements": str})
+    waits = [parameters.get("match_again_after", 1), *parameters.get("resend_after", [])]
+    require(all(type(wait) is int and wait > 0 for wait in waits), "a wait must be a positive number of seconds")
+    require(0 <= parameters.get("forward_limit", 0) <= 255, "forward_limit must be from 0 to 255")
+    require(parameters.get("acknowledgements") in ("at-once", "by-event", None), "acknowledgements must be at-once or by-event")
+
+
 def shake_hands(adapter: "subprocess.Popen[str]") -> None:
     line = ask(adapter, '{"protocol": 1}')
     try:
         reply = parse_reply(line, kept="protocol")
-        check_members(reply, {"protocol": int, "implementation": str, "version": str}, {"level": str})
+        check_members(reply, {"protocol": int, "implementation": str, "version": str}, {"level": str, "parameters": dict})
+        check_parameters({name: value for name, value in reply.get("parameters", {}).items() if value is not None})
         require(reply["protocol"] == 1, "protocol must be 1")
     except ValueError as problem:
         sys.exit(f"invalid reply to the handshake: {problem}\n    got {line!a}")
