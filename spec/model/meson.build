@@ -33,6 +33,8 @@ test(
     python,
     args: [files('../../conformance/implementations/python/test_broker.py'), program, '-v'],
     suite: ['evidence', 'long'],
+    # This is the longest test, so it starts first.
+    priority: 2,
     timeout: 1200,
 )
 
