@@ -1,7 +1,7 @@
 // The guide's three servers. The page shows them until the user adds files.
-import edge from '../../guide/edge.sql';
-import parts from '../../guide/parts.sql';
-import sales from '../../guide/sales-by-edge.sql';
+import edge from '../../../docs/guide/edge.sql';
+import parts from '../../../docs/guide/parts.sql';
+import sales from '../../../docs/guide/sales-by-edge.sql';
 import { emptyEstate } from './state.mjs';
 
 export const exampleEstate = {

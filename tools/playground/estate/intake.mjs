@@ -1,6 +1,6 @@
 // Adding files: paste, choose or drop them.
 import { useRef, useState } from 'preact/hooks';
-import queries from '../../guide/queries.sql';
+import queries from '../../../docs/guide/queries.sql';
 import { CopyButton } from '../controls.mjs';
 import { html } from '../html.mjs';
 import { chosenFiles, droppedFiles } from './local-files.mjs';
