@@ -13,7 +13,7 @@ using namespace ssbroute;
 
 struct Router {
     Scenario const& scenario;
-    Database const* sender;  // null for an incoming message
+    Database const* sender = nullptr;  // null for an incoming message
     std::optional<BrokerIdentifier> identifier;
     Instance const& instance = scenario.instance();
     ServiceName const& service = scenario.message().to_service_name;
