@@ -6,6 +6,8 @@ executable(
     dependencies: api_dep,
     link_args: [
         '--no-entry',
+        # Binaryen takes a minute, and makes the module an eighth smaller. The playground has it inline.
+        '-O2',
         '-sALLOW_MEMORY_GROWTH',
         '-sFILESYSTEM=0',
         '-sTOTAL_STACK=1MB',
