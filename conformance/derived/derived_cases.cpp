@@ -293,14 +293,4 @@ std::vector<formats::GoldenCase> DerivedCases::build(CaseFilter const& filter) c
     return cases;
 }
 
-std::string description_of(std::string_view transformation_or_topic) {
-    for (auto const& one : derivation::all_transformations())
-        if (one.id == transformation_or_topic) return one.description;
-    for (auto const& probe : derivation::value_probes())
-        for (auto const& one : probe.transformations)
-            if (one.id == transformation_or_topic || topic_of(one.id) == transformation_or_topic)
-                return one.description;
-    return "";
-}
-
 }  // namespace ssbroute::conformance

@@ -4,7 +4,6 @@
 #include <memory>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "conformance/derived/case_filter.hpp"
@@ -29,10 +28,6 @@ public:
 private:
     std::shared_ptr<derivation::Plan const> plan_;
 };
-
-/// A clause that says what a transformation or a topic changes, and quotes the values that matter. Empty if
-/// there is no such id.
-std::string description_of(std::string_view transformation_or_topic);
 
 namespace derivation {
 

@@ -193,8 +193,7 @@ MaybeCause leftover_query_notification(TripHop const& at) {
     found.place = at.conversation.place;
     found.advice =
         "If the subscriber is gone, discard the messages with END CONVERSATION ... WITH CLEANUP, and remove "
-        "its "
-        "subscriptions in sys.dm_qn_subscriptions with KILL QUERY NOTIFICATION SUBSCRIPTION.";
+        "its subscriptions in sys.dm_qn_subscriptions with KILL QUERY NOTIFICATION SUBSCRIPTION.";
     return found;
 }
 
