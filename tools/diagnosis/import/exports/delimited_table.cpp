@@ -105,7 +105,7 @@ private:
 
 bool is_empty(Record const& record) {
     return std::all_of(record.values.begin(), record.values.end(),
-                       [](Value const& value) { return value.text.empty() && value.quoted == Quoted::no; });
+                       [](Value const& value) { return value.text.empty(); });
 }
 
 // Ignores empty values after the last column.

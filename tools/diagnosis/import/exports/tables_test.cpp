@@ -112,6 +112,13 @@ TEST(DelimitedTable, TrimsUnquotedValues) {
                 ElementsAre("name= A, \"b\"\nc address="));
 }
 
+TEST(DelimitedTable, SkipsEmptyRows) {
+    for (std::string const empty : {",", R"("","")"})
+        EXPECT_THAT(only_rows("name,address\nAutoCreatedLocal,LOCAL\n" + empty + "\nTo Parts,TCP://a:1\n"),
+                    two_routes)
+            << empty;
+}
+
 TEST(DelimitedTable, StartsANewTableAtEachHeader) {
     auto const tables = find_tables(
         "name,address\nA,L\nname,address\nB,L\n\n(1 row affected)\n\nname,service_id\nC,1\n\nD,2\n");
