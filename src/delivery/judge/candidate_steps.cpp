@@ -290,7 +290,6 @@ private:
                 add(Kind::pin, Effect::acknowledge, *by).is_alternative = true;
         } else if (effect == Acknowledged::pins) {
             add(Kind::pin, Effect::acknowledge, *by);
-            add(Kind::acknowledge, Effect::announce_pin).is_alternative = true;
         } else {
             add(effect == Acknowledged::refuses ? Kind::refuse : Kind::ignore, Effect::acknowledge, *by);
         }

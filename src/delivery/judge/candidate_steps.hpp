@@ -17,7 +17,6 @@ enum class Effect : std::uint8_t {
     delay,
     join_delay,
     request_route,
-    announce_pin,
     // The copy moves on.
     depart,
     drop,

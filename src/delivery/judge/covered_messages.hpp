@@ -5,8 +5,9 @@
 
 namespace ssbroute::delivery::validation {
 
-/// Whether the acknowledgement of another message reaches the sender's `instance` at that time, and covers
-/// this one. Infers the message's arrival if the history omitted it.
+/// Whether an acknowledgement reaches the sender's `instance` at that time, and covers the message. That can
+/// be the message's own, whose `pin` is then still due. Infers the message's arrival if the history omitted
+/// it.
 bool is_covered(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime at);
 
 }  // namespace ssbroute::delivery::validation

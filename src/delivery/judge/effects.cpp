@@ -81,11 +81,6 @@ public:
                      copies_.fresh.begin()->first <= state.chronology.latest(step.at)) {}
 
     void record() {
-        if (candidate_.effect == Effect::announce_pin) {
-            // The `pin` is still due, but the acknowledgement of another message may supply it.
-            record_acknowledged(state_, message_, step_.at);
-            return;
-        }
         if (copies_.origin) copies_.at = candidate_.at;
         if (was_fresh_) copies_.start_waiting(step_.at);
         if (copies_.origin && copies_.part == Part::acknowledgement) {
