@@ -19,7 +19,7 @@ generators_dep = declare_dependency(
 property_options = {'dependencies': [generators_dep, gtest_without_main], 'override_options': ['optimization=0']}
 property_runner = static_library(
     'property-runner',
-    files('support/asking.cpp', 'support/main.cpp', 'support/planted_routes.cpp', 'support/property.cpp'),
+    files('support/asking.cpp', 'support/main.cpp', 'support/odds.cpp', 'support/planted_routes.cpp', 'support/property.cpp'),
     kwargs: property_options,
 )
 # One file for each section of spec/routing.md.

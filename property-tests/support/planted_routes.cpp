@@ -31,6 +31,13 @@ ScenarioParts draw_with_expired(Dice& dice, PlantedRoute kind) {
     return scenario;
 }
 
+Route respelled_route(Dice& dice, Route route) {
+    route.address = respelled(dice, route.address);
+    if (route.mirror_address) route.mirror_address = respelled(dice, *route.mirror_address);
+    if (route.broker_instance) route.broker_instance = respelled(dice, *route.broker_instance);
+    return route;
+}
+
 }  // namespace
 
 bool first_route_would_matter_if_live(ScenarioParts const& scenario) {
@@ -59,13 +66,46 @@ rc::Gen<ScenarioParts> scenarios_with_copied_route() {
         let_routes_meet(dice, scenario);
         auto const& table = scenario.searched().routes;
         if (table.empty()) return scenario;
-        auto copy = table[dice.below(table.size())];
-        copy.address = respelled(dice, copy.address);
-        if (copy.mirror_address) copy.mirror_address = respelled(dice, *copy.mirror_address);
-        if (copy.broker_instance) copy.broker_instance = respelled(dice, *copy.broker_instance);
+        auto const copy = respelled_route(dice, table[dice.below(table.size())]);
         add_route(scenario.searched(), copy, dice.below(table.size() + 1));
         return scenario;
     });
+}
+
+rc::Gen<ScenarioParts> scenarios_with_competing_routes() {
+    return scenarios_from([](Dice& dice) {
+        auto scenario = draw_scenario(dice);
+        scenario.now = noon();
+        auto const kind = dice.percent(50) ? PlantedRoute::mirrored : PlantedRoute::network;
+        auto route = draw_route_of_kind(dice, scenario.message, kind);
+        route.lifetime.reset();
+        if (dice.percent(75)) {
+            route.remote_service_name = scenario.message.to_service_name;
+            route.broker_instance = scenario.message.to_broker_instance;
+        }
+        auto rival = route;
+        rival.address = Address("TCP://rival:4022");
+        add_route(scenario.searched(), rival);
+        add_route(scenario.searched(), route);
+        return scenario;
+    });
+}
+
+ScenarioParts with_identical_routes(ScenarioParts scenario, std::uint64_t seed) {
+    // Shrinking can remove the first route, or the time.
+    auto& database = scenario.searched();
+    if (database.routes.empty()) return scenario;
+    auto const original = database.routes.front();
+    if (original.lifetime && original.lifetime <= scenario.now) return scenario;
+
+    SeededDice dice(seed);
+    for (auto left = 1 + static_cast<int>(dice.below(3)); left > 0; --left) {
+        auto copy = respelled_route(dice, original);
+        if (scenario.now && dice.percent(50)) copy.lifetime = scenario.now->after_seconds(left);
+        if (copy.mirror_address && dice.percent(50)) copy.mirror_address = draw_network_address(dice);
+        add_route(database, copy, dice.below(database.routes.size() + 1));
+    }
+    return scenario;
 }
 
 }  // namespace ssbroute::testing

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <fmt/format.h>
 #include <string>
+#include <unordered_map>
 #include <unordered_set>
 
 #include "model/ascii.hpp"
@@ -102,6 +103,18 @@ Rule step_that_takes(Route const& route) {
     return Rule::choose_4;
 }
 
+// The candidates of the last choice, with identical routes counted once. A trace lists those together.
+std::size_t count_distinct_candidates(Round const& round) {
+    if (round.choices.empty()) return 0;
+    std::unordered_map<std::string_view, Route const*> routes;
+    for (auto const* route : round.table->routes.as_given()) routes.emplace(route->name, route);
+    auto names = *round.choices.back()->routes;
+    auto const end = std::unique(names.begin(), names.end(), [&](auto const& a, auto const& b) {
+        return are_identical(*routes.at(a), *routes.at(b));
+    });
+    return static_cast<std::size_t>(end - names.begin());
+}
+
 // Explains the routes of one table.
 class Explainer {
 public:
@@ -189,7 +202,7 @@ private:
                                        chosen.name));
         if (step == choice.rule)
             return because(route, step,
-                           fmt::format("'{}' was picked among {}", chosen.name, choice.routes->size()));
+                           fmt::format("'{}' was picked among {}", chosen.name, distinct_candidates_));
         if (step < choice.rule && step == Rule::choose_2) return local_without_service(route);
         if (step < choice.rule)
             return because(route, Rule::choose_0, "it duplicates a route that has no mirror address");
@@ -206,6 +219,7 @@ private:
     Scenario const& scenario_;
     Round const& round_;
     Route const* chosen_ = nullptr;  // last
+    std::size_t distinct_candidates_ = count_distinct_candidates(round_);
     bool identifier_only_match_ = false;
 };
 

@@ -296,6 +296,17 @@ TEST(WhyNot, AnotherWasPickedAmongTheCandidates) {
                 ElementsAre("A.R CHOOSE-3: 'Q' was picked among 3", "A.P CHOOSE-3: 'Q' was picked among 3"));
 }
 
+TEST(WhyNot, CountsIdenticalCandidatesOnce) {
+    auto const scenario = outgoing("A", "Svc")
+                              .in({database("A").routing_by({
+                                  route("R").at("TCP://a:1").mirrored_at("TCP://m:1"),
+                                  route("P").at("TCP://b:1").mirrored_at("TCP://m:1"),
+                                  route("Q").at("TCP://a:1").mirrored_at("TCP://n:1"),
+                              })});
+    EXPECT_THAT(why(scenario, "send TCP://b:1 or TCP://m:1"),
+                ElementsAre("A.R CHOOSE-1: 'P' was picked among 2", "A.Q CHOOSE-1: 'P' was picked among 2"));
+}
+
 TEST(WhyNot, AnEarlierStepChose) {
     auto const scenario =
         outgoing("A", "Svc")

@@ -12,18 +12,6 @@
 namespace ssbroute::routing {
 namespace {
 
-// Picks one of a step's candidates arbitrarily, and records the step. Returns nullptr if there is none.
-Route const* choose_one(Decision const& decision, Step const& step) {
-    auto const candidates = std::get<RoutesFound>(step.finding).routes;
-    if (candidates.empty()) {
-        decision.observer.handed_on(step);
-        return nullptr;
-    }
-    Route const& route = candidates[decision.arbiter.pick(step.rule, candidates.size())];
-    decision.observer.passed({step.rule, RouteChosen{route, candidates}, step.file, step.line});
-    return &route;
-}
-
 // Part of CHOOSE-0. Routes are identical if these columns are equal.
 auto identity_of(Route const& route) {
     return std::tie(route.address, route.broker_instance, route.remote_service_name);
@@ -31,9 +19,29 @@ auto identity_of(Route const& route) {
 
 // CHOOSE-0. Routes with the same broker identifier, service name and network address count as one route when
 // choosing.
-//
-// One route remains for each mirror address among them, because CHOOSE-1 depends on it.
-Routes choose_0(Decision const& decision, Routes routes) {
+Route const& choose_0(Decision const& decision, Rule step, Routes candidates) {
+    auto const groups = decision.group_by(candidates, identity_of);
+    auto const& identical = groups[decision.arbiter.pick(step, groups.size())];
+
+    // A group has several members only if their mirror addresses differ.
+    if (identical.size() == 1) return identical.front();
+    return identical[decision.arbiter.pick(step, identical.size())];
+}
+
+// Picks one of a step's candidates arbitrarily, and records the step. Returns nullptr if there is none.
+Route const* choose_one(Decision const& decision, Step const& step) {
+    auto const candidates = std::get<RoutesFound>(step.finding).routes;
+    if (candidates.empty()) {
+        decision.observer.handed_on(step);
+        return nullptr;
+    }
+    Route const& route = choose_0(decision, step.rule, candidates);
+    decision.observer.passed({step.rule, RouteChosen{route, candidates}, step.file, step.line});
+    return &route;
+}
+
+// Part of CHOOSE-0. Identical routes with the same mirror address are interchangeable, so one is kept.
+Routes without_copies(Decision const& decision, Routes routes) {
     if (decision.group_by(routes, identity_of).size() == routes.size()) return routes;
     decision.observer.passed({Rule::choose_0, RoutesFound{routes}});
     return decision.unique_by(routes, [](Route const& route) {
@@ -101,7 +109,7 @@ Route const* take_only_route(Decision const& decision, Routes routes) {
 }  // namespace
 
 ChosenRoute choose_route(Decision const& decision, Routes matched) {
-    auto routes = choose_0(decision, matched);
+    auto routes = without_copies(decision, matched);
     if (auto const representatives = pick_representatives(decision, routes))
         matched = routes = *representatives;
 

@@ -187,6 +187,36 @@ TEST(Choose0, IdenticalRoutesCountAsOne) {
     EXPECT_THAT(decided.asked, ElementsAre("CHOOSE-3 of 2"));
 }
 
+TEST(Choose0, PicksAmongGroupsAndThenAmongMirrors) {
+    auto const scenario = without_service({
+        route("R").at("TCP://a:1").mirrored_at("TCP://m:1"),
+        route("Q").at("TCP://a:1").mirrored_at("TCP://n:1"),
+        route("P").at("TCP://a:1").mirrored_at("TCP://o:1"),
+        route("O").at("TCP://a:1"),
+        route("N").at("TCP://b:1").mirrored_at("TCP://m:1"),
+    });
+    EXPECT_THAT(decide(scenario).asked, ElementsAre("identical-routes", "CHOOSE-1 of 2", "CHOOSE-1 of 3"));
+    auto const other = decide(scenario, ScriptedArbiter().picking(Rule::choose_1, 1));
+    EXPECT_THAT(other.asked, ElementsAre("identical-routes", "CHOOSE-1 of 2"));
+    EXPECT_EQ(other.outcome, "send TCP://b:1 or TCP://m:1");
+}
+
+// A user's arbiter may draw a random number on every call, even for a single alternative.
+TEST(Choose0, CallsTheArbiterOnceUnlessMirrorsDiffer) {
+    struct CountingArbiter final : Arbiter {
+        std::size_t pick(Rule /*rule*/, std::size_t /*alternatives*/) override {
+            ++calls;
+            return 0;
+        }
+        AnswerNumber answer(Reading /*reading*/) override { return 0; }
+        int calls = 0;
+    } arbiter;
+    Observer observer;
+    RoutingProcess(without_service({route("R").at("TCP://a:1"), route("Q").at("TCP://a:1")}))
+        .run(arbiter, observer);
+    EXPECT_EQ(arbiter.calls, 1);
+}
+
 TEST(Choose0, IsNotPassedWhereAllRoutesAreDistinct) {
     auto const decided = decide(
         without_service({route("R").at("TCP://a:1"), route("Q").at("TCP://b:1"), route("P").at("LOCAL")}));

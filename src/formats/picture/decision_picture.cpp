@@ -82,8 +82,13 @@ public:
             drawn.fallen = cut(fallen[i]);
             result.push_back(std::move(drawn));
         }
-        for (std::size_t i = 0; i < way_.choices.size(); ++i)
-            result[way_.choices[i].step].choice = drawn(way_.choices[i], i);
+        for (std::size_t i = 0; i < way_.choices.size(); ++i) {
+            auto const step = way_.choices[i].step;
+            // CHOOSE-1 can pick a group of identical routes and then a mirror. A box holds one choice, so the
+            // first moves up to CHOOSE-0.
+            if (result[step].choice) result[step - 1].choice = result[step].choice;
+            result[step].choice = drawn(way_.choices[i], i);
+        }
         return result;
     }
 

@@ -78,6 +78,18 @@ TEST(Draw, PutsEachRouteThatFellOutAtItsStep) {
     EXPECT_EQ(picture.transmission_status->number, 9796);
 }
 
+TEST(Draw, ShowsThePickOfAGroupAndThePickOfItsMirror) {
+    auto const picture = drawn(outgoing("A", "Svc")
+                                   .in({database("A").routing_by({
+                                       route("R").at("TCP://a:1").mirrored_at("TCP://m:1"),
+                                       route("Q").at("TCP://a:1").mirrored_at("TCP://n:1"),
+                                       route("P").at("TCP://b:1").mirrored_at("TCP://m:1"),
+                                   })}),
+                               {0, 1});
+    EXPECT_EQ(step(picture, Rule::choose_0).choice.value().shown.back().name, "P");
+    EXPECT_EQ(step(picture, Rule::choose_1).choice.value().shown.back().name, "Q");
+}
+
 TEST(Draw, MarksWhatIsChosenAndTheAlternatives) {
     auto const picture = drawn(two_ways_out(), {1});
     auto const& choice = step(picture, Rule::choose_3);
