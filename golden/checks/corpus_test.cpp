@@ -5,14 +5,19 @@
 #include "test_support/corpus.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 #include <iostream>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "conformance/generation/conventions.hpp"
 #include "formats/json/answer_json.hpp"
 #include "oracle/answer.hpp"
+#include "oracle/exploration.hpp"
+#include "oracle/trace.hpp"
 #include "routing/rule.hpp"
 
 namespace {
@@ -30,6 +35,8 @@ public:
         EXPECT_EQ(expected_contested(), actual_contested(answer));
         if (!checks_rules_) return;
         EXPECT_EQ(rules_named(), rules_passed(process));
+        if (golden_.selections.empty()) return;
+        EXPECT_EQ(selections_named(), selections_made(process));
     }
 
 private:
@@ -86,6 +93,40 @@ private:
         for (auto const& entry : ssbroute::rules)
             if (passed.contains(entry.rule)) ids.emplace_back(entry.id);
         return in_order(ids);
+    }
+
+    // A passage need not state the final choice.
+    [[nodiscard]] std::string selection_text(ssbroute::formats::RouteSelection const& selection) const {
+        auto const matching = fmt::format("matching: {}", fmt::join(in_order(selection.matching), ", "));
+        bool const states_choice = std::any_of(golden_.selections.begin(), golden_.selections.end(),
+                                               [](auto const& one) { return one.chosen.has_value(); });
+        return matching + (states_choice ? "; chosen: " + selection.chosen.value_or("none") : "");
+    }
+
+    [[nodiscard]] std::set<std::string> selections_named() const {
+        std::set<std::string> texts;
+        for (auto const& selection : golden_.selections) texts.insert(selection_text(selection));
+        return texts;
+    }
+
+    // The examples choose a single matching route even if its service is missing.
+    std::set<std::string> selections_made(ssbroute::RoutingProcess& process) const {
+        using namespace ssbroute;
+        Profile profile;
+        profile.prefer(Reading::only_route, static_cast<AnswerNumber>(OnlyRoute::taken));
+        std::set<std::string> texts;
+        TraceRecorder recorder;
+        explore(process, profile, OtherReadings::left_out, recorder, [&](WayTaken const& /*path*/) {
+            formats::RouteSelection selection;
+            for (auto const& step : recorder.steps()) {
+                if (step.rule >= Rule::match_1 && step.rule <= Rule::match_7 && step.routes)
+                    selection.matching = *step.routes;
+                if (step.chosen) selection.chosen = step.chosen;
+            }
+            texts.insert(selection_text(selection));
+            recorder = {};
+        });
+        return texts;
     }
 
     GoldenCase const& golden_;

@@ -54,6 +54,14 @@ Expected<std::string> read_group_name(Json const& value) {
         Error{"", expected_but_found("a group like examples/1-default-configuration", value)});
 }
 
+Expected<RouteSelection> read_route_selection(Json const& value) {
+    ObjectReader reader(value, {"matching", "chosen"});
+    RouteSelection selection{reader.list("matching", reader.require("matching"), read_string),
+                             reader.text("chosen")};
+    if (reader.fault()) return tl::unexpected(*reader.fault());
+    return selection;
+}
+
 // A case needs a permitted outcome, and must not repeat a rule or an outcome.
 std::optional<Error> fault_of_lists(GoldenCase const& golden) {
     RuleSet rules;
@@ -107,14 +115,15 @@ OrderedJson scenario_as_written(Json const& golden, Json const& instance) {
 }
 
 Expected<GoldenCase> read_case(Json const& value, Group const& group) {
-    ObjectReader reader(
-        value, {"id", "title", "transcribes", "given", "now", "message", "rules", "permitted", "contested"});
+    ObjectReader reader(value, {"id", "title", "transcribes", "given", "now", "message", "selections",
+                                "rules", "permitted", "contested"});
     auto id = reader.made("id", reader.require("id"), read_case_id);
     auto title = reader.required_text("title");
     auto transcribes = reader.text("transcribes").value_or("");
     auto const given = reader.made("given", reader.find("given"), read_json_patch);
     auto const now = reader.time("now");
     auto message = reader.made("message", reader.require("message"), read_message);
+    auto selections = reader.list("selections", reader.find("selections"), read_route_selection);
     auto rules = reader.list("rules", reader.require("rules"), read_rule);
     auto permitted = reader.list("permitted", reader.require("permitted"), read_outcome);
     auto contested = reader.list("contested", reader.require("contested"), read_contested_outcome);
@@ -133,7 +142,8 @@ Expected<GoldenCase> read_case(Json const& value, Group const& group) {
     auto scenario_json = scenario_as_written(value, instance->json);
     GoldenCase golden{group.name + "/" + *id, std::move(title),         group.source,
                       std::move(*scenario),   std::move(scenario_json), std::move(rules),
-                      std::move(permitted),   std::move(contested),     std::move(transcribes)};
+                      std::move(permitted),   std::move(contested),     std::move(transcribes),
+                      std::move(selections)};
     if (golden.rules.empty())
         return tl::unexpected(Error{"/rules", "expected at least one rule, found none"});
     if (auto const fault = fault_of_lists(golden)) return tl::unexpected(*fault);

@@ -1,6 +1,7 @@
 // Golden groups: a routing table and the decisions on it (spec/schema/golden-group.schema.json).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,13 @@
 #include "routing/rule.hpp"
 
 namespace ssbroute::formats {
+
+/// The routes that a passage names.
+struct RouteSelection {
+    std::vector<std::string> matching;
+    /// The final choice, if the passage states it.
+    std::optional<std::string> chosen;
+};
 
 /// One decision with what the documents say about it.
 struct GoldenCase {
@@ -25,6 +33,8 @@ struct GoldenCase {
     std::vector<ContestedOutcomeRead> contested;
     /// The passage of `source` that states this case and its outcome. Empty for a case of our own.
     std::string transcribes = {};
+    /// One entry for each alternative in that passage. Only the reference is checked against these.
+    std::vector<RouteSelection> selections = {};
 };
 
 /// Whether a document is a golden group rather than a scenario.
