@@ -20,4 +20,10 @@ std::string departure_from_passage(formats::GoldenCase const& golden, std::span<
                                     : "the profile selects another reading");
 }
 
+std::string contradiction_of_passage(formats::GoldenCase const& golden) {
+    bool const is_contradicted =
+        golden.transcribes == "Example 6 ¶3" && golden.permitted == std::vector<Outcome>{Drop{}};
+    return is_contradicted ? "The introduction of example 6 says delay; see C-23" : "";
+}
+
 }  // namespace ssbroute::conformance

@@ -12,4 +12,7 @@ namespace ssbroute::conformance {
 /// transcribes no passage.
 std::string departure_from_passage(formats::GoldenCase const& golden, std::span<Outcome const> expected);
 
+/// Says what another passage of the same example says about this case. Empty if none disagrees.
+std::string contradiction_of_passage(formats::GoldenCase const& golden);
+
 }  // namespace ssbroute::conformance

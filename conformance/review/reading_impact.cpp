@@ -29,7 +29,8 @@ std::optional<ChangedCase> changed_decision(formats::GoldenCase const& golden, A
                        convention_of(golden).empty(),
                        golden.transcribes,
                        {text(std::span<Outcome const>(preferred)), text(std::span<Outcome const>(other))},
-                       departure_from_passage(golden, preferred)};
+                       departure_from_passage(golden, preferred),
+                       contradiction_of_passage(golden)};
 }
 
 // The steps are grouped by message, because the order of independent steps is not significant.
@@ -76,14 +77,6 @@ std::string histories_in_words(std::vector<delivery::History> const& histories,
                        fmt::join(steps, "; "));
 }
 
-// The groups `timelines/example-N-*` extend Microsoft's examples over time.
-std::string example_behind(std::string_view timeline_id) {
-    constexpr std::string_view prefix = "timelines/example-";
-    if (!timeline_id.starts_with(prefix)) return "";
-    timeline_id.remove_prefix(prefix.size());
-    return fmt::format("Example {}", timeline_id.substr(0, timeline_id.find('-')));
-}
-
 void add_changed_timeline(formats::GoldenTimeline const& golden, std::vector<ReadingImpact>& impacts) {
     Answers consulted = 0;
     auto const preferred = comparable_histories(golden.timeline, {.consulted = &consulted});
@@ -96,7 +89,7 @@ void add_changed_timeline(formats::GoldenTimeline const& golden, std::vector<Rea
         impact.changed.push_back(
             {golden.id,
              generation::convention_of(golden.timeline).empty(),
-             example_behind(golden.id),
+             "",
              {histories_in_words(preferred, alternative), histories_in_words(alternative, preferred)}});
     }
 }
@@ -131,10 +124,6 @@ std::vector<ReadingImpact> impact_of(std::span<AnyReading const> wanted,
     if (std::any_of(impacts.begin(), impacts.end(),
                     [](ReadingImpact const& one) { return one.is_over_time(); }))
         for (auto const& golden : timelines) add_changed_timeline(golden, impacts);
-    std::stable_sort(impacts.begin(), impacts.end(), [](ReadingImpact const& a, ReadingImpact const& b) {
-        return std::pair(a.passages().size(), a.required_count()) >
-               std::pair(b.passages().size(), b.required_count());
-    });
     return impacts;
 }
 

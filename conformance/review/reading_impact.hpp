@@ -17,12 +17,14 @@ namespace ssbroute::conformance {
 struct ChangedCase {
     std::string id;
     bool is_required = true;
-    /// The passage that a decision transcribes, or the example that a timeline is based on. Empty if none.
+    /// The passage that a decision transcribes. Empty if none.
     std::string passage;
     /// The result under the preferred answer, and under the other one, in words.
     std::array<std::string, 2> results;
     /// What the passage says, if that is not the preferred result.
     std::string departure = {};
+    /// What another passage says about the same case, if it disagrees.
+    std::string contradiction = {};
 };
 
 struct ReadingImpact {
@@ -36,8 +38,7 @@ struct ReadingImpact {
     [[nodiscard]] std::vector<std::string> passages() const;
 };
 
-/// The impact of each reading, computed by the oracle or the simulator. The readings that change the most
-/// passages come first, and then those that change the most required cases.
+/// The impact of each reading, computed by the oracle or the simulator.
 std::vector<ReadingImpact> impact_of(std::span<AnyReading const> wanted,
                                      std::span<formats::GoldenCase const> decisions,
                                      std::span<formats::GoldenTimeline const> timelines);

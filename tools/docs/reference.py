@@ -95,13 +95,16 @@ def page(old: str, sections: Iterator[str]) -> str:
 def readings_index(old: str, program: str) -> str:
     """Replaces the table between the two index markers. The phrases come from the entries below it."""
     arises = dict(re.findall(r"^### (\S+)\n(?:(?!### ).*\n)*?- \*\*Arises when:\*\* (.*)\.$", old, re.M))
-    header, *rows = (re.split(r" {2,}", line) for line in output_of(program, "rules", "--impact").splitlines())
-    table = f"| {header[0]} | arises when | {header[2]} | {header[1]} |\n|---|---|---|--:|\n"
-    for reading, cases, examples in rows:
-        if reading not in arises:
-            sys.exit(f"spec/readings.md: {reading} needs a one-line item `- **Arises when:** ...`")
-        table += f"| [{reading}](#{reading}) | {arises[reading]} | {examples} | {cases} |\n"
-    return f"{old[: old.index(INDEX_START)]}{INDEX_START}\n{table}\n{old[old.index(INDEX_END) :]}"
+    tables = ""
+    for group in output_of(program, "rules", "--impact").split("\n\n")[1:]:
+        title, *rows = group.splitlines()
+        tables += f"**{title}**\n\n| reading | arises when | examples that change | required cases that change |\n|---|---|---|--:|\n"
+        for reading, cases, examples in (re.split(r" {2,}", row) for row in rows):
+            if reading not in arises:
+                sys.exit(f"spec/readings.md: {reading} needs a one-line item `- **Arises when:** ...`")
+            tables += f"| [{reading}](#{reading}) | {arises[reading]} | {examples} | {cases} |\n"
+        tables += "\n"
+    return f"{old[: old.index(INDEX_START)]}{INDEX_START}\n{tables}{old[old.index(INDEX_END) :]}"
 
 
 def with_enum(schema: str, after: str, values: list[str]) -> str:

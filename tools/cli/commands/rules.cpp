@@ -144,6 +144,15 @@ std::string text_of(CatalogueEntry const& entry, bool all) {
     return text;
 }
 
+// The readings whose entry in spec/readings.md has this item.
+std::set<std::string_view> reported_to_differ(std::vector<CatalogueEntry> const& entries) {
+    std::set<std::string_view> ids;
+    for (auto const& entry : entries)
+        if (entry.details.find("Reported to differ (second-hand):") != std::string::npos)
+            ids.insert(entry.id);
+    return ids;
+}
+
 Error unknown_id(std::string const& typed, std::vector<CatalogueEntry> const& entries) {
     std::vector<std::string> ids;
     ids.reserve(entries.size());
@@ -164,7 +173,7 @@ Rules::Rules(CLI::App& program, std::vector<CatalogueEntry> (*findings)())
         "ID", id_, "The id of a rule, reading, conflict or finding, such as MATCH-2, expiry-instant or C-1");
     command_->add_flag("--all", all_, "List every golden case of the rule or reading, instead of a sample")
         ->needs(entry);
-    command_->add_flag("--impact", impact_, "Rank the readings by what their other answer would change")
+    command_->add_flag("--impact", impact_, "Group the readings by what their other answer would change")
         ->excludes(entry);
 }
 
@@ -172,8 +181,9 @@ ExitStatus Rules::run() const {
     auto entries = rules_readings_and_conflicts();
     Output output;
     if (impact_) {
-        output.write(impact_table(conformance::impact_of(
-            conformance::all_readings, conformance::golden_decisions(), golden_timelines())));
+        output.write(impact_table(conformance::impact_of(conformance::all_readings,
+                                                         conformance::golden_decisions(), golden_timelines()),
+                                  reported_to_differ(entries)));
         return output.finish();
     }
     if (id_.empty()) {

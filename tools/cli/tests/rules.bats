@@ -154,6 +154,8 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     contains 'with `drop` (preferred): drop' 'with `delay`: delay'
     run -0 ssbroute rules absent-service-outgoing
     contains "Example 1 ¶2 says drop" "C-1"
+    run -0 ssbroute rules absent-service-incoming
+    contains "The introduction of example 6 says delay"
     run -0 ssbroute rules expiry-instant
     contains "No outcome in Microsoft's examples changes."
 }
@@ -169,14 +171,16 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 
 @test "the impact of a reading over time is measured on the timelines" {
     run -0 ssbroute rules picked-identifier
-    contains "Required golden timelines that change: " "Based on Example 5  timelines/example-5-two-targets/" \
-        'with `anew` (preferred): 4 histories' 'with `kept`: 2 histories'
+    contains "Required golden timelines that change: " "For example  timelines/" 'with `anew` (preferred): ' 'with `kept`: '
+    contains "No outcome in Microsoft's examples changes."
 }
 
-@test "--impact ranks every reading, starting with those that change an example" {
+@test "--impact puts every reading into one of three groups" {
     run -0 ssbroute rules --impact
-    [ "$(awk 'NR > 1 { print $1 }' <<<"$output" | sort)" = "$(ids_of readings.md | sort)" ]
-    [ "$(awk 'NR > 1 && NR < 5 { print $1 }' <<<"$output" | xargs)" = "absent-service-outgoing absent-service-incoming forwarding-inactive" ]
+    [ "$(awk 'NR > 1 && /^[a-z]/ { print $1 }' <<<"$output" | sort)" = "$(ids_of readings.md | sort)" ]
+    group() { sed -n "/$1.*:\$/,/^\$/p" <<<"$output" | awk '/^[a-z]/ { print $1 }' | xargs; }
+    [ "$(group examples)" = "absent-service-outgoing absent-service-incoming forwarding-inactive" ]
+    [ "$(group reported)" = "pending-route-request identified-database-without-service" ]
     refused "ID excludes --impact" ssbroute rules --impact MATCH-1
 }
 

@@ -14,35 +14,39 @@ std::string impact_text(conformance::ReadingImpact const& impact) {
         fmt::format("\nImpact of adopting `{}`:\n  Required golden {} that change: {}\n  Optional ones: {}\n",
                     reading.answers[1], impact.is_over_time() ? "timelines" : "cases",
                     impact.required_count(), impact.changed.size() - impact.required_count());
-    if (impact.passages().empty())
-        return text + (impact.is_over_time() ? "  No timeline based on Microsoft's examples changes.\n"
-                                             : "  No outcome in Microsoft's examples changes.\n");
+    if (impact.passages().empty()) text += "  No outcome in Microsoft's examples changes.\n";
     for (auto const& one : impact.changed) {
-        if (one.passage.empty()) continue;
-        text += fmt::format("\n  {}{}  {}\n", impact.is_over_time() ? "Based on " : "", one.passage, one.id);
+        // No timeline transcribes a passage, so the first one illustrates the reading.
+        if (impact.is_over_time() ? &one != &impact.changed.front() : one.passage.empty()) continue;
+        text += fmt::format("\n  {}  {}\n", impact.is_over_time() ? "For example" : one.passage, one.id);
         text += fmt::format("    with `{}` (preferred): {}\n    with `{}`: {}\n", reading.answers[0],
                             one.results[0], reading.answers[1], one.results[1]);
-        if (!one.departure.empty()) text += fmt::format("    {}\n", one.departure);
+        for (auto const& remark : {one.departure, one.contradiction})
+            if (!remark.empty()) text += fmt::format("    {}\n", remark);
     }
     return text;
 }
 
-std::string impact_table(std::span<conformance::ReadingImpact const> impacts) {
+std::string impact_table(std::span<conformance::ReadingImpact const> impacts,
+                         std::set<std::string_view> const& reported_to_differ) {
     auto const row = [](std::string_view reading, std::string_view cases, std::string_view examples) {
         return fmt::format("{:<35}  {:<26}  {}\n", reading, cases, examples);
     };
-    auto text = row("reading", "required cases that change", "examples that change");
+    std::string changing_examples = "\nReadings that change one of Microsoft's examples:\n";
+    std::string reported = "\nReadings on which servers are reported to differ from the preferred answer:\n";
+    std::string others = "\nOther readings:\n";
     for (auto const& impact : impacts) {
         auto const count = impact.required_count();
-        auto const passages = impact.passages();
-        text += row(impact.reading.id,
-                    impact.is_over_time() ? counted(count, "timeline", "timelines")
-                                          : counted(count, "decision", "decisions"),
-                    passages.empty() ? "none"
-                                     : fmt::format("{}{}", impact.is_over_time() ? "timelines based on " : "",
-                                                   fmt::join(passages, "; ")));
+        auto const cases = impact.is_over_time() ? counted(count, "timeline", "timelines")
+                                                 : counted(count, "decision", "decisions");
+        if (auto const passages = impact.passages(); !passages.empty())
+            changing_examples += row(impact.reading.id, cases, fmt::format("{}", fmt::join(passages, "; ")));
+        else
+            (reported_to_differ.contains(impact.reading.id) ? reported : others) +=
+                row(impact.reading.id, cases, "none");
     }
-    return text;
+    return row("reading", "required cases that change", "examples that change") + changing_examples +
+           reported + others;
 }
 
 }  // namespace ssbroute::cli

@@ -1,8 +1,10 @@
 // The impact of readings, for `ssbroute rules`.
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "conformance/review/reading_impact.hpp"
 
@@ -11,7 +13,9 @@ namespace ssbroute::cli {
 /// The number of changed cases, and each changed example with its result under both answers.
 std::string impact_text(conformance::ReadingImpact const& impact);
 
-/// A header and one row for each reading. Columns are separated by two or more spaces.
-std::string impact_table(std::span<conformance::ReadingImpact const> impacts);
+/// A header and three titled groups, with a row for each reading. Columns are separated by two or more
+/// spaces.
+std::string impact_table(std::span<conformance::ReadingImpact const> impacts,
+                         std::set<std::string_view> const& reported_to_differ);
 
 }  // namespace ssbroute::cli
