@@ -15,7 +15,6 @@ CONFLICT = re.compile(r'^<a id="(C-\d+)"></a>\n### \1: (.*)\n', re.M)
 CONFLICT_PAGES = {"spec/errata.md": "specification/errata.md", "spec/sources.md": "specification/sources.md"}
 # The table of titles in spec/routing.md.
 TITLE = re.compile(r"^\| \[([A-Z]+-\d+)\]\(#\1\) \| (.*) \|$", re.M)
-TITLES = re.compile(r"^\| rule \| title \|\n(?:\|.*\n?)*", re.M)
 
 
 @dataclass
@@ -68,8 +67,9 @@ class Specification:
         self._corpus = corpus
         self._timelines = timelines
         self._definitions = definitions
-        self._introduction, self._sections = sections((root / "spec/routing.md").read_text(encoding="utf-8"))
-        self._titles = dict(TITLE.findall(self._introduction))
+        markdown = (root / "spec/routing.md").read_text(encoding="utf-8")
+        self._introduction, self._sections = sections(markdown)
+        self._titles = dict(TITLE.findall(markdown))
         documents.add_anchors(self._anchors())
 
     def pages(self):
@@ -127,7 +127,8 @@ class Specification:
 
     def _write_overview(self):
         page = "specification/index.md"
-        parts = [self._documents.rewrite(TITLES.sub("", self._introduction), "spec/routing.md", page)]
+        procedure = self._sections[0]
+        parts = [self._documents.rewrite(f"{self._introduction}\n\n## {procedure.title}\n\n{procedure.preamble}\n", "spec/routing.md", page)]
         for section in self._sections:
             sentences = [self._documents.rewrite(entry.sentence, "spec/routing.md", page) for entry in section.entries]
             rows = [[f'<span id="{entry.id}">{entry.id}</span>', self._titles[entry.id], sentence]
