@@ -9,6 +9,7 @@ endif
 subdir('generation')
 subdir('derived')
 subdir('verdicts')
+subdir('deduplication')
 subdir('testing')
 if not whole
     subdir_done()
@@ -43,6 +44,7 @@ conformance_library = static_library(
         'reports/report_tap.cpp',
         'reports/scenario_text.cpp',
         'results/contested_cases.cpp',
+        'results/excused_answers.cpp',
         'results/json_members.cpp',
         'results/known_failures.cpp',
         'results/likely_cause.cpp',
@@ -63,11 +65,11 @@ conformance_library = static_library(
         'timelines/adapted_timeline.cpp',
         'timelines/timeline_verdict.cpp',
     ),
-    dependencies: [verdicts_dep, formats_dep, picture_dep, pugixml, dependency('threads'), generation_dep, system_dep],
+    dependencies: [deduplication_dep, formats_dep, picture_dep, pugixml, dependency('threads'), generation_dep, system_dep],
 )
 conformance_dep = declare_dependency(
     link_with: conformance_library,
-    dependencies: [verdicts_dep, formats_dep, dependency('threads'), generation_dep, system_dep],
+    dependencies: [deduplication_dep, formats_dep, dependency('threads'), generation_dep, system_dep],
 )
 
 subdir('exhaustive')

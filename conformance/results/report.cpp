@@ -169,6 +169,7 @@ void excuse_optional_failures(Report& report) {
     for (auto& one : report.cases) {
         if (!is_failure(one.verdict) || is_required(report, one) || !one.was_asked) continue;
         auto judgement = excused({one.verdict, one.explanation}, one.convention);
+        one.is_excused = true;
         one.verdict = judgement.verdict;
         one.explanation = std::move(judgement.explanation);
     }

@@ -65,6 +65,8 @@ struct CaseReport {
     std::string transcribes = {};
     /// Why the verdict does not follow from that passage. Empty if it does.
     std::string departure = {};
+    /// Whether the verdict is `differs` only because the case is optional. Reports do not store this.
+    bool is_excused = false;
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -124,7 +126,7 @@ struct Report {
     bool is_partial = false;
     /// Observations that do not fail the run.
     std::vector<std::string> warnings;
-    /// Remarks on the list of known failures. They do not fail the run.
+    /// Remarks on known failures and excused answers. They do not fail the run.
     std::vector<std::string> notes;
 };
 

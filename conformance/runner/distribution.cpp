@@ -2,8 +2,10 @@
 
 #include <array>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 namespace ssbroute::conformance {
 namespace {
@@ -11,10 +13,6 @@ namespace {
 using formats::OrderedJson;
 
 constexpr int messages_per_sample = 60;
-constexpr int route_copies = 9;
-// Without deduplication, the copies shift 48 of the 60 messages on average. With it, they shift none, with a
-// standard deviation of at most 5.5. This threshold is about five standard deviations from both.
-constexpr int min_shifted_messages = 28;
 
 constexpr std::array<std::string_view, 2> balanced_addresses = {"TCP://east:4022", "TCP://west:4022"};
 
@@ -29,16 +27,15 @@ constexpr std::array balanced_pairs = {
                    {"1c6f3a52-7d94-4b08-a1e3-5f2b8c9d0e47", "8e2d5b71-3a6c-4f19-b7d0-94c1e6a3f825"}},
 };
 
-std::string balanced_scenario(BalancedRoutes const& pair, std::array<int, 2> copies) {
+std::string balanced_scenario(BalancedRoutes const& pair) {
     auto routes = OrderedJson::array();
-    for (std::size_t side = 0; side < copies.size(); ++side)
-        for (int copy = 0; copy < copies[side]; ++copy) {
-            OrderedJson route = {{"name", fmt::format("Route{}", routes.size() + 1)},
-                                 {"remote_service_name", "Stock"},
-                                 {"address", balanced_addresses[side]}};
-            if (!pair.identifiers[side].empty()) route["broker_instance"] = pair.identifiers[side];
-            routes.push_back(std::move(route));
-        }
+    for (std::size_t side = 0; side < balanced_addresses.size(); ++side) {
+        OrderedJson route = {{"name", fmt::format("Route{}", routes.size() + 1)},
+                             {"remote_service_name", "Stock"},
+                             {"address", balanced_addresses[side]}};
+        if (!pair.identifiers[side].empty()) route["broker_instance"] = pair.identifiers[side];
+        routes.push_back(std::move(route));
+    }
     return fmt::format(
         R"({{"instance": {{"databases": [{{"name": "Shop", "routes": {}}}, {{"name": "msdb"}}]}}, )"
         R"("message": {{"origin_database": "Shop", "to_service_name": "Stock"}}}})",
@@ -64,25 +61,44 @@ std::optional<int> sent_to_first(Implementation& implementation, std::string con
 
 }  // namespace
 
-std::vector<std::string> distribution_warnings(Implementation& implementation) {
+std::vector<std::string> alternation_warnings(Implementation& implementation) {
     std::vector<std::string> warnings;
     for (auto const& pair : balanced_pairs) {
-        auto const even = sent_to_first(implementation, balanced_scenario(pair, {1, 1}));
+        auto const even = sent_to_first(implementation, balanced_scenario(pair));
         if (!even) continue;
         if (*even == 0 || *even == messages_per_sample)
             warnings.push_back(
                 fmt::format("balanced routes never alternate: with {}, all {} messages took the same route",
                             pair.description, messages_per_sample));
-        // The two samples have the same order of addresses, so a preference for one of them cancels out.
-        auto const copied = sent_to_first(implementation, balanced_scenario(pair, {route_copies, 1}));
-        auto const single = sent_to_first(implementation, balanced_scenario(pair, {1, route_copies}));
-        if (copied && single && *copied - *single >= min_shifted_messages)
-            warnings.push_back(fmt::format(
-                "copies of a route raise its share, although duplicates count as one (CHOOSE-0): with {}, a "
-                "route got {} of {} messages when it had {} copies, and {} when the other route had them",
-                pair.description, *copied, messages_per_sample, route_copies, *single));
     }
     return warnings;
+}
+
+std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Implementation& implementation) {
+    bool is_interrupted = false;
+    auto results = deduplication::probe([&](Scenario const& /*scenario*/, std::string const& json) {
+        return implementation.ask(json).map([&](std::optional<Response> response) {
+            is_interrupted = is_interrupted || !response;
+            return std::move(response).value_or(Unsupported{});
+        });
+    });
+    if (is_interrupted) return std::nullopt;
+    implementation.finish();
+    return results;
+}
+
+std::optional<std::string> deduplication_warning(Implementation& implementation) {
+    auto const results = probe_deduplication(implementation);
+    if (!results) return std::nullopt;
+    std::vector<std::string_view> raised;
+    for (auto const& result : *results)
+        if (result.finding == deduplication::Finding::raised_share) raised.push_back(result.shape);
+    if (raised.empty()) return std::nullopt;
+    return fmt::format(
+        "copies of a route raise its share, although identical routes count as one (CHOOSE-0), in these "
+        "shapes: {}. "
+        "`conform --deduplication` shows the table and the counts",
+        fmt::join(raised, ", "));
 }
 
 }  // namespace ssbroute::conformance

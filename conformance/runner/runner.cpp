@@ -181,10 +181,12 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
     bool const has_right_answers =
         std::any_of(report.cases.begin(), report.cases.end(),
                     [](CaseReport const& one) { return one.verdict == Verdict::conforms; });
-    if (options.repeat > 1 && options.suite == Suite::decisions && is_complete && has_right_answers) {
-        Implementation implementation(options.command, options.limits, stop);
-        report.warnings = distribution_warnings(implementation);
-    }
+    if (options.suite != Suite::decisions || !is_complete || !has_right_answers) return report;
+    Implementation implementation(options.command, options.limits, stop);
+    if (options.repeat > 1) report.warnings = alternation_warnings(implementation);
+    if (options.probes_deduplication)
+        if (auto warning = deduplication_warning(implementation))
+            report.warnings.push_back(std::move(*warning));
     return report;
 }
 

@@ -24,6 +24,8 @@ struct RunOptions {
     /// How many processes work at a time.
     std::size_t jobs = 1;
     std::size_t repeat = 1;
+    /// Whether a run of decisions ends with the deduplication probe, which only warns.
+    bool probes_deduplication = false;
     /// What the cases are judged under, for the report.
     PartialProfile declared;
     /// The run ends after so many failures, of cases that are not among `known`.

@@ -70,6 +70,15 @@ public:
                explanation_of(cases_[place], replies_[place].worst, subject_.options.profile);
     }
 
+    /// Describes the first exception that was tolerated. Empty if there is none.
+    [[nodiscard]] std::string tolerated_exception() const {
+        for (std::size_t place = 0; place < cases_.size(); ++place)
+            if (auto const& one = status_.cases[place]; one.is_tolerated() && one.has_error)
+                return fmt::format("the router threw an exception on {}: {}", one.id,
+                                   replies_[place].worst.explanation);
+        return "";
+    }
+
 private:
     struct Replies {
         std::vector<Response> distinct;
@@ -129,6 +138,7 @@ TestResult result_of(FamilyRun const& run, ListComparison const& comparison) {
     else if (comparison.is_known.front())
         result.skip_reason = fmt::format("Known failure: {} {}", id(golden.verdict), golden.id);
     result.notes = comparison.notes;
+    if (auto note = run.tolerated_exception(); !note.empty()) result.notes.push_back(std::move(note));
     if (comparison.newer_than_list > 0)
         result.notes.push_back(
             fmt::format("{} newer than the list of known failures",

@@ -1,11 +1,11 @@
 # The library for other people's tests. It is self-contained, because it calls private functions of the other libraries.
 testing_objects = []
-foreach part : [ssbroute_library, io_library, formats_library, generation_library, corpus_library, derived_library, verdicts_library]
+foreach part : [ssbroute_library, io_library, formats_library, generation_library, corpus_library, derived_library, verdicts_library, deduplication_library]
     testing_objects += part.extract_all_objects(recursive: false)
 endforeach
 testing_library = static_library(
     'ssbroute-testing',
-    files('core.cpp', 'family_run.cpp', 'judging.cpp'),
+    files('core.cpp', 'deduplication_run.cpp', 'family_run.cpp', 'judging.cpp'),
     objects: testing_objects,
     include_directories: [conformance_include, public_include],
     dependencies: [ssbroute_dep, json],

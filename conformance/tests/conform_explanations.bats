@@ -4,7 +4,6 @@
 load conform
 
 distorting() { printf 'python3 %q %q %q' "$here/test_implementations/distorting.py" "$1" "'$SSBROUTE' serve --sample 1"; }
-balancing() { printf 'python3 %q %q' "$here/test_implementations/balancing.py" "$1"; }
 
 # case_line ID ROUTES OUTCOME: a message from Shop to Stock, in the format of `ssbroute cases`.
 case_line() {
@@ -93,23 +92,6 @@ smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<
     shows ' 8 cases, 4 conforms, 4 violates$'
     run -0 conform --list --cases cases.jsonl --shard 2/4
     [ "${lines[*]}" = 'derived/mine/case-2/sequence-route.initial derived/mine/case-2/sequence-route.changed' ]
-}
-
-@test "repeat warns about copies and about routes that never alternate, and still passes" {
-    two_outcomes
-    run -0 conform --impl "$(balancing distinct)" --cases corpus --repeat 2
-    shows_not 'warning'
-    run -0 conform --impl "$(balancing first)" --cases corpus --repeat 2
-    shows '^warning: balanced routes never alternate'
-    shows_not 'copies of a route'
-    run -0 conform --impl "$(balancing rows)" --cases corpus --repeat 2 --report json=report.json
-    shows '^warning: copies of a route raise its share'
-    shows_not 'never alternate'
-    check_report report report.json
-    run -0 "$SSBROUTE" report merge report.json
-    shows '^warning: copies of a route raise its share'
-    run -0 conform --impl "$(balancing first)" --cases corpus
-    shows_not 'warning'
 }
 
 @test "conform reads the decisions and timelines that cases prints" {

@@ -92,3 +92,23 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
     run -0 conform --exhaustive --every 1000 --impl "$(other strict)"
     run -1 conform --exhaustive --every 1000 --optional --impl "$(other strict)"
 }
+
+# precise_case ID ROUTES OUTCOME: an incoming message, at a time with microseconds.
+precise_case() {
+    printf '{"id": "%s", "scenario": {"now": "2026-03-01T08:00:00.000001Z", "message": {"to_service_name": "S"}, ' "$1"
+    printf '"instance": {"databases": [{"name": "msdb", "services": ["S"], "routes": [%s]}]}}, "permitted": [%s]}\n' "$2" "$3"
+}
+
+@test "a strict run of a user's cases fails if every answer is wrong and excused" {
+    precise_case local '{"name": "R", "address": "LOCAL"}' '{"outcome": "deliver", "database": "msdb"}' >cases.jsonl
+    run -1 conform --strict --cases cases.jsonl --impl "$drops" --report json=report.json
+    shows 'every answer was wrong'
+    run -1 "$SSBROUTE" report merge report.json
+    run -0 conform --cases cases.jsonl --impl "$drops"
+    shows '1 wrong answer was excused.*time-precision.*--optional'
+    run -0 conform --strict --cases cases.jsonl --impl "$router"
+    shows_not excused
+    precise_case remote '{"name": "R", "address": "TCP://a:4022"}' '{"outcome": "drop"}' >>cases.jsonl
+    run -0 conform --strict --cases cases.jsonl --impl "$drops"
+    shows '1 wrong answer was excused'
+}

@@ -48,3 +48,7 @@ passes_both() {
 @test "the router passes random scenarios" {
     run -0 "$SSBROUTE" fuzz --seed 1 --cases 2000 --impl 'dotnet bin/Router.dll'
 }
+
+@test "the router passes the deduplication probe" {
+    run -0 "$SSBROUTE" conform --deduplication --strict --impl 'dotnet bin/Router.dll'
+}

@@ -3,6 +3,7 @@ conformance_command_tests = files(
     '../sql_server/tests/sql_server.bats',
     '../testing/tests/testing.bats',
     'conform.bats',
+    'conform_deduplication.bats',
     'conform_derived.bats',
     'conform_evidence.bats',
     'conform_exhaustive.bats',

@@ -9,7 +9,7 @@ block() {
         $0 == "```" && inside { inside = 0 }
         inside && count == number { print }
         $0 == "```" kind { inside = 1; count++ }
-    ' "$root/conformance/README.md"
+    ' "$root/conformance/README.md" "$root/conformance/ci.md"
 }
 
 # Each line of the N-th block of text is in the output, with whatever numbers.
@@ -28,6 +28,7 @@ without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
     block python 1 >adapter.py
     block json 1 >profile.json
     cp "$root/spec/profiles/preferred.json" .
+    ln -s "$root/conformance" .
 
     # The adapter that knows nothing, and the one that answers something.
     run sh -c "$(block sh 1)"
@@ -47,8 +48,6 @@ without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
     local number=1 command count=0
     while number=$((number + 1)) && [ -n "$(block sh "$number")" ]; do
         while read -r command; do
-            # Laws are for implementations that answer with all permitted outcomes.
-            [[ $command == *--laws* ]] && continue
             # The first two commands have run the derived cases.
             command=${command/conform --impl/conform --no-derived --impl}
             command=${command/--every 100/--every 10000}

@@ -266,10 +266,10 @@ def totals(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]], unexplai
     killed = collections.Counter(name for verdict in verdicts.values() for name in verdict)
     modeled = sum(subject_of(mutant.file) != "time" for mutant in chosen)
     equivalent = sum(not verdict for verdict in verdicts.values()) - unexplained
-    return (f"{len(chosen)} mutants: golden cases kill {killed['golden']}, the rule's properties {killed['properties']}, "
+    return (f"{len(chosen)} mutants, {unexplained} survive, {equivalent} are equivalent. "
+            f"Golden cases kill {killed['golden']}, the rule's properties {killed['properties']}, "
             f"the model {killed['model']} of the {modeled} that it covers; "
-            f"only other tests kill {killed['unit tests'] + killed['other properties']}, "
-            f"{equivalent} are equivalent, {unexplained} survive")
+            f"only other tests kill {killed['unit tests'] + killed['other properties']}")
 
 
 def main() -> int:

@@ -32,6 +32,7 @@ if not for_browsers
         'commands/cases.cpp',
         'commands/check_history.cpp',
         'commands/conform.cpp',
+        'commands/conform_deduplication.cpp',
         'commands/conform_exhaustive.cpp',
         'commands/conform_laws.cpp',
         'commands/decide.cpp',

@@ -43,6 +43,6 @@ compile() {
     cmake --build build
     RC_PARAMS='seed=1 max_success=2000' run -0 build/router-test
     [[ $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
-    [[ $output == *'OK ] Random.AgreesWithTheOracle'* ]]
+    [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Deduplication.'* ]]
     ctest --test-dir build --no-tests=error -R 'examples_2_.*outgoing_order_parts$'
 }

@@ -50,6 +50,19 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     run -0 conform --results "$results" --known known.txt --strict
 }
 
+@test "results end with the answers that differ, and the recipe turns them into a profile" {
+    run -0 conform --results "$results"
+    shows '^No inferred answer differs'
+    sed 's/"transmission_queue":.*could not be found."}\]/"transmission_queue":[]/
+        s/broker_message_classify.*"Delayed"}\]/broker_message_undeliverable","fields":[]/' "$results" >results.txt
+    run -0 conform --results results.txt
+    [[ ${lines[-2]} == '  absent-service-outgoing=drop (preferred: delay)' && ${lines[-1]} == *'From a run to a profile'* ]]
+    sed -n '/^## From a run to a profile/,/^## /{/^ *{"readings"/p}' "$BATS_TEST_DIRNAME/../README.md" >profile.json
+    run -0 conform --results results.txt --profile profile.json
+    shows_not contested
+    run -1 conform --results "$results" --profile profile.json
+}
+
 @test "a wrong outcome fails" {
     sed 's/"Delayed"/"Remote"/; s/The target service name could not be found.//' "$results" >wrong.txt
     run -1 conform --results wrong.txt

@@ -63,6 +63,15 @@ Outcome crashing(Scenario const& scenario) {
     return correct(scenario);
 }
 
+// Takes turns among the rows of a table in which every route matches.
+Outcome counting_copies(Scenario const& scenario) {
+    static std::size_t calls = 0;
+    auto parts = generation::ScenarioParts::of(scenario);
+    auto& routes = parts.searched().routes;
+    routes = {routes[++calls % routes.size()]};
+    return correct(parts.built());
+}
+
 SuiteOptions listed() { return {.known_failures = "known.txt"}; }
 
 SSBROUTE_CONFORMANCE_SUITE(Correct, correct);
@@ -70,6 +79,7 @@ SSBROUTE_CONFORMANCE_SUITE(WithOptional, correct, Profile(), OptionalCases::incl
 SSBROUTE_CONFORMANCE_SUITE(Declared, dropping, dropping_profile());
 SSBROUTE_CONFORMANCE_SUITE(Undeclared, dropping);
 SSBROUTE_CONFORMANCE_SUITE(Throwing, throwing);
+SSBROUTE_CONFORMANCE_SUITE(Rejecting, rejecting_example_3);
 SSBROUTE_CONFORMANCE_SUITE(Declining, declining);
 
 SSBROUTE_CONFORMANCE_SUITE(EmptyBraces, correct, {});
@@ -89,6 +99,12 @@ SSBROUTE_RANDOM_TEST(RandomStrict, outgoing_only, SuiteOptions{.strict = true});
 SSBROUTE_RANDOM_TEST(RandomDeclining, rarely_answering);
 SSBROUTE_RANDOM_TEST(RandomLifetimes, ignoring_lifetimes);
 SSBROUTE_RANDOM_TEST(RandomIntermittent, intermittent);
+
+SSBROUTE_DEDUPLICATION_TEST(SharesCorrect, correct, {.strict = true});
+SSBROUTE_DEDUPLICATION_TEST(SharesRaised, counting_copies);
+SSBROUTE_DEDUPLICATION_TEST(SharesPartial, outgoing_only);
+SSBROUTE_DEDUPLICATION_TEST(SharesStrict, outgoing_only, {.strict = true});
+SSBROUTE_DEDUPLICATION_TEST(SharesDeclining, declining);
 
 RC_GTEST_PROP(Lifetimes, AreIgnored, (Scenario const& scenario)) {
     RC_ASSERT(is_permitted(scenario, ignoring_lifetimes(scenario)));

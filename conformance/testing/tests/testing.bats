@@ -164,3 +164,27 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
     run -1 sample 'RandomIntermittent.*'
     [[ $output == *'got deliver'*'no such database'*'Expected steps'* ]]
 }
+
+@test "a tolerated exception gets a note" {
+    run -0 one_test Rejecting $mirrored
+    [[ $output == *"note: the router threw an exception on $mirrored"*'no identifier'* ]]
+    run -0 one_test Rejecting $absent
+    [[ $output != *note:* ]]
+}
+
+@test "replaying one random failure skips the other random tests" {
+    run -1 sample 'RandomLifetimes.*'
+    RC_PARAMS=$(grep -o 'reproduce=[^"]*' <<<"$output") run -1 sample 'RandomLifetimes.*:RandomDeclared.*'
+    [[ $output == *'SKIPPED ] RandomDeclared'*EXPIRY-1*' 1 FAILED TEST'* ]]
+}
+
+@test "the deduplication test fails a raised share, and a router that it could not measure" {
+    run -0 sample 'SharesCorrect.*:SharesPartial.*'
+    [[ $output == *'note: the router declined the shape incoming'*'PASSED  ] 2 tests'* ]]
+    run -1 sample 'SharesRaised.*'
+    [[ $output == *'copies of a route raise its share'*'routes of Shop'*'0 of 10 shapes passed, 10 failed'* ]]
+    run -1 sample 'SharesStrict.*'
+    [[ $output == *'failed incoming: unsupported'* ]]
+    run -1 sample 'SharesDeclining.*'
+    [[ $output == *'no shape was measured'* ]]
+}

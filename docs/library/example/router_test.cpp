@@ -5,3 +5,4 @@
 
 SSBROUTE_CONFORMANCE_SUITE(Conformance, my_router, ssbroute::SuiteOptions{.strict = true});
 SSBROUTE_RANDOM_TEST(Random, my_router, ssbroute::SuiteOptions{.strict = true});
+SSBROUTE_DEDUPLICATION_TEST(Deduplication, my_router, ssbroute::SuiteOptions{.strict = true});

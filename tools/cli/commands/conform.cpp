@@ -22,6 +22,7 @@
 #include "conformance/derived/edition.hpp"
 #include "conformance/fingerprint.hpp"
 #include "conformance/reports/comparison.hpp"
+#include "conformance/results/excused_answers.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/runner/investigation.hpp"
 #include "conformance/runner/sampling.hpp"
@@ -97,6 +98,21 @@ conformance::CaseIds built_in_ids(bool with_derived) {
     return all;
 }
 
+// For the modes that run no cases, and so take few options.
+std::optional<Error> unaccepted_option(CLI::App const& command, std::string const& mode,
+                                       std::string_view extra) {
+    if (command.count(mode) == 0) return std::nullopt;
+    for (auto const* option : command.parse_order()) {
+        auto const name = option->get_name();
+        if (name != mode && name != "--impl" && name != "--timeout" && name != "--strict" && name != extra)
+            return Error{
+                name,
+                fmt::format("cannot be used with {}, which accepts only --impl, --timeout, --strict and {}",
+                            mode, extra)};
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 Conform::Conform(CLI::App& program)
@@ -128,6 +144,8 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--list", list_, "List the cases without running them");
     command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
     command_->add_flag("--errors", errors_, "Test that invalid scenarios are rejected");
+    command_->add_flag("--deduplication", deduplication_,
+                       "Test only that copies of a route do not raise its share");
     command_->add_flag("--laws", laws_, "Test the laws that reduce any scenario to those of --exhaustive");
     auto* exhaustive = command_->add_flag("--exhaustive", exhaustive_,
                                           "Test the complete two-route scope (about a million scenarios)");
@@ -176,6 +194,7 @@ ExitStatus Conform::run() const {
     if (auto const sound = reports_.check(); !sound) return complain(sound.error());
     if (auto const error = contradiction()) return complain(*error);
     if (exhaustive_) return run_exhaustive();
+    if (deduplication_) return run_deduplication();
     if (laws_) {
         auto const options = this->options();
         return options ? check_laws(implementations_, *options, strict_, stop_on_interrupt())
@@ -201,14 +220,8 @@ ExitStatus Conform::run() const {
 
 // Options that do not go together.
 std::optional<Error> Conform::contradiction() const {
-    for (auto const* option : command_->parse_order()) {
-        auto const name = option->get_name();
-        if (laws_ && name != "--laws" && name != "--impl" && name != "--timeout" && name != "--strict" &&
-            name != "--optional")
-            return Error{
-                name,
-                "cannot be used with --laws, which accepts only --impl, --timeout, --strict and --optional"};
-    }
+    if (auto error = unaccepted_option(*command_, "--laws", "--optional")) return error;
+    if (auto error = unaccepted_option(*command_, "--deduplication", "--profile")) return error;
     for (auto const* name :
          {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
         if (exhaustive_ && command_->count(name) > 0) return Error{name, "cannot be used with --exhaustive"};
@@ -268,6 +281,9 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto const known = known_failures();
     if (!known) return complain(known.error());
     options->known = known->listed_verdicts();
+    // The first shard is enough, because merging keeps its warnings.
+    options->probes_deduplication =
+        repeat_ > 1 || (paths_.empty() && globs_.empty() && conformance::shard_from(shard_)->number == 1);
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -300,6 +316,9 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         // The corpus lacks the derived cases that the filters exclude.
         report.is_partial = places.size() < corpus.size() || !globs_.empty();
         report.reproduce = reproduce(report.command);
+        if (!paths_.empty())
+            conformance::report_excused_answers(report,
+                                                strict_ && known_.empty() && known_to_update_.empty());
     }
     if (reports.size() > 1) return compare(reports);
     auto& report = reports.front();
@@ -360,6 +379,11 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
 
 ExitStatus Conform::compare(std::vector<Report> const& reports) const {
     if (auto const status = reports_.write_comparison(reports); status != ExitStatus::done) return status;
+    for (auto const& report : reports) {
+        for (auto const& warning : report.warnings)
+            complain({"--impl " + report.command, "warning: " + warning});
+        for (auto const& note : report.notes) complain({"--impl " + report.command, "note: " + note});
+    }
     Output output;
     if (!reports_.use_standard_output()) output.write(conformance::comparison_text(reports));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;

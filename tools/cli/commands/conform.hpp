@@ -25,6 +25,7 @@ private:
     /// The positions of the ids that --filter and --shard select.
     [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
     [[nodiscard]] ExitStatus run_exhaustive() const;
+    [[nodiscard]] ExitStatus run_deduplication() const;
     template <typename Case>
     [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
     /// The list of --known or --update-known; empty if there is none yet.
@@ -47,6 +48,7 @@ private:
     std::optional<bool> derived_;
     bool timelines_ = false;
     bool errors_ = false;
+    bool deduplication_ = false;
     bool laws_ = false;
     bool exhaustive_ = false;
     std::size_t every_ = 1;

@@ -179,10 +179,14 @@ std::string frequencies_text(Report const& report) {
                                 std::to_string(report.repeat).size(), times_asked(one),
                                 printable(conformance::outcome_text(seen.outcome)));
     }
+    return text;
+}
+
+std::string warnings_text(Report const& report) {
+    std::string text;
     for (auto const& warning : report.warnings)
         text += fmt::format("{}: {}\n", styled("warning", Style::open), printable(warning));
-    if (!report.warnings.empty())
-        text += "The documentation promises no distribution, so warnings do not fail the run.\n";
+    if (!report.warnings.empty()) text += "Warnings do not fail the run.\n";
     return text;
 }
 
@@ -204,6 +208,20 @@ std::string other_answers_text(conformance::ReadingProfile const& profile) {
     if (answers == 0) return "";
     return fmt::format("Inferred readings that are not preferred: {}\n",
                        text(conformance::PartialProfile{answers, answers}));
+}
+
+// What to do with the readings that a recording of SQL Server settles.
+std::string server_answers_text(conformance::ReadingProfile const& profile) {
+    auto const answers = profile.followed({}).answers;
+    std::string text = answers == 0 ? "\nNo inferred answer differs from ssbroute's preferred one.\n"
+                                    : "\nThese answers differ from ssbroute's preferred ones:\n";
+    for (auto const& reading : conformance::all_readings)
+        if ((answers & reading.mask) != 0)
+            text +=
+                fmt::format("  {}={} (preferred: {})\n", reading.id, reading.answers[1], reading.answers[0]);
+    return text +
+           "Next, record the inferred answers in a profile; see \"From a run to a profile\" in "
+           "conformance/sql_server/README.md.\n";
 }
 
 std::string known_failures_text(Report const& report) {
@@ -296,7 +314,7 @@ std::string report_text(Report const& report, Summary const& summary) {
                                 printable(check.text));
     text += examples_text(report) + cases_text(report, most_shown) + not_asked_text(report) +
             (is_brief && !passes(report, summary) ? "" : contested_text(report, summary)) +
-            unsupported_text(summary, most_shown) + frequencies_text(report);
+            unsupported_text(summary, most_shown) + frequencies_text(report) + warnings_text(report);
     text +=
         is_brief ? other_answers_text(summary.profile) : readings_text(readings_of(report), summary.profile);
     text += known_failures_text(report);
@@ -309,7 +327,9 @@ std::string report_text(Report const& report, Summary const& summary) {
                         report.cases.size(), summary.count(Verdict::differs));
     if (auto const known = count_known_failures(report); known > 0)
         text += fmt::format("; {} of {} cases are known failures", known, report.cases.size());
-    return text + "\n";
+    bool const has_server_outcomes =
+        report.command.empty() && summary.count(Verdict::unsupported) < report.cases.size();
+    return text + "\n" + (has_server_outcomes ? server_answers_text(summary.profile) : "");
 }
 
 std::function<void(conformance::Progress const&)> progress_line(std::string const& activity) {

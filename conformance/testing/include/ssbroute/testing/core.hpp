@@ -78,13 +78,13 @@ std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnder
                                          Profile const& profile = {},
                                          OptionalCases optional = OptionalCases::left_out);
 
-/// The optional argument of SSBROUTE_CONFORMANCE_SUITE and SSBROUTE_RANDOM_TEST.
+/// The optional argument of the macros that define tests.
 struct SuiteOptions {
     Profile profile = {};
     OptionalCases optional = OptionalCases::left_out;
     /// Fail on a declined case that is not a known failure, as `ssbroute conform --strict` does.
     bool strict = false;
-    /// The path of a list of known failures, as for `ssbroute conform --known`. Random tests ignore it.
+    /// The path of a list of known failures, as for `ssbroute conform --known`. Only the suite uses it.
     std::string known_failures = {};
 };
 
@@ -124,6 +124,7 @@ struct TestResult {
 };
 
 TestResult run_conformance_test(std::string const& case_id, TestSubject const& subject);
+TestResult run_deduplication_test(TestSubject const& subject);
 CaseVerdict run_random_scenario(Scenario const& scenario, TestSubject const& subject);
 
 }  // namespace testing_detail

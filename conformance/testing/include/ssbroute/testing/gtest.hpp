@@ -66,3 +66,15 @@ inline auto IsPermittedFor(Scenario scenario, Profile const& profile = {},
     INSTANTIATE_TEST_SUITE_P(                                                                               \
         , Name, ::testing::ValuesIn(::ssbroute::golden_case_ids(ssbroute_suite_##Name().options.optional)), \
         ::ssbroute::testing_detail::test_name)
+
+/// SSBROUTE_DEDUPLICATION_TEST(Name, router[, options]) defines the test `Name.CountsIdenticalRoutesAsOne`,
+/// which runs the probe of `ssbroute conform --deduplication`. Only the option `strict` affects it.
+#define SSBROUTE_DEDUPLICATION_TEST(Name, ...)                                                    \
+    static auto ssbroute_deduplication_##Name() {                                                 \
+        return ::ssbroute::testing_detail::TestSubject{__VA_ARGS__};                              \
+    }                                                                                             \
+    GTEST_TEST(Name, CountsIdenticalRoutesAsOne) {                                                \
+        ::ssbroute::testing_detail::report_to_gtest(                                              \
+            ::ssbroute::testing_detail::run_deduplication_test(ssbroute_deduplication_##Name())); \
+    }                                                                                             \
+    static_assert(true)

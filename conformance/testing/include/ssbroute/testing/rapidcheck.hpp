@@ -39,6 +39,12 @@ inline rc::detail::TestParams random_test_params() {
 
 inline TestResult run_random_test(std::string const& name, TestSubject const& subject) {
     TestResult result;
+    // With RC_PARAMS=reproduce=..., RapidCheck runs one scenario of each test that failed, and no other test.
+    auto const& replayed = rc::detail::configuration().reproduce;
+    if (!replayed.empty() && !replayed.contains(name)) {
+        result.skip_reason = "RC_PARAMS reproduces another test";
+        return result;
+    }
     int conforming = 0;
     // RapidCheck runs the shrunk scenario once more, and a router that picks at random can pass it then.
     std::string last_failure;
@@ -62,11 +68,14 @@ inline TestResult run_random_test(std::string const& name, TestSubject const& su
                 << last_failure;
     else if (!checked.is<rc::detail::SuccessResult>())
         rc::detail::printResultMessage(checked, failure);
-    else if (conforming == 0 || conforming < scenarios / max_scenarios_per_answer)
+    else if (replayed.empty() && (conforming == 0 || conforming < scenarios / max_scenarios_per_answer))
         failure << "Too little was tested: of " << scenarios << " random scenarios, the router declined "
                 << result.declined << " and gave a tolerated reply to " << result.tolerated
                 << ". It must answer at least 1 in " << max_scenarios_per_answer << '.';
     result.failure = failure.str();
+    if (result.tolerated > 0)
+        result.notes.push_back("tolerated exceptions and drops: " + std::to_string(result.tolerated) +
+                               " (OptionalCases::included makes them failures)");
     return result;
 }
 
