@@ -9,7 +9,7 @@
 #include "conformance/derived/route_kind.hpp"
 #include "model/ascii.hpp"
 
-namespace ssbroute::mutation {
+namespace ssbroute::mistakes {
 namespace {
 
 using conformance::RouteDestination;
@@ -500,4 +500,4 @@ std::span<Mistake const> usual_mistakes() {
     return usual;
 }
 
-}  // namespace ssbroute::mutation
+}  // namespace ssbroute::mistakes

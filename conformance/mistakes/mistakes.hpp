@@ -13,7 +13,7 @@
 #include "model/outcome.hpp"
 #include "routing/rule.hpp"
 
-namespace ssbroute::mutation {
+namespace ssbroute::mistakes {
 
 /// How a report describes a mistake.
 struct Symptom {
@@ -37,4 +37,4 @@ std::vector<Mistake> all_mistakes();
 /// The mistakes that have a symptom, general ones first.
 std::span<Mistake const> usual_mistakes();
 
-}  // namespace ssbroute::mutation
+}  // namespace ssbroute::mistakes

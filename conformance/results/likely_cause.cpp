@@ -15,7 +15,7 @@
 namespace ssbroute::conformance {
 namespace {
 
-using mutation::Mistake;
+using mistakes::Mistake;
 using CaseList = std::vector<CaseReport const*>;
 
 // Known failures, unsupported cases and protocol mistakes say nothing new about routing.
@@ -63,7 +63,7 @@ bool explains(Mistake const& mistake, generation::ScenarioParts const& parts, Pa
 
 std::vector<Mistake const*> mistakes_explaining(CaseList const& cases, PartialProfile const& followed) {
     std::vector<Mistake const*> mistakes;
-    for (auto const& mistake : mutation::usual_mistakes()) mistakes.push_back(&mistake);
+    for (auto const& mistake : mistakes::usual_mistakes()) mistakes.push_back(&mistake);
     for (auto const* one : cases) {
         auto const scenario = formats::read_scenario(formats::Json(one->question));
         if (!scenario || mistakes.empty()) return {};

@@ -14,7 +14,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape): an exce
     std::vector<std::string> arguments(argv + 1, argv + argc);
     bool const with_derived = std::erase(arguments, "--no-derived") == 0;
     auto const listing =
-        std::erase(arguments, "--list") > 0 ? mutation::Listing::all_missed : mutation::Listing::failures;
+        std::erase(arguments, "--list") > 0 ? strength::Listing::all_missed : strength::Listing::failures;
     if (arguments.size() != 2 || (arguments[1] != "contexts" && arguments[1] != "faults")) {
         std::cerr << "usage: case-strength GOLDEN_DIRECTORY contexts|faults [--no-derived] [--list]\n";
         return 2;
@@ -27,7 +27,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape): an exce
     if (with_derived)
         std::ranges::move(conformance::DerivedCases(*cases).build(), std::back_inserter(*cases));
     std::erase_if(*cases, [](auto const& one) { return !conformance::convention_of(one).empty(); });
-    bool const passed = arguments[1] == "contexts" ? mutation::report_rule_contexts(*cases)
-                                                   : mutation::report_conditional_faults(*cases, listing);
+    bool const passed = arguments[1] == "contexts" ? strength::report_rule_contexts(*cases)
+                                                   : strength::report_conditional_faults(*cases, listing);
     return passed ? 0 : 1;
 }

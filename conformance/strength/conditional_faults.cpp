@@ -17,10 +17,11 @@
 #include "conformance/strength/sample_scenarios.hpp"
 #include "oracle/answer.hpp"
 
-namespace ssbroute::mutation {
+namespace ssbroute::strength {
 namespace {
 
 using generation::ScenarioParts;
+using mistakes::Mistake;
 
 struct Condition {
     std::string name;
@@ -148,7 +149,7 @@ bool report_conditional_faults(std::span<formats::GoldenCase const> cases, Listi
 
     Score by_message;
     Score by_state;
-    for (auto const& mistake : all_mistakes()) {
+    for (auto const& mistake : mistakes::all_mistakes()) {
         auto const visible = exposed_by(samples, mistake, ConditionSet().set());
         auto const caught = exposed_by(suite, mistake, visible);
         for (std::size_t i = 0; i < conditions.size(); ++i) {
@@ -168,4 +169,4 @@ bool report_conditional_faults(std::span<formats::GoldenCase const> cases, Listi
     return by_message.visible > 0 && by_message.caught == by_message.visible;
 }
 
-}  // namespace ssbroute::mutation
+}  // namespace ssbroute::strength

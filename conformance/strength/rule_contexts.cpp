@@ -16,7 +16,7 @@
 #include "model/ascii.hpp"
 #include "oracle/exploration.hpp"
 
-namespace ssbroute::mutation {
+namespace ssbroute::strength {
 namespace {
 
 // The route contexts are in the order of `conformance::route_classes`.
@@ -267,4 +267,4 @@ bool report_rule_contexts(std::span<formats::GoldenCase const> cases) {
     return problems == 0;
 }
 
-}  // namespace ssbroute::mutation
+}  // namespace ssbroute::strength

@@ -7,7 +7,7 @@
 #include "conformance/generation/drawing.hpp"
 #include "model/ascii.hpp"
 
-namespace ssbroute::mutation {
+namespace ssbroute::strength {
 namespace {
 
 using conformance::RouteDestination;
@@ -93,4 +93,4 @@ std::vector<generation::ScenarioParts> sample_scenarios(std::size_t count) {
     return scenarios;
 }
 
-}  // namespace ssbroute::mutation
+}  // namespace ssbroute::strength

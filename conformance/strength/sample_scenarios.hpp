@@ -7,9 +7,9 @@
 
 #include "conformance/generation/scenario_parts.hpp"
 
-namespace ssbroute::mutation {
+namespace ssbroute::strength {
 
 /// Always the same scenarios. Their routes are valid, and about half of them narrowly fail to match.
 std::vector<generation::ScenarioParts> sample_scenarios(std::size_t count);
 
-}  // namespace ssbroute::mutation
+}  // namespace ssbroute::strength
