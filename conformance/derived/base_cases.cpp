@@ -27,7 +27,7 @@ auto rank_of(BaseCase const& base) {
     auto const& test_case = base.test_case;
     return std::tuple(std::max(edition_of(base.original->id), first_derived_edition),
                       !test_case.is_outgoing() && !test_case.is_forwarding_on(),
-                      test_case.scenario.pending_route_requests.size(), test_case.contested.size(),
+                      test_case.scenario.pending_route_requests.size(), test_case.pinned_contested.size(),
                       size_of(test_case) + base.transformations.size());
 }
 

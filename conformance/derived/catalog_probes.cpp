@@ -198,7 +198,10 @@ void use_guid_spellings(MutableCase& test_case, CatalogValue const& pick) {
 
 // ---- Addresses
 
+// The addresses in the permitted outcomes.
 std::vector<Address> hops_of(MutableCase test_case) {
+    test_case.contested.clear();
+    test_case.pinned_contested.clear();
     std::vector<Address> hops;
     test_case.change_hops([&](Address const& address) {
         if (std::ranges::find(hops, address) == hops.end()) hops.push_back(address);

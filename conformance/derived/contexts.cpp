@@ -134,7 +134,7 @@ Transformation destination_identifier() {
     return {"destination-id", "the conversation has the identifier of its destination", std::nullopt,
             [](MutableCase const& test_case) {
                 return (test_case.has(Rule::locate_2) || test_case.has(Rule::locate_3)) &&
-                       test_case.permitted.size() == 1 && test_case.contested.empty() &&
+                       test_case.permitted.size() == 1 && test_case.pinned_contested.empty() &&
                        !test_case.may_loop() && !is_incoming_reply(test_case);
             },
             [](MutableCase& test_case) {
@@ -149,7 +149,7 @@ Transformation destination_identifier() {
 
 // Whether each contested delay or drop has a cause that `make_incoming` accounts for.
 bool has_simple_contested_outcomes(MutableCase const& test_case) {
-    return std::ranges::all_of(test_case.contested, [](auto const& one) {
+    return std::ranges::all_of(test_case.pinned_contested, [](auto const& one) {
         if (std::holds_alternative<Drop>(one.outcome))
             return one.readings == deviating_in(Reading::absent_service_outgoing);
         return one.outcome != Outcome(Delay{}) ||
@@ -187,12 +187,12 @@ void make_incoming(MutableCase& test_case) {
     });
     if (test_case.has(Rule::choose_5)) {
         std::ranges::replace(test_case.permitted, Outcome(Delay{}), Outcome(Drop{}));
-        std::erase_if(test_case.contested,
-                      [](auto const& one) { return std::holds_alternative<Drop>(one.outcome); });
-        test_case.contested.push_back({Delay{}, deviating_in(Reading::absent_service_incoming)});
+        for (auto* contested : {&test_case.contested, &test_case.pinned_contested})
+            std::erase_if(*contested,
+                          [](auto const& one) { return std::holds_alternative<Drop>(one.outcome); });
+        test_case.add_contested(Delay{}, Reading::absent_service_incoming);
     }
-    if (test_case.has(Rule::match_7))
-        test_case.contested.push_back({Drop{}, deviating_in(Reading::no_match_incoming)});
+    if (test_case.has(Rule::match_7)) test_case.add_contested(Drop{}, Reading::no_match_incoming);
 }
 
 Transformation incoming() {
@@ -352,9 +352,10 @@ void carry_identifier(MutableCase& test_case, BrokerIdentifier const& identifier
     auto const found = std::ranges::find_if(
         databases, [&](DatabaseParts const& one) { return generation::has_identifier(one, identifier); });
     if (!is_incoming_reply(test_case) || test_case.has(Rule::enabled_3) || found == databases.end()) return;
-    for (auto& outcome : std::exchange(test_case.permitted, {Deliver{found->name}}))
-        test_case.contested.push_back({std::move(outcome), {}});
-    for (auto& one : test_case.contested) one.readings.insert(Reading::route_identifier);
+    for (auto* contested : {&test_case.contested, &test_case.pinned_contested})
+        for (auto& one : *contested) one.readings.insert(Reading::route_identifier);
+    for (auto const& outcome : std::exchange(test_case.permitted, {Deliver{found->name}}))
+        test_case.add_contested(outcome, Reading::route_identifier);
     test_case.rules = {Rule::reply_1, Rule::locate_1};
 }
 
@@ -366,7 +367,7 @@ Transformation forwarding_off() {
             [](MutableCase const& test_case) {
                 return test_case.is_forwarding_on() &&
                        (ignores_forwarding(test_case) ||
-                        (!test_case.is_outgoing() && test_case.contested.empty()));
+                        (!test_case.is_outgoing() && test_case.pinned_contested.empty()));
             },
             [](MutableCase& test_case) {
                 test_case.scenario.message_forwarding = MessageForwarding::disabled;
@@ -376,7 +377,7 @@ Transformation forwarding_off() {
                 std::erase_if(test_case.permitted,
                               [](Outcome const& one) { return std::holds_alternative<Forward>(one); });
                 test_case.permitted.emplace_back(Drop{});
-                test_case.contested.push_back({Delay{}, deviating_in(Reading::forwarding_inactive)});
+                test_case.add_contested(Delay{}, Reading::forwarding_inactive);
             }};
 }
 
@@ -424,8 +425,8 @@ Transformation sent_to_own_address(RouteKind const& kind) {
             if (route.broker_instance && !test_case.identifier())
                 carry_identifier(test_case, *route.broker_instance);
             if (route.mirror_address)
-                test_case.contested.push_back({Send{route.address, route.mirror_address},
-                                               deviating_in(Reading::mirrored_self_address)});
+                test_case.add_contested(Send{route.address, route.mirror_address},
+                                        Reading::mirrored_self_address);
             auto& scenario = test_case.scenario;
             scenario.addresses.push_back(route.address);
             test_case.rules.insert({Rule::scope_1, test_case.step_of(route).value(),

@@ -9,6 +9,7 @@
 #include <map>
 #include <tuple>
 
+#include "conformance/derived/base_cases.hpp"
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/contexts.hpp"
 #include "conformance/derived/derived_id.hpp"
@@ -130,11 +131,25 @@ TEST(BuiltInCases, AreBuiltOnlyIfAGlobMatches) {
 }
 
 TEST(ValueCases, ReachEveryPathOfTheirProbe) {
-    std::map<std::string_view, std::vector<GoldenCase const*>> by_transformation;
-    for (auto const& one : derived_cases()) by_transformation[last_transformation_of(one.id)].push_back(&one);
+    auto const bases = base_cases_of(originals());
+    std::map<std::string, MutableCase const*> base_by_prefix;
+    for (auto const& base : bases)
+        base_by_prefix[base.id() + (base.transformations.empty() ? "" : "+")] = &base.test_case;
+    std::map<std::string_view, std::vector<MutableCase const*>> applied_to;
+    for (auto const& one : derived_cases()) {
+        if (!is_value_case(one.id)) continue;
+        auto const last = last_transformation_of(one.id);
+        applied_to[last].push_back(base_by_prefix.at(one.id.substr(0, one.id.size() - last.size())));
+    }
     for (auto const& probe : value_probes())
         for (auto const& one : probe.transformations)
-            EXPECT_GE(by_transformation[one.id].size(), probe.paths.size()) << one.id;
+            for (std::size_t i = 0; i < probe.paths.size(); ++i) {
+                auto const is_on_path = [&](MutableCase const* base) {
+                    return probe.paths[i]->contains(*base);
+                };
+                EXPECT_TRUE(std::ranges::any_of(applied_to[one.id], is_on_path))
+                    << one.id << " misses path " << i;
+            }
 }
 
 TEST(ValueCases, HaveJsonThatReadsBackAsTheirScenario) {
@@ -228,15 +243,41 @@ TEST(DerivedCases, AreNotDisplacedByNewGoldenCases) {
     EXPECT_EQ(released_ids(DerivedCases(extended).build()), expected);
 }
 
+TEST(DerivedCases, KeepTheirIdsAndScenariosWhenContestedOutcomesChange) {
+    // Each released case loses its contested outcomes, or gains some if it had none.
+    auto const reading = deviating_in(Reading::expiry_instant);
+    auto corrected = originals();
+    for (auto& one : corrected) {
+        if (edition_of(one.id) > last_released_edition()) continue;
+        if (one.contested.empty())
+            one.contested = {{Deliver{"msdb"}, reading},
+                             {Send{Address("TCP://new.example:1")}, reading},
+                             {Drop{}, reading}};
+        else
+            one.contested.clear();
+    }
+    auto const cases = DerivedCases(corrected).build();
+    ASSERT_EQ(cases.size(), derived_cases().size());
+    std::size_t changed_results = 0;
+    for (std::size_t i = 0; i < cases.size(); ++i) {
+        auto const& before = derived_cases()[i];
+        ASSERT_EQ(cases[i].id, before.id);
+        ASSERT_EQ(cases[i].scenario_json, before.scenario_json) << before.id;
+        if (cases[i].contested.size() != before.contested.size()) ++changed_results;
+    }
+    EXPECT_GT(changed_results, cases.size() / 2);
+}
+
 TEST(Edition, IsThatOfTheNewestPartOfAnId) {
     EXPECT_EQ(edition_of("errors/no-msdb"), 1U);
     EXPECT_EQ(edition_of("rules/route-kinds/outgoing-transport"), 2U);
     EXPECT_EQ(edition_of("errata/c-39/outgoing-without-an-identifier"), 4U);
     EXPECT_EQ(edition_of("errata/c-16/outgoing-reply-by-the-tutorials-msdb-table"), 6U);
-    EXPECT_EQ(edition_of("rules/route-kinds/unreleased"), 7U);
+    EXPECT_EQ(edition_of("rules/route-kinds/unreleased"), last_released_edition() + 1);
     EXPECT_EQ(edition_of("derived/choices/databases/outgoing-two-databases/incoming+large-last"), 2U);
-    EXPECT_EQ(edition_of("derived/choices/databases/outgoing-two-databases/incoming+unreleased"), 7U);
-    EXPECT_EQ(edition_of("derived/choices/databases/unreleased/incoming"), 7U);
+    EXPECT_EQ(edition_of("derived/choices/databases/outgoing-two-databases/incoming+unreleased"),
+              last_released_edition() + 1);
+    EXPECT_EQ(edition_of("derived/choices/databases/unreleased/incoming"), last_released_edition() + 1);
 }
 
 TEST(DerivedId, SplitsIntoOriginalAndTransformation) {

@@ -10,12 +10,8 @@
 
 namespace ssbroute::embedded {
 
-std::string edition_1();
-std::string edition_2();
-std::string edition_3();
-std::string edition_4();
-std::string edition_5();
-std::string edition_6();
+/// A line for each edition, with the ids of cases, and `+` and the id for transformations.
+std::string released_ids();
 
 }  // namespace ssbroute::embedded
 
@@ -25,8 +21,11 @@ namespace ssbroute::conformance {
 /// transformations.
 std::size_t edition_of(std::string_view case_id);
 
-/// The edition that `--update-known` records. Increase it with the first case that is added after a release.
-inline constexpr std::size_t current_edition = 6;
+std::size_t last_released_edition();
+
+/// The edition that `--update-known` records. `./dev refresh` increases it for the first new case after a
+/// release.
+inline constexpr std::size_t current_edition = 7;
 
 /// The first edition that had derived cases.
 inline constexpr std::size_t first_derived_edition = 2;

@@ -1,19 +1,17 @@
+released_ids = custom_target(
+    output: 'released-ids.txt',
+    depfile: 'released-ids.d',
+    command: [python, bundle, 'editions', golden_directory / 'editions', '@OUTPUT@', '@DEPFILE@'],
+)
 released_editions = custom_target(
     output: 'released_editions.cpp',
-    input: [
-        golden_directory / 'editions/edition-1.txt',
-        golden_directory / 'editions/edition-2.txt',
-        golden_directory / 'editions/edition-3.txt',
-        golden_directory / 'editions/edition-4.txt',
-        golden_directory / 'editions/edition-5.txt',
-        golden_directory / 'editions/edition-6.txt',
-    ],
-    depend_files: embed,
-    command: [
-        [python, embed, 'conformance/derived/edition.hpp', '@OUTPUT@'],
-        ['edition_1=@INPUT0@', 'edition_2=@INPUT1@', 'edition_3=@INPUT2@'],
-        ['edition_4=@INPUT3@', 'edition_5=@INPUT4@', 'edition_6=@INPUT5@'],
-    ],
+    input: released_ids,
+    command: [python, embed, 'conformance/derived/edition.hpp', '@OUTPUT@', 'released_ids=@INPUT@'],
+)
+released_outcomes = custom_target(
+    output: 'released_outcomes.cpp',
+    input: golden_directory / 'editions/contested.txt',
+    command: [python, embed, 'conformance/derived/pinned_outcomes.hpp', '@OUTPUT@', 'released_contested_outcomes=@INPUT@'],
 )
 bundled_corpus = custom_target(
     output: 'golden-corpus.txt',
@@ -28,7 +26,7 @@ embedded_corpus = custom_target(
 # A library of its own, so that editing a golden file recompiles nothing else.
 corpus_library = static_library(
     'ssbroute-corpus',
-    embedded_corpus,
+    [embedded_corpus, released_editions, released_outcomes],
     include_directories: conformance_include,
     dependencies: decision_formats_dep,
     kwargs: part_of_testing_library,
@@ -47,6 +45,7 @@ derived_library = static_library(
         'mutable_case.cpp',
         'near_misses.cpp',
         'outcome_preserving_changes.cpp',
+        'pinned_outcomes.cpp',
         'probes.cpp',
         'request_json.cpp',
         'rule_paths.cpp',
@@ -54,7 +53,6 @@ derived_library = static_library(
         'size_probes.cpp',
         'value_probes.cpp',
     ),
-    released_editions,
     dependencies: [decision_formats_dep, scenario_generation_dep],
     kwargs: part_of_testing_library,
 )

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <iterator>
 
+#include "conformance/derived/pinned_outcomes.hpp"
 #include "conformance/derived/route_kind.hpp"
 #include "conformance/generation/drawing.hpp"
 #include "conformance/generation/substitution.hpp"
@@ -34,8 +35,11 @@ std::optional<MutableCase> MutableCase::of(formats::GoldenCase const& golden) {
                                      message.conversation_begun_at.has_value() ||
                                      (message.to_broker_instance && !message.to_broker_instance->is_guid());
     if (has_unusual_route || has_unusual_message) return std::nullopt;
-    return MutableCase{
-        std::move(parts), {golden.rules.begin(), golden.rules.end()}, golden.permitted, golden.contested};
+    return MutableCase{std::move(parts),
+                       {golden.rules.begin(), golden.rules.end()},
+                       golden.permitted,
+                       golden.contested,
+                       pinned_contested_outcomes(golden)};
 }
 
 void MutableCase::replace(Rule old_rule, Rule new_rule) {
@@ -93,9 +97,15 @@ std::vector<Route> MutableCase::candidates() const {
     return {};
 }
 
+void MutableCase::add_contested(Outcome const& outcome, Reading reading) {
+    contested.push_back({outcome, deviating_in(reading)});
+    pinned_contested.push_back(contested.back());
+}
+
 void MutableCase::change_outcomes(std::function<void(Outcome&)> const& change) {
     for (auto& outcome : permitted) change(outcome);
     for (auto& one : contested) change(one.outcome);
+    for (auto& one : pinned_contested) change(one.outcome);
 }
 
 void MutableCase::change_hops(std::function<void(Address&)> const& change) {

@@ -22,6 +22,10 @@ struct MutableCase {
     std::set<Rule> rules;
     std::vector<Outcome> permitted;
     std::vector<formats::ContestedOutcomeRead> contested;
+    /// The types and readings that `contested` had when the golden case was released. Anything that affects
+    /// an id or a scenario reads these instead, so that a correction or a new reading keeps the released
+    /// cases.
+    std::vector<formats::ContestedOutcomeRead> pinned_contested;
     /// Rewrites the JSON of the finished scenario without changing its meaning.
     void (*rewrite_json)(formats::OrderedJson&) = nullptr;
 
@@ -62,15 +66,17 @@ struct MutableCase {
     /// The routes of the first table that can be chosen under some reading.
     [[nodiscard]] std::vector<Route> candidates() const;
 
-    /// Whether a permitted or contested outcome has this type.
+    /// Whether a permitted or pinned contested outcome has this type.
     template <typename Kind>
     [[nodiscard]] bool may_end_in() const {
         return std::ranges::any_of(permitted,
                                    [](auto const& one) { return std::holds_alternative<Kind>(one); }) ||
-               std::ranges::any_of(contested,
+               std::ranges::any_of(pinned_contested,
                                    [](auto const& one) { return std::holds_alternative<Kind>(one.outcome); });
     }
-    /// Applies `change` to the permitted and the contested outcomes.
+    /// Adds a contested outcome and pins it. To correct a released transformation, change only `contested`.
+    void add_contested(Outcome const& outcome, Reading reading);
+    /// Applies `change` to the permitted, contested and pinned outcomes.
     void change_outcomes(std::function<void(Outcome&)> const& change);
     /// Applies `change` to the addresses in the outcomes.
     void change_hops(std::function<void(Address&)> const& change);

@@ -245,7 +245,7 @@ TEST(KnownFailures, OnlyNoteAPassingTimelineThatEditionFiveCouldReject) {
 // After an edition is pinned, the first new case must also increase `current_edition`.
 TEST(KnownFailures, RecordAnEditionThatHasEveryCase) {
     for (auto const& case_id : built_in_decision_ids(true))
-        ASSERT_LE(edition_of(case_id), current_edition) << case_id;
+        ASSERT_LE(edition_of(case_id), current_edition) << case_id << " is new; run ./dev refresh";
 }
 
 TEST(KnownFailures, RejectAMalformedEdition) {

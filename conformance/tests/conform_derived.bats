@@ -69,24 +69,23 @@ FAULTS
 }
 
 @test "released cases keep their ids and scenarios" {
-    for edition in "$golden"/editions/edition-[2-9].txt; do
-        "$golden/editions/pin_edition.py" check "$SSBROUTE" "$edition"
-    done
-    diff /dev/null <(grep -v '^#' "$golden/editions/edition-1.txt" | grep -vxFf <(cut -d' ' -f1 "$golden/editions/edition-2.txt"))
+    "$golden/editions/pin_edition.py" check "$SSBROUTE"
 }
 
-@test "the check of released cases reports a lost id and a changed scenario" {
-    local family=rules/route-kinds/outgoing-transport
-    "$SSBROUTE" cases --filter "*$family*" >cases.jsonl
-    printf '#!/bin/sh\n[ "$1" != cases ] || cat cases.jsonl\n' >program
-    chmod +x program
-    "$golden/editions/pin_edition.py" write ./program >pinned.txt
-    run -0 "$golden/editions/pin_edition.py" check ./program pinned.txt
-    cp cases.jsonl all.jsonl
-    for edit in "\\|\"derived/$family/|d" "\\|\"derived/$family/|s/msdb/model/"; do
-        sed "$edit" all.jsonl >cases.jsonl
-        run -1 "$golden/editions/pin_edition.py" check ./program pinned.txt
-        shows "^released: $family "
+@test "a derived case that an older list names may be gone, but not misspelled" {
+    local family=rules/route-kinds/outgoing-mirrored options id
+    options=(--impl "${SSBROUTE@Q} serve" --filter "$family")
+    printf 'complete decisions edition 6\nviolates %s\n' "derived/$family/reversed+incoming" >known.txt
+    run -0 conform "${options[@]}" --known known.txt
+    shows 'lists 1 derived case that this edition does not have'
+    run -0 conform "${options[@]}" --update-known known.txt
+    run ! grep -q derived/ known.txt
+    echo "violates derived/$family/reversed+incoming" >>known.txt
+    run -1 conform "${options[@]}" --known known.txt
+    for id in "derived/$family/incomming" "derived/${family}x/incoming" "${family}x"; do
+        printf 'complete decisions edition 6\nviolates %s\n' "$id" >known.txt
+        run -1 conform "${options[@]}" --known known.txt
+        shows 'there is no such case'
     done
 }
 
@@ -97,7 +96,7 @@ FAULTS
     run -0 conform --impl "$nothing" --known known.txt --strict
     shows '^[0-9]+ unsupported cases are newer than the list of known failures'
     run -0 conform --impl "$nothing" --update-known known.txt
-    [ "$(head -1 known.txt)" = 'complete decisions edition 6' ]
+    [[ $(head -1 known.txt) == 'complete decisions edition '[1-9]* ]]
     run ! grep -q derived/ known.txt
     sed -i '/route-kinds\/outgoing-transport$/d' known.txt
     run -1 conform --impl "$nothing" --known known.txt

@@ -198,7 +198,7 @@ PYTHON
     [ "$status" -eq 0 ]
     sed -i '1i # why it drops' known.txt
     run conform --impl "$router" --cases "$examples" --update-known known.txt
-    [ "$(cat known.txt)" = $'# why it drops\ncomplete decisions edition 6' ]
+    [[ $(cat known.txt) == $'# why it drops\ncomplete decisions edition '+([0-9]) ]]
 }
 
 @test "a listed case outside the filter says nothing" {

@@ -14,13 +14,22 @@
 namespace ssbroute::conformance {
 namespace {
 
+// Whether the implementation replied, and the reply was accepted or tolerated.
+bool is_accepted(Verdict verdict) { return !is_failure(verdict) && verdict != Verdict::unsupported; }
+
+bool is_wrong_outcome(Verdict verdict) {
+    return verdict == Verdict::violates || verdict == Verdict::incomplete;
+}
+
+// Unlike a crash, a timeout or garbage, a well-formed reply may be accepted by a later edition.
+bool is_rejected_reply(Verdict verdict) { return is_wrong_outcome(verdict) || verdict == Verdict::error; }
+
 // A tolerated reply also matches the failing verdict that it gets with --optional, so one list serves both
 // runs.
 bool matches_line(CaseStatus const& one, Verdict listed) {
     if (one.verdict == listed) return true;
     if (!one.is_tolerated()) return false;
-    return one.has_error ? listed == Verdict::error
-                         : listed == Verdict::violates || listed == Verdict::incomplete;
+    return one.has_error ? listed == Verdict::error : is_wrong_outcome(listed);
 }
 
 // The lines of a list, indexed because both the lines and the cases can number thousands.
@@ -71,19 +80,20 @@ public:
         auto const found = places_.find(failure.cases);
         if (found == places_.end()) return false;
         auto const& one = run_.cases[found->second];
-        if (!is_failure(failure.verdict) || failure.verdict > Verdict::error ||
-            one.verdict > Verdict::differs)
-            return false;
+        if (!is_rejected_reply(failure.verdict) || !is_accepted(one.verdict)) return false;
         if (one.verdict == Verdict::differs)
             return one.is_tolerated() && listed_edition < first_relaxed_edition;
         return failure.verdict == Verdict::violates && run_.was_stricter(found->second, listed_edition);
     }
 
+    [[nodiscard]] bool names_missing_case(KnownFailure const& failure) const {
+        return failure.section.value_or(run_.suite) == run_.suite && !exists_(failure);
+    }
+
     // The change that a line needs. Empty if it holds.
     [[nodiscard]] std::string change_to(KnownFailure const& failure) const {
         auto const line = [&] { return fmt::format("`{} {}`", id(failure.verdict), failure.cases); };
-        if (failure.section.value_or(run_.suite) == run_.suite && !exists_(failure))
-            return fmt::format("remove {}: there is no such case", line());
+        if (names_missing_case(failure)) return fmt::format("remove {}: there is no such case", line());
         if (failure.has_wildcards()) {
             // What fails can be listed beside the pattern.
             for (auto const& one : run_.cases)
@@ -121,6 +131,35 @@ private:
     bool lists_tolerated_;
     std::map<std::string_view, std::size_t> places_;
 };
+
+// Whether the id may be that of a derived case that a corrected result has removed since the list was
+// written. A misspelled golden case or transformation is in no earlier edition.
+bool may_be_withdrawn(std::string const& case_id, KnownFailures const& known, EditionOf const& edition) {
+    return is_derived(case_id) && known.edition(Suite::decisions) < current_edition &&
+           edition(case_id) < current_edition;
+}
+
+void check_lines(LineChecker const& checker, KnownFailures const& known, std::size_t listed_edition,
+                 EditionOf const& edition, ListComparison& result) {
+    std::vector<std::string_view> outdated;
+    std::vector<std::string_view> withdrawn;
+    for (auto const& failure : known.failures) {
+        if (checker.is_outdated(failure, listed_edition))
+            outdated.emplace_back(failure.cases);
+        else if (checker.names_missing_case(failure) && may_be_withdrawn(failure.cases, known, edition))
+            withdrawn.emplace_back(failure.cases);
+        else if (auto const change = checker.change_to(failure); !change.empty())
+            result.changes.push_back(fmt::format("{}:{}: {}", known.file, failure.line, change));
+    }
+    if (!outdated.empty())
+        result.notes.push_back(
+            fmt::format("{} lists {}, such as {}; this version accepts more replies, so run --update-known",
+                        known.file, counted(outdated.size(), "passing case"), outdated.front()));
+    if (!withdrawn.empty())
+        result.notes.push_back(
+            fmt::format("{} lists {} that this edition does not have, such as {}; run --update-known",
+                        known.file, counted(withdrawn.size(), "derived case"), withdrawn.front()));
+}
 
 // Without a section, the list does not say which cases should be answered.
 void require_a_tested_case(RunStatus const& run, KnownFailures const& known, ListComparison& result) {
@@ -168,17 +207,7 @@ ListComparison compare_with_list(RunStatus run, KnownFailures const& known, Name
                               [&](CaseStatus const& one) { return !is_new(one) && run.is_required(one); });
 
     ListComparison result{run.is_strict};
-    std::vector<std::string_view> outdated;
-    for (auto const& failure : known.failures) {
-        if (checker.is_outdated(failure, listed_edition))
-            outdated.emplace_back(failure.cases);
-        else if (auto const change = checker.change_to(failure); !change.empty())
-            result.changes.push_back(fmt::format("{}:{}: {}", known.file, failure.line, change));
-    }
-    if (!outdated.empty())
-        result.notes.push_back(
-            fmt::format("{} lists {}, such as {}; this version accepts more replies, so run --update-known",
-                        known.file, counted(outdated.size(), "passing case"), outdated.front()));
+    check_lines(checker, known, listed_edition, edition, result);
 
     // One new line for a golden case is enough for the cases derived from it.
     Entries proposed;
@@ -240,7 +269,7 @@ std::string updated_list(RunStatus const& run, KnownFailures const& known, Names
         line.replace(0, line.find_last_not_of(" \t", comment_or_end - 1) + 1, header);
     }
     for (auto const& one : run.cases) {
-        if ((one.verdict < Verdict::unsupported && !one.is_tolerated()) || entries.cover(one)) continue;
+        if ((is_accepted(one.verdict) && !one.is_tolerated()) || entries.cover(one)) continue;
         entries.add(one);
         end += fmt::format("{} {}\n", id(one.verdict), one.id);
     }

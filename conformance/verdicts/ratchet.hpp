@@ -41,7 +41,8 @@ struct ListComparison {
 ///
 /// A line for a golden case also covers the cases derived from it that have the same verdict. A case of a
 /// later edition than the list may be unsupported or tolerated without being listed. A listed case that may
-/// pass only because a later edition accepts more replies gets a note.
+/// pass only because a later edition accepts more replies gets a note. So does a missing derived case in an
+/// older list, if its golden case and transformations were released.
 ListComparison compare_with_list(RunStatus run, KnownFailures const& known, NamesExistingCase const& exists,
                                  EditionOf const& edition);
 

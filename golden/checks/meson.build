@@ -29,6 +29,7 @@ test(
     suite: 'docs',
 )
 
+test('edition pins', bats, args: files('../editions/pin_edition.bats'), protocol: 'tap', suite: 'editions')
 test('pinned bytes', python, args: [files('../editions/pin_bytes.py'), program], suite: ['derived', 'long'], timeout: 300)
 
 if get_option('rule_coverage') and with_diagnosis

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Generates data to embed: bundle.py corpus GOLDEN|rules ROOT|properties ROOT OUTPUT DEPFILE.
+"""Generates data to embed: bundle.py corpus GOLDEN|editions FOLDER|rules ROOT|properties ROOT OUTPUT DEPFILE.
 
 `corpus` writes two lines for each golden file: its path and its minified JSON. `rules` writes a JSON object that maps each rule id to
 the source locations of the comments that begin with it. `properties` maps each rule or reading id to its property tests.
+`editions` writes a line for each released edition, with the ids in its file.
 """
 import json
 import pathlib
@@ -23,8 +24,19 @@ def contents(folder: pathlib.Path) -> list[pathlib.Path]:
 def corpus_lines(golden: pathlib.Path) -> list[str]:
     lines = []
     for path in sorted(golden.rglob("*.json")):
-        group = json.loads(path.read_text(encoding="utf-8"))
+        try:
+            group = json.loads(path.read_bytes())
+        except ValueError as error:
+            sys.exit(f"{path}: {error}")
         lines += [path.relative_to(golden).as_posix(), json.dumps(group, ensure_ascii=False, separators=(",", ":"))]
+    return lines
+
+
+def edition_lines(folder: pathlib.Path) -> list[str]:
+    lines = []
+    for number, _ in enumerate(folder.glob("edition-*.txt"), 1):
+        text = (folder / f"edition-{number}.txt").read_text(encoding="utf-8")
+        lines.append(" ".join(re.findall(r"^[^#\s]\S*", text, re.MULTILINE)))
     return lines
 
 
@@ -55,6 +67,8 @@ def main() -> None:
     # Directories are dependencies too, so that a new file triggers a rebuild.
     if sys.argv[1] == "corpus":
         text, read = "\n".join(corpus_lines(folder)), contents(folder)
+    elif sys.argv[1] == "editions":
+        text, read = "\n".join(edition_lines(folder)), contents(folder)
     elif sys.argv[1] == "rules":
         text, read = json.dumps(places_of_rules(folder)), [path for name in CODE for path in contents(folder / name)]
     else:
