@@ -5,9 +5,9 @@ setup_file() {
     export here=$BATS_TEST_DIRNAME root=$BATS_TEST_DIRNAME/../..
     export golden=$root/golden
     export examples=$golden/examples
-    export router="python3 $root/conformance/implementations/python/router.py"
-    export misbehaving="python3 $here/test_implementations/misbehaving.py"
-    export drops="python3 $here/test_implementations/always.py '{\"outcome\": {\"outcome\": \"drop\"}}'"
+    export router="python3 ${root@Q}/conformance/implementations/python/router.py"
+    export misbehaving="python3 ${here@Q}/test_implementations/misbehaving.py"
+    export drops="python3 ${here@Q}/test_implementations/always.py '{\"outcome\": {\"outcome\": \"drop\"}}'"
     export NO_COLOR=1
 }
 
@@ -61,6 +61,6 @@ two_outcomes() {
             "contested": []}]}
 JSON
 }
-always() { printf "python3 %s '%s'" "$here/test_implementations/always.py" "$1"; }
+always() { printf "python3 %q '%s'" "$here/test_implementations/always.py" "$1"; }
 # alternating N FIRST SECOND: every N-th request goes to SECOND.
 alternating() { printf 'python3 %q %q %q %q' "$here/test_implementations/alternating.py" "$@"; }

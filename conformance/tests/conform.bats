@@ -115,7 +115,7 @@ load conform
         [[ $output == *'Likely cause'* ]] || continue
         shows "^$rule  It answers as if"
         blamed=$((blamed + 1))
-    done < <($router --list-deviations | python3 -c 'import json, sys
+    done < <(eval "$router" --list-deviations | python3 -c 'import json, sys
 for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "rule")))')
     [ "$blamed" -ge 8 ]
 }
@@ -215,7 +215,7 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
 
 @test "the adapter for Node.js is honest: nothing violates, and much is unsupported" {
     command -v node || skip 'node is not installed'
-    run conform --impl "node $root/conformance/implementations/node/adapter.mjs" --cases "$golden"
+    run conform --impl "node ${root@Q}/conformance/implementations/node/adapter.mjs" --cases "$golden"
     echo "$output" | tail -3
     [ "$status" -eq 0 ]
     shows ' cases, [0-9]{2,} conforms, .*[0-9]+ unsupported$'

@@ -23,8 +23,8 @@ for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"]
 @test "a bug on one code path passes the golden cases, fails a derived case and is not blamed on another rule" {
     local name rule
     while read -r name rule; do
-        run -0 conform --no-derived --impl "python3 $here/test_implementations/one_path.py --deviate $name --pick first"
-        run -1 conform --impl "python3 $here/test_implementations/one_path.py --deviate $name --pick first" --report html=report.html
+        run -0 conform --no-derived --impl "python3 ${here@Q}/test_implementations/one_path.py --deviate $name --pick first"
+        run -1 conform --impl "python3 ${here@Q}/test_implementations/one_path.py --deviate $name --pick first" --report html=report.html
         printf '%s\n' "$output"
         [[ $output != *'Likely cause'* ]] || shows "^$rule  "
         [[ ${lines[0]} =~ from\ derived/(.*)/[a-z0-9.+-]+:$ ]]

@@ -22,7 +22,7 @@ load conform
 }
 
 @test "bugs with real values break RENAMING, and a limit on a list breaks the law that shortens it" {
-    run -1 conform --timeout 60 --laws --impl "python3 $root/conformance/implementations/python/variants/value_deviations.py \
+    run -1 conform --timeout 60 --laws --impl "python3 ${root@Q}/conformance/implementations/python/variants/value_deviations.py \
         --answer permitted --deviate local-suffix --deviate system-databases-skipped --deviate first-16-addresses"
     local law
     for law in RENAMING ARRIVAL; do shows "^$law: "; done
@@ -40,7 +40,7 @@ load conform
 @test "an option that has no effect on the laws is rejected" {
     local option
     for option in --timelines --list --exhaustive --report=junit=laws.xml; do
-        run conform --laws --impl "$SSBROUTE serve" "$option"
+        run conform --laws --impl "${SSBROUTE@Q} serve" "$option"
         [ "$status" -eq 2 ]
         shows "${option%%=*}: cannot be used with --laws"
     done

@@ -3,7 +3,7 @@
 
 load conform
 
-other() { echo "python3 $here/test_implementations/other_conventions.py --answer permitted --deviate $1"; }
+other() { echo "python3 ${here@Q}/test_implementations/other_conventions.py --answer permitted --deviate $1"; }
 values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'examples/1-*' "$@"; }
 
 @test "routers with lenient and with strict parsers pass every required case" {

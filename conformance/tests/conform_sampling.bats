@@ -8,7 +8,7 @@ never=1000000
 # wrong_every N ARGUMENTS...: runs conform with a new request log.
 wrong_every() {
     rm -f requests.log
-    conform --impl "python3 $here/test_implementations/scripted.py $1" "${@:2}"
+    conform --impl "python3 ${here@Q}/test_implementations/scripted.py $1" "${@:2}"
 }
 requests() { wc -l <requests.log; }
 

@@ -3,7 +3,7 @@
 
 load conform
 
-emulator() { echo "python3 $here/test_implementations/emulator.py $*"; }
+emulator() { echo "python3 ${here@Q}/test_implementations/emulator.py $*"; }
 both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 
 @test "conform and harness.py tolerate the same replies" {
@@ -61,8 +61,8 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 
 @test "only an older list may name a timeline that the corrected judge passes" {
     local late=timelines/return-path/acknowledgement-after-the-lifetime
-    local silent="python3 $here/test_implementations/timelines.py $golden/timelines/return-path.json nothing"
-    local broker="python3 $root/conformance/implementations/python/broker.py"
+    local silent="python3 ${here@Q}/test_implementations/timelines.py ${golden@Q}/timelines/return-path.json nothing"
+    local broker="python3 ${root@Q}/conformance/implementations/python/broker.py"
     printf 'complete timelines edition 4\nviolates %s\n' $late >known.txt
     run -0 conform --timelines --filter $late --impl "$broker" --known known.txt
     shows "^note: .*$late"

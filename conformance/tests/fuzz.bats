@@ -6,7 +6,6 @@ load conform
 fuzz() {
     run --separate-stderr "$SSBROUTE" fuzz "$@"
     printf '%s\n' "$output" "$stderr"
-    [[ $stderr != *'without RapidCheck'* ]] || skip 'built without RapidCheck'
 }
 
 @test "fuzz finds nothing wrong with the oracle and the sample implementation" {
@@ -50,7 +49,7 @@ fuzz() {
 }
 
 @test "fuzz finds bugs with real values, and shrinks a long list to the size that matters" {
-    local buggy="python3 $root/conformance/implementations/python/variants/value_deviations.py --deviate"
+    local buggy="python3 ${root@Q}/conformance/implementations/python/variants/value_deviations.py --deviate"
     fuzz --impl "$buggy local-suffix" --seed 1 --first --output hosts
     [ "$status" -eq 1 ]
     grep -q 'corp\.local:' hosts/found/*.json

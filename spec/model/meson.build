@@ -7,14 +7,14 @@ comparisons = {
     'model on random scenarios': [
         has_tool['clingo'],
         program,
-        ['fuzz', '--cases', '1000', '--seed', '1', '--impl', python.full_path() + ' ' + meson.current_source_dir() / 'model.py'],
+        ['fuzz', '--cases', '1000', '--seed', '1', '--impl', '"@0@" "@1@/model.py"'.format(python.full_path(), meson.current_source_dir())],
     ],
     'python router': [has_tool['jsonpatch'], python, [files('../../conformance/implementations/python/test_router.py'), '-v']],
 }
 # Each entry has: whether its tools were found, the command, and its arguments.
 foreach name, entry : comparisons
     if entry[0]
-        test(name, entry[1], args: entry[2], suite: 'evidence', timeout: 300)
+        test(name, entry[1], args: entry[2], suite: ['evidence', 'spec/model'], timeout: 300)
     else
         test(name, skip, protocol: 'tap', suite: 'evidence')
     endif

@@ -13,7 +13,7 @@ sample() { "$SAMPLE_TESTS" --gtest_filter="$1"; }
 
 # same_verdicts OPTIONS_OF_THE_ROUTER [--optional]: leaves the verdicts in the file `library`.
 same_verdicts() {
-    local router="python3 $root/conformance/tests/test_implementations/emulator.py $1"
+    local router="python3 ${root@Q}/conformance/tests/test_implementations/emulator.py $1"
     "$PRINT_VERDICTS" "$router" "${@:2}" >library
     run -1 "$SSBROUTE" conform --impl "$router" --profile "$root/spec/profiles/preferred.json" --report json=report.json "${@:2}"
     python3 - "${@:2}" <<'PYTHON'
@@ -96,7 +96,7 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
     # The command of docs/library.md.
     sed -n 's/.*: add `\(.*\)`, or fix.*/\1/p' <<<"$output" >>known.txt
     "$SSBROUTE" conform --filter $absent --filter "derived/$absent/*" --profile "$root/spec/profiles/preferred.json" \
-        --impl "$SSBROUTE serve --sample 1 --reading absent-service-outgoing=drop" --update-known recorded.txt
+        --impl "${SSBROUTE@Q} serve --sample 1 --reading absent-service-outgoing=drop" --update-known recorded.txt
     diff <(sed 1d known.txt) <(sed 1d recorded.txt)
     run -0 one_test ListedDropping $absent
     [[ $output == *"Known failure: violates $absent"*SKIPPED* ]]

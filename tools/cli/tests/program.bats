@@ -124,7 +124,7 @@ misused() {
     prints "$both" ssbroute decide --json --reading expiry-instant=live send.json deliver.json
     prints "$both" ssbroute decide --reading=expiry-instant=live self-address=address-or-mirror send.json deliver.json --json
     for shard in 1 2; do
-        ssbroute conform --cases group.json --impl "$SSBROUTE serve" --shard "$shard/2" --report "json=$shard.json"
+        ssbroute conform --cases group.json --impl "${SSBROUTE@Q} serve" --shard "$shard/2" --report "json=$shard.json"
     done
     ssbroute report merge --report tap=all.tap junit=all.xml 1.json 2.json
     [ "$(grep -c '^ok [0-9]* - rules/matching/' all.tap)" -eq 2 ]
@@ -145,7 +145,7 @@ misused() {
     ends_quietly where --fix - "$guide/sales.sql"
     ends_quietly where --diagram - "$guide/sales.sql"
     ends_quietly simulate --diagram - "$guide/failover.json"
-    ends_quietly conform --cases group.json --impl "$SSBROUTE serve" --report json=-
+    ends_quietly conform --cases group.json --impl "${SSBROUTE@Q} serve" --report json=-
 }
 
 @test "help wraps at the width of the terminal" {
