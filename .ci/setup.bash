@@ -90,7 +90,7 @@ install() {
     # The lists that apt already has often decide this, without a download.
     check_versions "$@"
     if [ -z "${apt_is_updated:-}" ]; then
-        apt_get update || return
+        apt_get update || say 'apt-get update failed; continuing with the package lists that apt has'
         apt_is_updated=yes
         check_versions "$@"
     fi

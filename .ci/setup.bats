@@ -66,6 +66,12 @@ jobs_with() { in_dev "available_megabytes() { echo $1; }; choose_jobs; echo \$SS
     run ! in_dev 'install spin'
 }
 
+@test "packages are installed although the update fails" {
+    mock apt-get 'case "$*" in *update*) exit 100 ;; esac; echo "$*" >>apt.log'
+    in_dev 'install cmake'
+    grep -q 'install .*cmake' apt.log
+}
+
 @test "a sudo that refuses is treated like a system without apt" {
     mock id 'echo 1000'
     mock sudo 'echo asked >>sudo.log; exit 1'

@@ -29,6 +29,7 @@ public:
     GoldenTest(GoldenCase const& golden, bool checks_rules) : golden_(golden), checks_rules_(checks_rules) {}
 
     void TestBody() override {
+        SCOPED_TRACE(golden_.title + "\n  ssbroute decide --explain --case " + golden_.id);
         ssbroute::RoutingProcess process(golden_.scenario);
         auto const answer = ssbroute::answer(process);
         EXPECT_EQ(expected_permitted(), actual_permitted(answer));

@@ -41,7 +41,7 @@ def main() -> int:
     for line in changed:
         print(f"not in golden/editions/digests.txt: {line}")
     if changed:
-        print("If you changed a case or a generator, run: golden/editions/pin_bytes.py --write build/ssbroute")
+        print("If you changed a case or a generator, run ./dev refresh")
     print(f"{len(lines) - len(changed)} passed, {len(changed)} failed")
     return 1 if changed else 0
 

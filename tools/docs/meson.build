@@ -13,10 +13,18 @@ if get_option('b_sanitize') == 'none' and not get_option('precompile')
         is_parallel: false,
     )
 endif
-test('other projects', bats, args: files('../../packaging/libraries/projects.bats'), protocol: 'tap', suite: 'projects', timeout: 1800)
+test(
+    'other projects',
+    bats,
+    args: files('../../packaging/libraries/projects.bats'),
+    protocol: 'tap',
+    suite: ['projects', 'packaging/cmake'],
+    timeout: 1800,
+)
 test('excerpts', python, args: files('check_excerpts.py', '../../README.md', '../../docs/library.md'), protocol: 'tap', suite: 'docs')
 test('tiers', python, args: files('check_tiers.py'), protocol: 'tap', suite: ['docs', 'src', 'conformance', 'tools'])
 test('setup of dev', bats, args: files('../../.ci/setup.bats'), protocol: 'tap', suite: '.ci')
+test('test runs of dev', bats, args: files('../../.ci/test_runs.bats'), protocol: 'tap', suite: '.ci', timeout: 120)
 # The manual covers the whole program.
 if not with_diagnosis
     subdir_done()
@@ -28,7 +36,7 @@ test(
     args: [
         files('check_examples.py'),
         program.full_path(),
-        files('../../CONTRIBUTING.md', '../../README.md'),
+        files('../../CONTRIBUTING.md', '../../README.md', '../../golden/README.md'),
         meson.project_source_root() / 'docs',
         meson.project_source_root() / 'conformance',
         meson.project_source_root() / 'spec',
