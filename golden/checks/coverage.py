@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the golden corpus alone runs every line of the rules: coverage.py BUILD, set up with -Drule_coverage=true. Prints TAP.
 
-The rules are the source files of src/routing, and those of src/delivery that have rules. Headers contain no rule:
+The rules are the source files of src/routing and src/delivery/rules. Headers contain no rule:
 only tables, list operations and the cache. Optional decisions do not count, because they cannot fail a conformance run.
 """
 import os
@@ -12,8 +12,9 @@ import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-RULES = [path for path in sorted(ROOT.glob("src/routing/*.cpp")) if not path.stem.endswith("_test")] + [
-    ROOT / f"src/delivery/rules/{name}.cpp" for name in ("acknowledgement", "delay", "dynamic_routing", "forwarding_count", "mirroring")]
+# machine_steps.cpp is a test driver.
+RULES = [path for folder in ("src/routing", "src/delivery/rules") for path in sorted((ROOT / folder).glob("*.cpp"))
+         if not path.stem.endswith("_test") and path.name != "machine_steps.cpp"]
 # Statements and blocks that these cases do not reach, by their first line. Other tests run them.
 EXEMPT = {
     "finding_matching_routes.cpp": [
@@ -58,8 +59,8 @@ def exempt_lines(path: pathlib.Path) -> set[int]:
 
 
 def main() -> int:
-    if not any(path.parent.name == "routing" for path in RULES):
-        sys.exit("no rules found in src/routing")
+    if {path.parent.name for path in RULES} != {"routing", "rules"}:
+        sys.exit("no rules found in src/routing or src/delivery/rules")
     counts = measure(pathlib.Path(sys.argv[1]).resolve())
     missed = {path: sorted({line for line, count in counts[path].items() if count == 0} - exempt_lines(path)) for path in RULES}
     print(f"1..{len(missed)}")

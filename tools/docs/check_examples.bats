@@ -15,3 +15,10 @@ check() {
     check docs/pictures/network-route.svg
     [[ $output == *'not ok 2 '*'network-route.svg is out of date'* ]]
 }
+
+@test "a missing path fails the check" {
+    python3 -c 'import jsonschema' || skip 'python3-jsonschema is not installed'
+    run "$BATS_TEST_DIRNAME/check_examples.py" "$SSBROUTE" "$BATS_TEST_DIRNAME/../../README.md" missing
+    [ "$status" -eq 1 ]
+    [ "$output" = 'missing: no such file or folder' ]
+}

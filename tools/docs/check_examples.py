@@ -103,8 +103,7 @@ def documents(arguments):
 def main(program, *arguments):
     missing = [path for path in map(pathlib.Path, arguments) if not path.exists()]
     if missing:
-        print(f"1..0 # SKIP there is no {missing[0]}: ./dev site")
-        return
+        sys.exit(f"{missing[0]}: no such file or folder")
     texts = {path: path.read_text(encoding="utf-8") for path in documents(arguments)}
     commands = {example: path for path, text in texts.items() for example in examples(text)}
     schemas = [json.loads(path.read_text(encoding="utf-8")) for path in (ROOT / "spec/schema").glob("*.schema.json")]
@@ -122,6 +121,7 @@ def main(program, *arguments):
         print(f"{'not ok' if fault else 'ok'} {number} - {name}")
         if fault:
             print("# " + fault.replace("\n", "\n# "))
+    sys.exit(any(fault for _, fault in results))
 
 
 main(*sys.argv[1:])

@@ -1,11 +1,12 @@
 # `./dev site` builds it; without it these tests say so and are skipped.
 if get_option('b_sanitize') == 'none'
     site = meson.project_source_root() / 'build-site'
+    pages = meson.project_source_root() / 'build-site-pages/pages'
     test('site', python, args: [files('check_site.py'), site], protocol: 'tap', suite: 'site', timeout: 120)
     test(
         'site documents',
-        python,
-        args: [files('../docs/check_examples.py'), program.full_path(), meson.project_source_root() / 'build-site-pages/pages'],
+        if_present,
+        args: [pages, python.full_path(), files('../docs/check_examples.py'), program.full_path(), pages],
         depends: program,
         protocol: 'tap',
         suite: 'site',

@@ -4,6 +4,7 @@ skip = find_program('skip.sh')
 
 bats = find_program('bats', version: '>=1.8', required: test_tools)
 bats = bats.found() ? bats : skip
+if_present = find_program('if_present.sh')
 node_test = find_program('node_test.sh')
 
 has_tool = {}
