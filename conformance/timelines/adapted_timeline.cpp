@@ -18,7 +18,7 @@ delivery::Seconds quiet_period_for(delivery::Parameters const& own, delivery::Pa
     auto longest = own.match_again_after == original.match_again_after ? 0 : own.match_again_after;
     if (own.resend_after != original.resend_after)
         for (auto const wait : own.resend_after) longest = std::max(longest, wait);
-    return 2 * (longest + delivery::validation::grace);
+    return 2 * (longest + delivery::judge::grace);
 }
 
 UtcTime start_of_quiet_period(delivery::Timeline const& timeline) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 void AcknowledgementLog::record_departure(LogPosition left) {
     departures_.insert_or_assign(left.at, Departure{left.step, never()});
@@ -30,4 +30,4 @@ bool AcknowledgementLog::may_replace(LogPosition received, UtcTime deadline, Utc
     return false;
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

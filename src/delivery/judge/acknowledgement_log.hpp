@@ -9,7 +9,7 @@
 
 #include "delivery/timeline/timeline.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// When a step happened. Its number in the history, from 1, orders the steps of one instant.
 struct LogPosition {
@@ -45,4 +45,4 @@ private:
     std::optional<std::pair<UtcTime, LogPosition>> last_arrival_;
 };
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -7,7 +7,7 @@
 #include "delivery/rules/delay.hpp"
 #include "delivery/rules/order.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 using Kind = ObservationKind;
@@ -421,4 +421,4 @@ std::vector<CandidateStep> candidate_steps(HistoryState& state, MessageRecord& m
     return CandidateLister(state, message, copies, at, logged).list(instance);
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -7,7 +7,7 @@
 
 #include "delivery/judge/history_state.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// What a step does to its copy.
 enum class Effect : std::uint8_t {
@@ -68,4 +68,4 @@ enum class Logged : std::uint8_t { yes, no };
 std::vector<CandidateStep> candidate_steps(HistoryState& state, MessageRecord& message, Copies& copies,
                                            InstanceNumber instance, UtcTime at, Logged logged = Logged::yes);
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

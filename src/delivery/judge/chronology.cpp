@@ -6,7 +6,7 @@
 
 #include "model/match.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 template <typename Key>
@@ -210,4 +210,4 @@ std::span<std::size_t const> Chronology::acknowledge_events(std::string const& m
     return events_under(acknowledgements_, message);
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

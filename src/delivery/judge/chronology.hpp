@@ -15,7 +15,7 @@
 #include "delivery/timeline/message_index.hpp"
 #include "delivery/timeline/timeline.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// How long after its due time a retry may come. The documented maximum wait is "approximately one minute".
 inline constexpr Seconds grace = 90;
@@ -156,4 +156,4 @@ private:
     std::map<std::string, std::vector<std::size_t>> acknowledgements_;
 };
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

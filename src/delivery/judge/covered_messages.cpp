@@ -6,7 +6,7 @@
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/obligations.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 class CoverSearch {
@@ -64,4 +64,4 @@ bool is_covered(HistoryState& state, MessageRecord& message, InstanceNumber inst
     return search.finds_acknowledgement();
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

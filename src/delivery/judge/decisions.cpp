@@ -6,7 +6,7 @@
 
 #include "delivery/timeline/path_arbiter.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 constexpr std::size_t most_cached_decisions = 10'000;
@@ -124,4 +124,4 @@ std::vector<ProgressPeriod> const& Decisions::progress_periods(DecisionInput con
     return periods;
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -13,7 +13,7 @@
 #include "delivery/timeline/decided.hpp"
 #include "model/outcome.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// The input of a decision, apart from the state of the network.
 struct DecisionInput {
@@ -103,4 +103,4 @@ inline bool requests_route(DecisionResult const& decision) {
     return decision.outcome == Outcome(Delay{RouteRequest::made});
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -9,7 +9,7 @@
 
 #include "delivery/judge/paths.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 // "Deliveries only" in spec/histories.md.
@@ -322,4 +322,4 @@ std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileO
     return std::make_unique<DeliveryValidator>(timeline, profile, tolerance);
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -6,7 +6,7 @@
 #include "delivery/judge/omitted_retries.hpp"
 #include "delivery/rules/delay.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 // Creates an acknowledgement or error that leaves the database for the message's sender.
@@ -502,4 +502,4 @@ void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcT
     }
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -6,7 +6,7 @@
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/history_state.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// Records one step, given all the permitted candidates that match it. The first one's copies take the step.
 /// A later step is permitted if any of the candidates permits it, and required only if all of them require
@@ -32,4 +32,4 @@ void record_optional_acknowledgements(HistoryState& state, MessageRecord& messag
 /// Creates the acknowledgements of the message's `acknowledge` events up to `until`.
 void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcTime until);
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

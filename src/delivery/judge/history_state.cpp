@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 void Copies::add(Header const& header) {
     auto const same = std::find_if(headers.begin(), headers.end(), [&](Header const& one) {
@@ -212,4 +212,4 @@ bool HistoryState::guarantees_progress(MessageRecord const& message, Copies cons
     return true;
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

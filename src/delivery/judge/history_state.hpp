@@ -18,7 +18,7 @@
 #include "delivery/rules/forwarding_count.hpp"
 #include "delivery/timeline/observation.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// The header fields that a copy may have.
 struct Header {
@@ -239,4 +239,4 @@ private:
     std::vector<ConversationRecord> conversations_;
 };
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

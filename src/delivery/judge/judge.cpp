@@ -8,7 +8,7 @@
 namespace ssbroute::delivery {
 namespace {
 
-Check failed_check(Check::Verdict verdict, std::size_t place, validation::Violation violation) {
+Check failed_check(Check::Verdict verdict, std::size_t place, judge::Violation violation) {
     return {verdict, place, std::move(violation.instead), std::move(violation.rules),
             std::move(violation.reason)};
 }
@@ -17,8 +17,8 @@ Check failed_check(Check::Verdict verdict, std::size_t place, validation::Violat
 
 Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options)
     : validator_(options.level == Level::steps
-                     ? validation::step_validator(timeline, profile, options.tolerance)
-                     : validation::delivery_validator(timeline, profile, options.tolerance)) {}
+                     ? judge::step_validator(timeline, profile, options.tolerance)
+                     : judge::delivery_validator(timeline, profile, options.tolerance)) {}
 Judge::~Judge() = default;
 
 bool Judge::accept_step(Observation const& step) {

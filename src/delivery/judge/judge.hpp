@@ -11,7 +11,7 @@
 #include "delivery/timeline/timeline.hpp"
 
 namespace ssbroute::delivery {
-namespace validation {
+namespace judge {
 class Validator;
 }
 
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] Check finish();
 
 private:
-    std::unique_ptr<validation::Validator> validator_;
+    std::unique_ptr<judge::Validator> validator_;
     std::size_t place_ = 0;
     std::optional<Check> check_;
 };

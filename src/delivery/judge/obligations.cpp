@@ -8,7 +8,7 @@
 
 #include "delivery/judge/effects.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 struct Deadline {
@@ -453,4 +453,4 @@ void suggest(HistoryState const& state, MessageRecord const& message,
     }
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

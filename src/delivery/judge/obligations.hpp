@@ -8,7 +8,7 @@
 #include "delivery/judge/history_state.hpp"
 #include "delivery/judge/validator.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// Advances the copies to `now`, the time of a step at their instance, or by default to the end of the
 /// history. Infers the optional steps that were omitted, and reports an overdue obligation.
@@ -28,4 +28,4 @@ std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const
 void suggest(HistoryState const& state, MessageRecord const& message,
              std::vector<CandidateStep> const& candidates, std::vector<Observation>& steps);
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

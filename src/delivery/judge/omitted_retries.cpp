@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 // The times from `since` to `now` at which the result of a retry can change.
@@ -65,4 +65,4 @@ void assume_end_of_delay(HistoryState& state, MessageRecord const& message, UtcT
         side.may_resume_silently = first_omitted_retry_of_side(state, message, now, Effect::fail).has_value();
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

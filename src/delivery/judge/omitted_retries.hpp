@@ -6,7 +6,7 @@
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/history_state.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// The earliest time since the last logged attempt at which a retry of the copies can have had this effect.
 std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& message, Copies& copies,
@@ -18,4 +18,4 @@ void assume_delay(HistoryState& state, MessageRecord const& message, UtcTime now
 /// Lets the side's delay end without a step if an omitted retry can have found a route and failed to use it.
 void assume_end_of_delay(HistoryState& state, MessageRecord const& message, UtcTime now);
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -4,7 +4,7 @@
 
 #include "delivery/rules/mirroring.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 // The facts that queries would reveal to a sender that takes one of the partners for the principal.
@@ -125,4 +125,4 @@ bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& 
     return true;
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -15,7 +15,7 @@
 #include "delivery/rules/rule_over_time.hpp"
 #include "delivery/timeline/observation.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// One partner of a mirrored route at an instance.
 struct Partner {
@@ -86,4 +86,4 @@ private:
     std::map<std::pair<InstanceNumber, Address>, std::map<Partner::Route, OpenQuery>> open_queries_;
 };
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -4,7 +4,7 @@
 #include <set>
 #include <variant>
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 class PathFinder {
@@ -236,4 +236,4 @@ Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOver
     return PathFinder(chronology, decisions, profile, sender, side, initiator).find();
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -10,7 +10,7 @@
 #include "delivery/judge/chronology.hpp"
 #include "delivery/judge/decisions.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// Phases are given by their index in `Chronology::phases`.
 struct Paths {
@@ -45,4 +45,4 @@ struct Paths {
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
                  DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator);
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

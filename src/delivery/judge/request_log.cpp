@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 RequestLog::RequestLog(Chronology const& chronology)
     : chronology_(chronology), latest_(chronology.timeline().instances().size()) {
@@ -70,4 +70,4 @@ std::optional<UtcTime> RequestLog::end_of_others(InstanceNumber instance, Servic
     return result;
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -8,7 +8,7 @@
 
 #include "delivery/judge/chronology.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// A route request. A `request-ended` event within the tolerance may belong to this request or to an earlier
 /// one, so the request's end is a range.
@@ -48,4 +48,4 @@ private:
     std::size_t count_ = 0;
 };
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -12,7 +12,7 @@
 #include "delivery/judge/obligations.hpp"
 #include "delivery/judge/omitted_retries.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 namespace {
 
 // If several copies match a step, the one with the most urgent obligation takes it. The sender's copy is
@@ -441,4 +441,4 @@ std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverT
     return std::make_unique<StepValidator>(timeline, profile, tolerance);
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -7,9 +7,9 @@
 #include "delivery/rules/reading_over_time.hpp"
 #include "delivery/timeline/timeline.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverTime const& profile,
                                           Seconds tolerance);
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

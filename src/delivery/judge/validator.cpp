@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 std::optional<Violation> check_names(Chronology const& chronology, Observation const& step,
                                      std::optional<MessageKey> message,
@@ -16,4 +16,4 @@ std::optional<Violation> check_names(Chronology const& chronology, Observation c
     return std::nullopt;
 }
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -9,7 +9,7 @@
 #include "delivery/judge/chronology.hpp"
 #include "delivery/timeline/observation.hpp"
 
-namespace ssbroute::delivery::validation {
+namespace ssbroute::delivery::judge {
 
 /// A wrong or missing step. The members are those of `Check`.
 struct Violation {
@@ -36,4 +36,4 @@ public:
     virtual std::optional<Violation> finish() = 0;
 };
 
-}  // namespace ssbroute::delivery::validation
+}  // namespace ssbroute::delivery::judge

@@ -13,7 +13,7 @@ namespace {
 UtcTime second(Seconds when) { return start.after_seconds(when); }
 
 TEST(AcknowledgementLogTest, CoversOnlyMessagesThatArrivedBeforeItLeft) {
-    validation::AcknowledgementLog log;
+    judge::AcknowledgementLog log;
     log.record_departure({second(10), 5});
     EXPECT_FALSE(log.covers({second(0), 1}, second(0)));
     log.record_arrival({second(10), 5}, second(20));
@@ -25,7 +25,7 @@ TEST(AcknowledgementLogTest, CoversOnlyMessagesThatArrivedBeforeItLeft) {
 }
 
 TEST(AcknowledgementLogTest, KeepsTheLastArrivalWhenAnEarlierOneIsInferred) {
-    validation::AcknowledgementLog log;
+    judge::AcknowledgementLog log;
     log.record_departure({second(0), 1});
     log.record_departure({second(10), 5});
     log.record_arrival({second(10), 5}, second(10));
@@ -34,7 +34,7 @@ TEST(AcknowledgementLogTest, KeepsTheLastArrivalWhenAnEarlierOneIsInferred) {
 }
 
 TEST(AcknowledgementLogTest, ReplacesAnotherOnlyBetweenTheArrivalAndTheDeadline) {
-    validation::AcknowledgementLog log;
+    judge::AcknowledgementLog log;
     EXPECT_FALSE(log.may_replace({second(0), 1}, second(90), never()));
     log.record_departure({second(10), 5});
     EXPECT_TRUE(log.may_replace({second(10), 4}, second(10), never()));
@@ -46,7 +46,7 @@ TEST(AcknowledgementLogTest, ReplacesAnotherOnlyBetweenTheArrivalAndTheDeadline)
 }
 
 TEST(AcknowledgementLogTest, ReplacesAnotherAfterItsArrivalOnlyIfTheMessageWasAcknowledgedByThen) {
-    validation::AcknowledgementLog log;
+    judge::AcknowledgementLog log;
     log.record_departure({second(10), 5});
     log.record_arrival({second(10), 5}, second(20));
     EXPECT_TRUE(log.may_replace({second(0), 1}, second(90), second(20)));
