@@ -166,7 +166,9 @@ OrFault<FuzzResult> fuzz(FuzzOptions const& options, Stop const& stop, FuzzWatch
     auto const started = implementation.start();
     if (!started) return tl::unexpected(started.error());
     auto const identity = started->value_or(Identity{});
-    auto const timeline = [&](std::uint64_t seed) { return FuzzedTimeline::draw(seed, identity.parameters); };
+    auto const timeline = [&](std::uint64_t seed) {
+        return FuzzedTimeline::draw(seed, identity.parameters, options.timing);
+    };
     auto const scenario = [&](std::uint64_t seed) {
         return FuzzedScenario::draw(seed, options.with_optional);
     };

@@ -23,6 +23,7 @@ struct FuzzOptions {
     /// Crashes are looked for: none is one too many.
     Implementation::Limits limits{.faults_at_first = std::numeric_limits<std::size_t>::max()};
     PartialProfile declared;
+    delivery::Timing timing = {};
     /// Whether to draw optional scenarios too.
     bool with_optional = false;
     std::size_t cases = 10'000;

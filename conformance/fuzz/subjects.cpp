@@ -65,27 +65,30 @@ OrderedJson FuzzedScenario::group(Judgement const& judgement) const {
             {"cases", OrderedJson::array({std::move(one)})}};
 }
 
-FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, DeclaredParameters const& parameters) {
+FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, DeclaredParameters const& parameters,
+                                    delivery::Timing timing) {
     generation::SeededDice dice(seed);
     auto drawn = generation::draw_timeline(dice);
-    if (parameters.empty()) return {seed, std::move(drawn)};
+    if (parameters.empty()) return {seed, std::move(drawn), timing};
     return {
         seed,
-        formats::read_timeline(adapted(formats::Json(formats::write_timeline(drawn)), parameters)).value()};
+        formats::read_timeline(adapted(formats::Json(formats::write_timeline(drawn)), parameters)).value(),
+        timing};
 }
 
 std::string FuzzedTimeline::question() const { return formats::to_line(formats::write_timeline(timeline)); }
 
 Assessment FuzzedTimeline::assess(PartialProfile const& declared, OrFault<Response> const& answer) const {
     if (!answer) return {judge_lost_history(answer.error()), std::nullopt};
-    auto judgement = judge(formats::GoldenTimeline{"", "", "", timeline, {}, {}, {}, {}}, *answer, declared);
+    auto judgement =
+        judge(formats::GoldenTimeline{"", "", "", timeline, {}, {}, {}, {}}, *answer, declared, timing);
     if (judgement.verdict > Verdict::contested) return {std::move(judgement), std::nullopt};
-    return {std::move(judgement), reading_fit(timeline, *answer).evidence()};
+    return {std::move(judgement), reading_fit(timeline, *answer, timing).evidence()};
 }
 
 std::vector<FuzzedTimeline> FuzzedTimeline::simpler() const {
     std::vector<FuzzedTimeline> all;
-    for (auto& one : generation::simpler(timeline)) all.push_back({seed, std::move(one)});
+    for (auto& one : generation::simpler(timeline)) all.push_back({seed, std::move(one), timing});
     return all;
 }
 

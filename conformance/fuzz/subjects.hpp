@@ -35,9 +35,11 @@ struct FuzzedScenario {
 struct FuzzedTimeline {
     std::uint64_t seed;
     delivery::Timeline timeline;
+    delivery::Timing timing;
 
     /// Shrinking keeps the parameters and the quiet period, and adds no events.
-    static FuzzedTimeline draw(std::uint64_t seed, DeclaredParameters const& parameters);
+    static FuzzedTimeline draw(std::uint64_t seed, DeclaredParameters const& parameters,
+                               delivery::Timing timing);
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
     [[nodiscard]] std::vector<FuzzedTimeline> simpler() const;

@@ -27,9 +27,11 @@ std::string name_of(Report const& report) {
                                  has_only_deliveries ? " (deliveries only)" : ""));
 }
 
-// One line for each implementation that declares parameters.
+// The timing of a run on timelines, and one line for each implementation that declares parameters.
 std::vector<std::string> parameter_lines(std::span<Report const> reports) {
     std::vector<std::string> lines;
+    if (!reports.empty() && reports.front().suite == Suite::timelines)
+        lines.push_back("timing: " + timing_text(reports.front().timing));
     for (auto const& report : reports)
         if (auto const parameters = parameters_text(report); !parameters.empty())
             lines.push_back(fmt::format("declared parameters of {}: {}", name_of(report), parameters));

@@ -28,7 +28,8 @@ std::string heading(Report const& report, Summary const& summary) {
                      ? badge("open", "nothing tested")
                      : badge("good", "passed");
     auto level = report.suite == Suite::timelines
-                     ? fmt::format("<p>Level: {}</p>\n", level_in_words(report.implementation.level))
+                     ? fmt::format("<p>Level: {}</p>\n<p>Timing: {}</p>\n",
+                                   level_in_words(report.implementation.level), timing_text(report.timing))
                      : "";
     if (auto const parameters = parameters_text(report); !parameters.empty())
         level += fmt::format("<p>Declared parameters: <code>{}</code></p>\n", escaped(parameters));

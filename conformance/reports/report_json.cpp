@@ -108,7 +108,11 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
                          {"selected", report.selected}};
     if (report.selection)
         value["selection"] = {{"filter", report.selection->filters}, {"corpus", report.selection->corpus}};
-    if (report.suite == Suite::timelines) value["level"] = level_id(report.implementation.level);
+    if (report.suite == Suite::timelines) {
+        value["level"] = level_id(report.implementation.level);
+        value["tolerance"] = report.timing.tolerance;
+        value["network_timeout"] = report.timing.network_timeout;
+    }
     if (!parameters_text(report).empty()) value["parameters"] = Json(report.implementation.parameters);
     if (report.is_strict) value["strict"] = true;
     if (report.requires_optional) value["requires_optional"] = true;
@@ -319,6 +323,8 @@ Expected<Report> read_report(Json const& value) {
                                 "cases",
                                 "timeline_profile",
                                 "level",
+                                "tolerance",
+                                "network_timeout",
                                 "parameters",
                                 "warnings",
                                 "requires_optional",
@@ -333,6 +339,10 @@ Expected<Report> read_report(Json const& value) {
     report.implementation.parameters =
         reader.made("parameters", reader.find("parameters"), read_declared_parameters)
             .value_or(DeclaredParameters{});
+    if (auto const seconds = reader.made("tolerance", reader.find("tolerance"), read_count))
+        report.timing.tolerance = static_cast<delivery::Seconds>(*seconds);
+    if (auto const seconds = reader.made("network_timeout", reader.find("network_timeout"), read_count))
+        report.timing.network_timeout = static_cast<delivery::Seconds>(*seconds);
     report.suite_version = reader.required_text("suite_version");
     report.platform = reader.required_text("platform");
     report.command = reader.required_text("command");

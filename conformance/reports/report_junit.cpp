@@ -104,8 +104,11 @@ std::string junit_report(Report const& report, Summary const& summary) {
     add_property(properties, "implementation", report.implementation.name);
     add_property(properties, "implementation_version", report.implementation.version);
     add_property(properties, "suite_version", report.suite_version);
-    if (report.suite == Suite::timelines)
+    if (report.suite == Suite::timelines) {
         add_property(properties, "level", std::string(level_id(report.implementation.level)));
+        add_property(properties, "tolerance", std::to_string(report.timing.tolerance));
+        add_property(properties, "network_timeout", std::to_string(report.timing.network_timeout));
+    }
     if (auto const parameters = parameters_text(report); !parameters.empty())
         add_property(properties, "parameters", parameters);
     add_property(properties, "platform", report.platform);

@@ -45,7 +45,8 @@ std::string tap_report(Report const& report, Summary const& summary) {
         report.checks.size() + report.cases.size() + readings_of(report).size() + report.ratchet.size();
     auto text = fmt::format("TAP version 13\n1..{}\n", count);
     if (report.suite == Suite::timelines)
-        text += diagnostic(fmt::format("level: {}", level_in_words(report.implementation.level)));
+        text += diagnostic(fmt::format("level: {}", level_in_words(report.implementation.level))) +
+                diagnostic("timing: " + timing_text(report.timing));
     if (auto const parameters = parameters_text(report); !parameters.empty())
         text += diagnostic("declared parameters: " + parameters);
     std::size_t number = 0;

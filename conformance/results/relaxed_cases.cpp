@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <variant>
 
 #include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/ratchet.hpp"
@@ -55,12 +56,44 @@ bool may_need_cumulative_edition(CaseReport const& one) {
            });
 }
 
+// The judge of this edition was the first to accept a copy that is lost in flight, a shared query of
+// mirroring partners, and several rounds of resends at the level `deliveries`.
+constexpr std::size_t first_lossy_edition = 7;
+
+bool has_outage(CaseReport const& one) {
+    auto const timeline = formats::read_timeline(formats::Json(one.question));
+    return timeline &&
+           std::any_of(timeline->events().begin(), timeline->events().end(), [](auto const& event) {
+               return std::holds_alternative<delivery::LinkReach>(event.kind) ||
+                      std::holds_alternative<delivery::InstanceReach>(event.kind);
+           });
+}
+
+bool has_failed_query_or_only_deliveries(AnswerSeen const& seen) {
+    using Kind = delivery::ObservationKind;
+    if (!seen.response.contains("history")) return false;
+    auto const history = formats::read_history(formats::Json(seen.response["history"]));
+    if (!history || history->empty()) return false;
+    auto const is_failed_query = [](auto const& step) {
+        return step.kind == Kind::denies || step.kind == Kind::no_answer;
+    };
+    return std::any_of(history->begin(), history->end(), is_failed_query) ||
+           std::all_of(history->begin(), history->end(),
+                       [](auto const& step) { return step.kind == Kind::deliver; });
+}
+
+bool may_need_lossy_edition(CaseReport const& one) {
+    return has_outage(one) ||
+           std::any_of(one.seen.begin(), one.seen.end(), has_failed_query_or_only_deliveries);
+}
+
 }  // namespace
 
 bool was_stricter(std::size_t edition, CaseReport const& one, Suite suite) {
     if (suite == Suite::timelines)
         return (edition < first_relaxed_edition && has_lifetime_or_network_change(one)) ||
-               (edition < first_cumulative_edition && may_need_cumulative_edition(one));
+               (edition < first_cumulative_edition && may_need_cumulative_edition(one)) ||
+               (edition < first_lossy_edition && may_need_lossy_edition(one));
     if (edition >= first_relaxed_edition) return false;
     auto const scenario = formats::read_scenario(formats::Json(one.question));
     return scenario && has_tolerated_drop(*scenario);

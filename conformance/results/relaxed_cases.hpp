@@ -1,4 +1,4 @@
-// Editions 5 and 6 accept replies that earlier editions rejected. An older list of known failures can still
+// Editions 5 to 7 accept replies that earlier editions rejected. An older list of known failures can still
 // list them.
 #pragma once
 

@@ -57,6 +57,7 @@ std::string difference(Report const& a, Report const& b) {
         return "the implementation";
     if (a.implementation.level != b.implementation.level) return "the level";
     if (a.implementation.parameters != b.implementation.parameters) return "the set of declared parameters";
+    if (a.timing != b.timing) return "--tolerance or --network-timeout";
     if (a.shard.of != b.shard.of) return "the number of shards";
     if (a.requires_optional != b.requires_optional) return "--optional";
     if (a.repeat != b.repeat) return "the number of repetitions";
@@ -159,6 +160,10 @@ Summary summarize(Report const& report) {
 std::string parameters_text(Report const& report) {
     auto const& parameters = report.implementation.parameters;
     return report.suite != Suite::timelines || parameters.empty() ? "" : parameters_text(parameters);
+}
+
+std::string timing_text(delivery::Timing timing) {
+    return fmt::format("tolerance {} s, network timeout {} s", timing.tolerance, timing.network_timeout);
 }
 
 bool is_required(Report const& report, CaseReport const& one) {

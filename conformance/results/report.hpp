@@ -116,6 +116,8 @@ struct Report {
     bool is_strict = false;
     bool requires_optional = false;
     PartialProfile declared;
+    /// For timelines only.
+    delivery::Timing timing;
     std::vector<Check> checks;
     std::vector<CaseReport> cases;
     /// Lines to change in the file of known failures.
@@ -201,6 +203,9 @@ Summary summarize(Report const& report);
 
 /// The declared parameters as JSON on one line. Empty if there are none, or the run had no timelines.
 std::string parameters_text(Report const& report);
+
+/// For example, "tolerance 1 s, network timeout 0 s".
+std::string timing_text(delivery::Timing timing);
 
 /// Whether the case can fail the run.
 bool is_required(Report const& report, CaseReport const& one);

@@ -120,6 +120,7 @@ Report empty_report(std::span<SelectedCase const> cases, RunOptions const& optio
     report.suite_version = version;
     report.platform = system::description();
     report.command = options.command;
+    report.timing = options.timing;
     report.repeat = options.repeat;
     report.declared = options.declared;
     report.requires_optional = options.requires_optional;

@@ -32,6 +32,7 @@ struct RunOptions {
     std::optional<std::size_t> most_failures;
     std::map<std::string, Verdict, std::less<>> known;
     bool requires_optional = false;
+    delivery::Timing timing = {};
 
     [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
 };

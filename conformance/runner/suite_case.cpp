@@ -110,8 +110,12 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 // ---- timelines
 
 TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
-                           Conventions conventions)
-    : original_(golden), golden_(under(declared, golden)), declared_(declared), conventions_(conventions) {}
+                           Conventions conventions, delivery::Timing timing)
+    : original_(golden),
+      golden_(under(declared, golden)),
+      declared_(declared),
+      conventions_(conventions),
+      timing_(timing) {}
 
 void TimelineCase::adapt_to(DeclaredParameters const& parameters) {
     if (parameters == parameters_) return;
@@ -122,7 +126,7 @@ void TimelineCase::adapt_to(DeclaredParameters const& parameters) {
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
 
 Judgement TimelineCase::judge(Response const& response) const {
-    auto judgement = conformance::judge(golden_, response, declared_);
+    auto judgement = conformance::judge(golden_, response, declared_, timing_);
     if (conventions_ == Conventions::required) return judgement;
     for (auto const& setup : golden_.timeline.instances())
         for (auto const& reply : tolerated_replies(setup.instance, {}, declared_.answers))
@@ -133,7 +137,7 @@ Judgement TimelineCase::judge(Response const& response) const {
 Judgement TimelineCase::judge(Fault const& fault) const { return judge_lost_history(fault); }
 
 std::optional<Evidence> TimelineCase::evidence(Response const& response) const {
-    return reading_fit(golden_.timeline, response).evidence();
+    return reading_fit(golden_.timeline, response, timing_).evidence();
 }
 
 CaseReport TimelineCase::report() const {

@@ -80,7 +80,7 @@ private:
 class TimelineCase final : public SuiteCase {
 public:
     TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
-                 Conventions conventions = Conventions::optional);
+                 Conventions conventions = Conventions::optional, delivery::Timing timing = {});
 
     void adapt_to(DeclaredParameters const& parameters) override;
     [[nodiscard]] std::string question() const override;
@@ -98,6 +98,7 @@ private:
     formats::GoldenTimeline golden_;  // with those parameters, under the declared readings
     PartialProfile declared_;
     Conventions conventions_;
+    delivery::Timing timing_;
 };
 
 /// An input that has to be refused, or a control that must not be. `input` must live as long as this.

@@ -20,6 +20,7 @@ namespace {
 
 using delivery::History;
 using delivery::ProfileOverTime;
+using delivery::Timing;
 using formats::GoldenTimeline;
 using Listed = std::vector<History>;
 
@@ -85,8 +86,8 @@ public:
     // Without a list, the rules alone decide. If a list has a history that they do not permit, only the list
     // counts.
     PermittedHistories(delivery::Timeline const& timeline, Listed const& listed,
-                       ProfileOverTime const& profile)
-        : timeline_(&timeline), listed_(&listed), profile_(&profile) {}
+                       ProfileOverTime const& profile, Timing timing)
+        : timeline_(&timeline), listed_(&listed), profile_(&profile), timing_(timing) {}
 
     [[nodiscard]] Fit fit(GivenHistories const& given) const {
         if (given.histories.empty() || first_wrong(given) != given.histories.size()) return Fit::wrong;
@@ -96,7 +97,7 @@ public:
     [[nodiscard]] Judgement violation(GivenHistories const& given) const {
         auto const index = first_wrong(given);
         auto const& history = given.histories[index];
-        auto const found = check(history, given.level);
+        auto const found = check(history, {timing_, given.level});
         if (found.verdict == delivery::Check::Verdict::permitted)
             return {Verdict::violates,
                     "the rules permit this history, but the case lists only others, and "
@@ -108,19 +109,17 @@ public:
     }
 
 private:
-    [[nodiscard]] delivery::Check check(History const& history, Level level) const {
-        delivery::JudgeOptions options;
-        options.level = level;
+    [[nodiscard]] delivery::Check check(History const& history, delivery::JudgeOptions options) const {
         return delivery::check(*timeline_, *profile_, history, options);
     }
 
-    [[nodiscard]] bool rules_permit(History const& history, Level level) const {
-        return check(history, level).verdict == delivery::Check::Verdict::permitted;
+    [[nodiscard]] bool rules_permit(History const& history, delivery::JudgeOptions options) const {
+        return check(history, options).verdict == delivery::Check::Verdict::permitted;
     }
 
     [[nodiscard]] bool follows_the_rules() const {
         return std::all_of(listed_->begin(), listed_->end(),
-                           [&](History const& one) { return rules_permit(one, Level::steps); });
+                           [&](History const& one) { return rules_permit(one, {}); });
     }
 
     [[nodiscard]] bool is_listed(History const& history, Level level) const {
@@ -133,7 +132,8 @@ private:
         bool const rules_count = follows_the_rules();
         auto const wrong =
             std::find_if_not(given.histories.begin(), given.histories.end(), [&](History const& one) {
-                return is_listed(one, given.level) || (rules_count && rules_permit(one, given.level));
+                return is_listed(one, given.level) ||
+                       (rules_count && rules_permit(one, {timing_, given.level}));
             });
         return static_cast<std::size_t>(wrong - given.histories.begin());
     }
@@ -157,19 +157,22 @@ private:
     delivery::Timeline const* timeline_;
     Listed const* listed_;
     ProfileOverTime const* profile_;
+    Timing timing_;
 };
 
 Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
-                          PartialProfile const& declared, std::string const& explanation) {
+                          PartialProfile const& declared, Timing timing, std::string const& explanation) {
     auto const given = GivenHistories::of(response);
     auto const profile = profile_over_time(declared.answers);
-    PermittedHistories const permitted(golden.timeline, golden.permitted, profile);
+    PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing);
     auto const fit = permitted.fit(given);
     if (fit == Fit::right) return {Verdict::conforms, explanation};
     for (auto const& other : golden.otherwise)
-        if (PermittedHistories(golden.timeline, other.permitted, other.profile).fit(given) == Fit::right)
+        if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing).fit(given) ==
+            Fit::right)
             return contested_under({answers_in(other.profile), answers_in(other.profile)}, explanation);
-    auto by_readings = judge_by_readings(reading_fit(golden.timeline, response), declared, explanation);
+    auto by_readings =
+        judge_by_readings(reading_fit(golden.timeline, response, timing), declared, explanation);
     if (by_readings && by_readings->verdict == Verdict::contested) return *by_readings;
     if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
     if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
@@ -193,19 +196,20 @@ GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
     return golden;
 }
 
-ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response) {
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, Timing timing) {
     Listed const none;
     return ReadingFit::explore([&](ProfileOverTime const& profile) {
-        return PermittedHistories(timeline, none, profile).fit(GivenHistories::of(response));
+        return PermittedHistories(timeline, none, profile, timing).fit(GivenHistories::of(response));
     });
 }
 
-Judgement judge(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared) {
+Judgement judge(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared,
+                Timing timing) {
     auto const explanation = fmt::format("{}, got {}", expected_history, text(response));
     if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
     if (std::holds_alternative<Refused>(response)) return {Verdict::error, explanation};
     if (GivenHistories::of(response).histories.empty()) return {Verdict::garbage, explanation};
-    return judge_histories(golden, response, declared, explanation);
+    return judge_histories(golden, response, declared, timing, explanation);
 }
 
 Judgement judge_lost_history(Fault const& fault) {

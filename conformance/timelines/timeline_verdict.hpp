@@ -12,12 +12,12 @@ namespace ssbroute::conformance {
 formats::GoldenTimeline under(PartialProfile const& declared, formats::GoldenTimeline golden);
 
 /// The readings under which the rules permit the response.
-ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response);
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, delivery::Timing timing);
 
 /// A history conforms if the case lists it or the rules permit it, at the level of the response.
 /// `golden` is the case `under` the declared readings.
 Judgement judge(formats::GoldenTimeline const& golden, Response const& response,
-                PartialProfile const& declared = {});
+                PartialProfile const& declared = {}, delivery::Timing timing = {});
 Judgement judge_lost_history(Fault const& fault);
 
 }  // namespace ssbroute::conformance

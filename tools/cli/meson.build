@@ -46,6 +46,7 @@ if not for_browsers
         'options/report_options.cpp',
         'options/seconds.cpp',
         'options/timeline_input.cpp',
+        'options/timing_options.cpp',
         'text/history_text.cpp',
         'text/impact_text.cpp',
         'text/message_summary.cpp',

@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "delivery/judge/connections.hpp"
 #include "delivery/rules/delay.hpp"
 #include "delivery/rules/order.hpp"
 
@@ -25,37 +26,46 @@ public:
 
     std::vector<CandidateStep> list(InstanceNumber instance) {
         auto const preceding_events = message_.key.preceding_events();
-        for (auto const& header : headers()) {
-            header_ = header;
-            auto input = state_.decision_input(message_, copies_, header);
-            if (copies_.origin) input.at = instance;
-            for (auto const view : time_.views(at_, preceding_events)) {
-                view_ = view;
-                instance_ = state_.decisions.location(input, view);
-                if (time_.network(view).instance(instance_).reach == Reach::down) continue;
-                auto const first = candidates_.size();
-                for (auto& pending :
-                     state_.requests.pending(instance_, input.service, at_, preceding_events)) {
-                    input.pending = std::move(pending);
-                    auto const results = state_.decisions.results(input, view);
-                    for (auto const& decision : *results) add_decision(decision);
-                }
-                add_steps_without_a_decision(input.service);
-                for (auto i = first; i < candidates_.size(); ++i)
-                    if (auto broken_rule = rule_broken_by(candidates_[i], input.service))
-                        candidates_[i].broken_rule = broken_rule;
-            }
-        }
+        // An omitted step is inferred later, when the conversation may already be pinned.
+        for (auto const& header : headers_since(logged_ == Logged::no ? at_ : never()))
+            for (auto const view : time_.views(at_, preceding_events))
+                add_attempt(header, view, instance, Attempt::prompt);
+        for (auto const view : time_.views_within_timeout(at_, preceding_events))
+            for (auto const& header :
+                 headers_since(time_.earliest(at_).after_seconds(-time_.network_timeout())))
+                add_attempt(header, view, instance, Attempt::timed_out);
         return std::move(candidates_);
     }
 
 private:
-    // An omitted step is inferred later, when the conversation may already be pinned.
-    [[nodiscard]] std::vector<Header> headers() const {
+    enum class Attempt : std::uint8_t { prompt, timed_out };
+
+    void add_attempt(Header const& header, NetworkView view, InstanceNumber instance, Attempt attempt) {
+        auto input = state_.decision_input(message_, copies_, header);
+        if (copies_.origin) input.at = instance;
+        header_ = header;
+        view_ = view;
+        instance_ = state_.decisions.location(input, view);
+        if (time_.network(view).instance(instance_).reach == Reach::down) return;
+        auto const first = candidates_.size();
+        for (auto& pending :
+             state_.requests.pending(instance_, input.service, at_, message_.key.preceding_events())) {
+            input.pending = std::move(pending);
+            auto const results = state_.decisions.results(input, view);
+            for (auto const& decision : *results) add_decision(decision, attempt);
+        }
+        if (attempt == Attempt::prompt) add_steps_without_a_decision(input.service);
+        for (auto i = first; i < candidates_.size(); ++i)
+            if (auto broken_rule = rule_broken_by(candidates_[i], input.service))
+                candidates_[i].broken_rule = broken_rule;
+    }
+
+    // The current headers, and the unpinned one if the conversation was pinned at `since` or later.
+    [[nodiscard]] std::vector<Header> headers_since(UtcTime since) const {
         auto result = state_.headers(message_, copies_);
         auto const& conversation = state_.conversation(message_);
-        if (logged_ == Logged::no && copies_.is_senders() && message_.sent_by == SentBy::initiator &&
-            conversation.pin.pinned() && at_ <= conversation.identified_at)
+        if (copies_.is_senders() && message_.sent_by == SentBy::initiator && conversation.pin.pinned() &&
+            since <= conversation.identified_at)
             result.push_back({time_.timeline().conversations()[message_.conversation].to_broker_instance});
         return result;
     }
@@ -86,9 +96,11 @@ private:
 
     // ---- routing
 
-    void add_decision(DecisionResult const& decision) {
+    void add_decision(DecisionResult const& decision, Attempt attempt) {
         auto const first = candidates_.size();
-        if (auto const* deliver = std::get_if<Deliver>(&decision.outcome))
+        if (attempt == Attempt::timed_out)
+            add_timeouts(decision);
+        else if (auto const* deliver = std::get_if<Deliver>(&decision.outcome))
             add_arrival(deliver->database);
         else if (std::holds_alternative<Delay>(decision.outcome))
             add_delay(decision);
@@ -130,23 +142,38 @@ private:
         leaving.identifier = decision.decided.carried;
         auto const limit = kind == Kind::forward ? count_forward(leaving) : std::nullopt;
         auto const next = state_.decisions.next_instances(decision, instance_, view_);
-        for (std::size_t side = 0; side < next.size(); ++side) {
-            auto& candidate = add(kind, Effect::depart, next[side].address);
+        auto const add_departure = [&](std::vector<NextInstance> const& known,
+                                       std::size_t side) -> CandidateStep& {
+            auto& candidate = add(kind, Effect::depart, known[side].address);
             candidate.header = leaving;
-            candidate.to = next[side].instance.value_or(0);
-            if (next.size() == 2) {
-                candidate.partner = partner(decision, next, side);
-                candidate.broken_rule = state_.partners.may_send(*candidate.partner, next);
+            candidate.to = known[side].instance.value_or(0);
+            if (known.size() == 2) {
+                candidate.partner = partner(decision, known, side);
+                candidate.broken_rule = state_.partners.may_send(*candidate.partner, known);
             }
             if (limit) candidate.broken_rule = limit;
+            return candidate;
+        };
+        for (std::size_t side = 0; side < next.size(); ++side) {
+            if (next.size() == 2 || next[side].accepts) add_departure(next, side);
+            // The instance may not have noticed yet that the connection is dead.
+            auto const before = view_before_failure(time_, instance_, next[side].address, at_);
+            if (!before) continue;
+            auto& candidate =
+                add_departure(state_.decisions.next_instances(decision, instance_, *before), side);
+            candidate.needs_timeout = candidate.is_alternative = true;
+            if (candidate.partner) candidate.partner->version = before->version;
         }
         if (next.size() == 2) {
             add_query(decision, next, 0);
             add_query(decision, next, 1);
         } else if (!next.front().accepts) {
-            candidates_.pop_back();
             add(Kind::unreachable, Effect::fail, next.front().address).synonyms = {Kind::no_answer};
         }
+        add_discard_on_departure(next);
+    }
+
+    void add_discard_on_departure(std::vector<NextInstance> const& next) {
         bool const is_forwarder = !copies_.origin;
         if (!state_.decisions.is_passable(next)) {
             if (is_forwarder || !is_message()) add_discard(Effect::discard);
@@ -157,6 +184,26 @@ private:
                 candidate.broken_rule = {RuleOverTime::forward_2,
                                          "the forwarder keeps discarding copies that it could pass on"};
         }
+    }
+
+    // The failures of an attempt that began up to a network timeout ago.
+    void add_timeouts(DecisionResult const& decision) {
+        auto const outage = time_.next_outage(instance_, time_.latest(at_));
+        if (outage.down < time_.earliest(at_)) return;
+        auto const first = candidates_.size();
+        auto next = state_.decisions.next_instances(decision, instance_, view_);
+        for (std::size_t side = 0; side < next.size(); ++side) {
+            if (!may_time_out(time_, instance_, next[side].address, at_)) continue;
+            next[side].instance.reset();
+            next[side].accepts = false;
+            if (next.size() == 2)
+                add_query(decision, next, side);
+            else
+                add(Kind::unreachable, Effect::fail, next[side].address).synonyms = {Kind::no_answer};
+        }
+        if (first < candidates_.size() && !state_.decisions.is_passable(next)) add_discard_on_departure(next);
+        for (auto i = first; i < candidates_.size(); ++i)
+            candidates_[i].needs_timeout = candidates_[i].is_alternative = true;
     }
 
     // A copy that the instance is free to discard, although it could also keep or accept it.
@@ -328,7 +375,8 @@ private:
         if (copies_.is_senders() && has_sender_ended())
             return BrokenRule{RuleOverTime::ack_1, "the conversation has ended for the sender"};
         bool const keeps_waiting = kind == Kind::delay || (kind == Kind::discard && candidate.is_optional);
-        if (keeps_waiting) return std::nullopt;
+        // An attempt that times out may have begun before the delay.
+        if (keeps_waiting || (candidate.needs_timeout && !advances)) return std::nullopt;
         if (must_join_delay(service))
             return BrokenRule{RuleOverTime::delay_1,
                               "the conversation is delayed until the timeout (delayed-conversation=waits)"};

@@ -46,6 +46,8 @@ struct CandidateStep {
     bool is_optional = false;
     /// The step is accepted, but not suggested in a report.
     bool is_alternative = false;
+    /// Only the network timeout permits the step. If it is a departure, the copy is lost.
+    bool needs_timeout = false;
     /// The decision ended at MATCH-4, so the instance must request a route.
     bool owes_request = false;
     /// The identifier that the conversation keeps if this is the initiator's copy.

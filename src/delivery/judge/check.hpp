@@ -15,9 +15,18 @@ namespace ssbroute::delivery {
 /// How much of a broker's work a history reports (spec/histories.md).
 enum class Level : std::uint8_t { steps, deliveries };
 
-struct JudgeOptions {
-    /// The allowance for latency and clock skew.
+/// The allowances for a real network.
+struct Timing {
+    /// Covers latency and clock skew.
     Seconds tolerance = 1;
+    /// How long an instance may take to notice that a connection has failed.
+    Seconds network_timeout = 0;
+
+    friend bool operator==(Timing const&, Timing const&) = default;
+};
+
+struct JudgeOptions {
+    Timing timing = {};
     Level level = Level::steps;
 };
 
@@ -33,6 +42,8 @@ struct Check {
     std::vector<std::string_view> rules = {};
     /// Why the step is wrong or required: a clause in lower case, without a period.
     std::string reason = {};
+    /// The wrong step has no copy to act on, so its cause may be later in the history.
+    bool lacks_copy = false;
 };
 
 }  // namespace ssbroute::delivery

@@ -23,9 +23,9 @@ std::size_t count_before(std::span<std::size_t const> events, std::size_t versio
 
 }  // namespace
 
-Chronology::Chronology(Timeline const& timeline, Seconds tolerance)
+Chronology::Chronology(Timeline const& timeline, Timing timing)
     : timeline_(timeline),
-      tolerance_(tolerance),
+      timing_(timing),
       longest_wait_(timeline.parameters().match_again_after),
       messages_(timeline),
       outages_(timeline.instances().size()),
@@ -135,14 +135,23 @@ NetworkView Chronology::view_at(UtcTime at) const {
 }
 
 std::vector<NetworkView> Chronology::views(UtcTime at, std::size_t preceding_events) const {
+    return views_since(earliest(at), at, preceding_events);
+}
+
+std::vector<NetworkView> Chronology::views_within_timeout(UtcTime at, std::size_t preceding_events) const {
+    if (network_timeout() == 0) return {};
+    return views_since(earliest(at).after_seconds(-network_timeout()), at, preceding_events);
+}
+
+std::vector<NetworkView> Chronology::views_since(UtcTime since, UtcTime at,
+                                                 std::size_t preceding_events) const {
     auto change = std::partition_point(changes_.begin(), changes_.end(), [&](std::size_t event) {
-        return event < preceding_events || time_of(event) < earliest(at);
+        return event < preceding_events || time_of(event) < since;
     });
     std::vector<NetworkView> result = {{change == changes_.begin() ? 0 : *(change - 1) + 1, at}};
     for (; change != changes_.end() && time_of(*change) <= latest(at); ++change)
         result.push_back({*change + 1, at});
-    auto const from =
-        preceding_events == 0 ? earliest(at) : std::max(earliest(at), time_of(preceding_events - 1));
+    auto const from = preceding_events == 0 ? since : std::max(since, time_of(preceding_events - 1));
     auto const versions = result.size();
     for (auto const now : {from, latest(at)})
         if (expiry_epoch(now) != expiry_epoch(at))

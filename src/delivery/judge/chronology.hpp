@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "delivery/judge/check.hpp"
 #include "delivery/timeline/message_index.hpp"
 #include "delivery/timeline/timeline.hpp"
 
@@ -64,7 +65,7 @@ struct Dialog {
 
 class Chronology {
 public:
-    Chronology(Timeline const& timeline, Seconds tolerance);
+    Chronology(Timeline const& timeline, Timing timing);
 
     [[nodiscard]] Timeline const& timeline() const { return timeline_; }
     [[nodiscard]] Configuration const& network(NetworkView view) const {
@@ -73,14 +74,22 @@ public:
     [[nodiscard]] std::optional<InstanceNumber> instance(std::string const& name) const;
 
     // Time.
-    [[nodiscard]] UtcTime earliest(UtcTime at) const { return at.after_seconds(-tolerance_); }
-    [[nodiscard]] UtcTime latest(UtcTime at) const { return at.after_seconds(tolerance_); }
+    [[nodiscard]] UtcTime earliest(UtcTime at) const { return at.after_seconds(-timing_.tolerance); }
+    [[nodiscard]] UtcTime latest(UtcTime at) const { return at.after_seconds(timing_.tolerance); }
+    [[nodiscard]] Seconds network_timeout() const { return timing_.network_timeout; }
+    /// When every attempt that began before a repair has timed out.
+    [[nodiscard]] UtcTime noticed(UtcTime repair) const {
+        return repair == timeline_.start() ? repair : repair.after_seconds(network_timeout());
+    }
     [[nodiscard]] UtcTime time_of(std::size_t event) const { return timeline_.events()[event].at; }
     /// The network after all events up to and including `at`.
     [[nodiscard]] NetworkView view_at(UtcTime at) const;
     /// Every state of the network that a step at `at` may have seen, on either side of a route's expiry. The
     /// first `preceding_events` events are known to precede the step.
     [[nodiscard]] std::vector<NetworkView> views(UtcTime at, std::size_t preceding_events) const;
+    /// The same for an attempt that began up to a network timeout before `at`. Empty without a timeout.
+    [[nodiscard]] std::vector<NetworkView> views_within_timeout(UtcTime at,
+                                                                std::size_t preceding_events = 0) const;
     [[nodiscard]] std::vector<Phase> const& phases() const { return phases_; }
     /// Equal for two times if no route expires at either or between them.
     [[nodiscard]] std::size_t expiry_epoch(UtcTime now) const;
@@ -130,6 +139,8 @@ public:
     [[nodiscard]] std::span<std::size_t const> acknowledge_events(std::string const& message) const;
 
 private:
+    [[nodiscard]] std::vector<NetworkView> views_since(UtcTime since, UtcTime at,
+                                                       std::size_t preceding_events) const;
     void index(std::size_t number);
     void index_route(Route const& route);
     void index_send(std::size_t number, SendMessage const& event);
@@ -138,7 +149,7 @@ private:
     void add_mirrored_identifiers();
 
     Timeline const& timeline_;
-    Seconds tolerance_;
+    Timing timing_;
     Seconds longest_wait_;
     MessageIndex messages_;
     std::map<std::string, InstanceNumber> instances_;

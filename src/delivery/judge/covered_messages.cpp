@@ -1,6 +1,8 @@
 #include "delivery/judge/covered_messages.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/effects.hpp"
@@ -15,19 +17,40 @@ public:
         : state_(state), message_(message), instance_(instance), at_(at) {}
 
     bool finds_acknowledgement() {
+        if (message_.receipts.empty()) return false;
         if (last_one_covers()) return true;
         // The sender may log the covered messages before the acknowledgement's own step, or omit that step.
-        for (auto& [key, other] : state_.messages) {
-            if (other.conversation != message_.conversation || other.sent_by != message_.sent_by ||
-                other.sender != message_.sender)
-                continue;
-            for (auto& copies : other.copies)
-                if (may_be_arriving(copies) && arrives_and_covers(other, copies)) return true;
+        for (auto& [place, keys] : state_.side(message_).acknowledgement_index) {
+            auto const& [origin, at] = place;
+            // An acknowledgement within one instance arrives in its first step.
+            bool const is_here = origin ? state_.may_be_at(*origin, instance_, at_) : at == instance_;
+            if (is_here && finds_among(keys, origin)) return true;
         }
         return false;
     }
 
 private:
+    // Removes the messages whose acknowledgements are gone, so that no later search visits them.
+    bool finds_among(std::set<MessageKey>& keys, std::optional<DatabaseNumber> origin) const {
+        for (auto key = keys.begin(); key != keys.end();) {
+            auto& other = state_.messages.at(*key);
+            bool is_gone = true;
+            for (auto& copies : other.copies) {
+                if (copies.part != Part::acknowledgement || copies.is_empty() || copies.origin != origin ||
+                    (!origin && copies.at != instance_))
+                    continue;
+                if (may_be_arriving(copies) && arrives_and_covers(other, copies)) return true;
+                // An outage turns an overdue copy into a waiting one.
+                if (may_be_arriving(copies) ||
+                    state_.chronology.may_be_down(instance_, copies.fresh.begin()->first,
+                                                  copies.fresh.rbegin()->first))
+                    is_gone = false;
+            }
+            key = is_gone ? keys.erase(key) : std::next(key);
+        }
+        return false;
+    }
+
     [[nodiscard]] bool last_one_covers() const {
         auto& logs = state_.side(message_).acknowledgements;
         return std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
@@ -36,11 +59,8 @@ private:
     }
 
     [[nodiscard]] bool may_be_arriving(Copies const& copies) const {
-        if (copies.part != Part::acknowledgement || copies.is_empty()) return false;
-        // An acknowledgement within one instance arrives in its first step.
-        if (copies.origin) return state_.may_be_at(*copies.origin, instance_, at_);
-        return copies.at == instance_ &&
-               (copies.waiting > 0 || state_.chronology.earliest(at_) <= copies.fresh.rbegin()->first);
+        return copies.origin || copies.waiting > 0 ||
+               state_.chronology.earliest(at_) <= copies.fresh.rbegin()->first;
     }
 
     bool arrives_and_covers(MessageRecord& other, Copies& copies) const {

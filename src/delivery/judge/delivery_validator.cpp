@@ -15,8 +15,8 @@ namespace {
 // "Deliveries only" in spec/histories.md.
 class DeliveryValidator final : public Validator {
 public:
-    DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Seconds tolerance)
-        : profile_(profile), time_(timeline, tolerance), decisions_(time_, profile_) {}
+    DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing)
+        : profile_(profile), time_(timeline, timing), decisions_(time_, profile_) {}
 
     std::optional<Violation> accept(Observation const& step) override {
         if (step.kind != ObservationKind::deliver || step.part != Part::message) return std::nullopt;
@@ -218,6 +218,8 @@ private:
     void record(MessageKey key, std::set<Incarnation> const& receivers, UtcTime at) {
         auto const& send = time_.send(key);
         delivered_.emplace(key, *receivers.begin());
+        auto& latest = last_delivery_times_.try_emplace({send.conversation, send.sent_by}, at).first->second;
+        latest = std::max(latest, at);
         for (auto const database : receivers) {
             last_delivered_[{send.conversation, send.sent_by, database}] = key;
             if (send.sent_by == SentBy::initiator)
@@ -265,12 +267,18 @@ private:
             send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
         if (since < own.never_dropped_from) return never();
         bool const may_arrive_early = last && begin < own.works_from;
-        if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early))
+        auto const sent = time_.time_of(key.event);
+        bool const may_be_lost = may_meet_failure(own, begin, since, sent);
+        if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early || may_be_lost))
             return never();
         if (begin < own.never_delayed_from && time_.has_dynamic_routing() &&
             profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end)
             return never();
 
+        // Until its predecessor is delivered, the receiver may discard every copy (ORDER-1).
+        auto const in_order_from = last ? last_delivery_times_.at({send.conversation, send.sent_by}) : sent;
+        bool const may_need_resend = !parameters.resend_after.empty() &&
+                                     (may_be_lost || (last && time_.earliest(sent) <= in_order_from));
         auto works_from = own.works_from;
         auto wait = time_.longest_wait() + grace;
         if (all.size() > 1 && last) {
@@ -284,11 +292,28 @@ private:
                 works_from = std::max(works_from, return_paths(send.conversation, target).works_from);
             }
             wait *= 2;
-        } else if (std::max(works_from, own.lossless_from) <= begin) {
-            return time_.time_of(key.event);
+        } else if (std::max(works_from, own.lossless_from) <= begin && !may_need_resend &&
+                   time_.noticed(time_.phases()[works_from].begin) <= sent) {
+            return sent;
         }
         if (works_from >= time_.phases().size()) return never();
-        return std::max(time_.time_of(key.event), time_.phases()[works_from].begin).after_seconds(wait);
+        return std::max({sent, in_order_from, time_.noticed(time_.phases()[works_from].begin)})
+            .after_seconds(wait);
+    }
+
+    // Whether a message can leave on a connection that is dead or about to fail. Its conversation began in
+    // phase `begin`, and it cannot leave before phase `since`.
+    [[nodiscard]] bool may_meet_failure(Paths const& own, std::size_t begin, std::size_t since,
+                                        UtcTime sent) const {
+        auto const timeout = time_.network_timeout();
+        if (timeout > 0) since = std::min(since, phase_at(time_.earliest(sent).after_seconds(-timeout - 1)));
+        auto const failure = own.connection_failures.upper_bound(since);
+        if (failure == own.connection_failures.end()) return false;
+        // The first attempt and the flight can each take the tolerance.
+        if (time_.earliest(time_.phases()[*failure].begin) <= time_.latest(sent)) return true;
+        // A retry can leave at any time.
+        auto const blocked = own.blocked.lower_bound(std::min(begin, since));
+        return blocked != own.blocked.end() && *blocked < *own.connection_failures.rbegin();
     }
 
     bool may_have_ended(std::size_t conversation, std::vector<Target> const& all, UtcTime by) {
@@ -311,6 +336,8 @@ private:
     std::set<std::pair<MessageKey, Incarnation>> delivered_;
     // By conversation, side and receiving database.
     std::map<std::tuple<std::size_t, SentBy, Incarnation>, MessageKey> last_delivered_;
+    // By conversation and side.
+    std::map<std::pair<std::size_t, SentBy>, UtcTime> last_delivery_times_;
     // By conversation and target.
     std::map<std::pair<std::size_t, Incarnation>, UtcTime> first_deliveries_;
 };
@@ -318,8 +345,8 @@ private:
 }  // namespace
 
 std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                              Seconds tolerance) {
-    return std::make_unique<DeliveryValidator>(timeline, profile, tolerance);
+                                              Timing timing) {
+    return std::make_unique<DeliveryValidator>(timeline, profile, timing);
 }
 
 }  // namespace ssbroute::delivery::judge

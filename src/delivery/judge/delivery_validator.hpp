@@ -10,6 +10,6 @@
 namespace ssbroute::delivery::judge {
 
 std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                              Seconds tolerance);
+                                              Timing timing);
 
 }  // namespace ssbroute::delivery::judge

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "delivery/judge/connections.hpp"
 #include "delivery/judge/omitted_retries.hpp"
 #include "delivery/rules/delay.hpp"
 
@@ -15,8 +16,8 @@ void create_response(HistoryState& state, MessageRecord& message, Part part, Inc
     auto const& chronology = state.chronology;
     auto const from = side.database;
     auto const now = views.front().now;
-    auto& copies = message.copies_at(part, from, chronology.network(views.front()).place(from, at).instance);
-    if (copies.is_empty()) copies.headers.clear();
+    auto& copies =
+        state.prepare_copies(message, part, from, chronology.network(views.front()).place(from, at).instance);
     for (auto const view : views) {
         if (views.size() > 1 && part == Part::acknowledgement && chronology.incarnation(from, view) != side)
             continue;
@@ -78,7 +79,8 @@ public:
           logged_(logged),
           was_tried_here_(copies_.has_logged_attempt() && copies_.at == candidate_.at),
           was_fresh_(!copies_.fresh.empty() &&
-                     copies_.fresh.begin()->first <= state.chronology.latest(step.at)) {}
+                     copies_.fresh.begin()->first <= state.chronology.latest(step.at)),
+          may_be_lost_(copies_.may_oldest_be_lost()) {}
 
     void record() {
         if (copies_.origin) copies_.at = candidate_.at;
@@ -175,13 +177,14 @@ private:
                    one.partner->side == candidate_.partner->side;
         });
         auto version = candidate_.view.version;
-        for (auto const& one : candidates_) version = std::min(version, one.view.version);
+        for (auto const& one : candidates_)
+            version = std::min(version, one.partner ? one.partner->version : one.view.version);
         for (auto const& one : candidates_) {
             if (!one.partner) continue;
             if (one.effect == Effect::depart)
                 state_.partners.record_send(*one.partner, {version, step_.at}, is_certain);
             if (one.effect == Effect::receive_claim) state_.partners.record_claim(*one.partner);
-            if (one.effect == Effect::fail) state_.partners.record_failure(*one.partner);
+            if (one.effect == Effect::fail) state_.partners.record_failure(*one.partner, step_.at);
         }
     }
 
@@ -191,8 +194,9 @@ private:
         auto const preceding_events = message_.key.preceding_events();
         auto const service = state_.decision_input(message_, copies_).service;
         bool const is_request = candidate_.effect == Effect::request_route;
-        bool const could_progress =
-            !is_request && state_.guarantees_progress(message_, copies_, step_.at, preceding_events);
+        bool const has_timed_out = all([](CandidateStep const& one) { return one.needs_timeout; });
+        bool const could_progress = !is_request && !has_timed_out &&
+                                    state_.guarantees_progress(message_, copies_, step_.at, preceding_events);
         copies_.last_seen = step_.at;
         copies_.unfinished.reset();
         bool const must_finish = candidate_.effect == Effect::receive_claim || copies_.part != Part::message;
@@ -288,15 +292,21 @@ private:
 
     // If the address may have reached several instances, each has a copy that need not take a step.
     void depart() {
-        bool const is_certain = all([&](CandidateStep const& one) { return one.to == candidate_.to; });
+        bool const is_certain =
+            all([&](CandidateStep const& one) { return one.needs_timeout || one.to == candidate_.to; });
+        bool const must_arrive = all([&](CandidateStep const& one) {
+            return !one.needs_timeout &&
+                   !may_lose_in_flight(state_.chronology, one.at, one.to, {one.view.version, step_.at});
+        });
         std::vector<Copies*> reached;
         for (auto const& one : candidates_) {
-            auto& there = message_.copies_at(copies_.part, std::nullopt, one.to);
+            if (one.needs_timeout) continue;
+            auto& there = state_.prepare_copies(message_, copies_.part, std::nullopt, one.to);
             if (std::find(reached.begin(), reached.end(), &there) == reached.end()) {
                 reached.push_back(&there);
-                if (there.is_empty()) there.headers.clear();
                 if (is_certain) {
                     ++there.fresh[step_.at];
+                    if (!must_arrive) there.possibly_lost.insert(step_.at);
                 } else {
                     ++there.waiting;
                     there.last_seen = step_.at;
@@ -329,7 +339,7 @@ private:
     void receive() {
         bool const is_certain =
             all([&](CandidateStep const& one) { return one.database == candidate_.database; }) &&
-            (logged_ == Logged::yes || was_fresh_);
+            (logged_ == Logged::yes || (was_fresh_ && !may_be_lost_));
         std::vector<Incarnation> databases;
         for (auto const& one : candidates_)
             if (std::find(databases.begin(), databases.end(), one.database) == databases.end())
@@ -418,6 +428,7 @@ private:
     Logged logged_;
     bool was_tried_here_;
     bool was_fresh_;
+    bool may_be_lost_;
 };
 
 }  // namespace

@@ -18,10 +18,16 @@ void Copies::add(Header const& header) {
     same->left = std::max(same->left, header.left);
 }
 
-void Copies::start_waiting(UtcTime now) {
+void Copies::remove_oldest_fresh() {
     auto const oldest = fresh.begin();
-    last_arrival = oldest->first;
-    if (--oldest->second == 0) fresh.erase(oldest);
+    if (--oldest->second > 0) return;
+    possibly_lost.erase(oldest->first);
+    fresh.erase(oldest);
+}
+
+void Copies::start_waiting(UtcTime now) {
+    last_arrival = fresh.begin()->first;
+    remove_oldest_fresh();
     last_seen = waiting == 0 ? now : std::max(last_seen, now);
     ++waiting;
 }
@@ -41,9 +47,9 @@ Copies& MessageRecord::copies_at(Part part, std::optional<DatabaseNumber> origin
     return copies.back();
 }
 
-HistoryState::HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance)
+HistoryState::HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Timing timing)
     : profile(readings),
-      chronology(timeline, tolerance),
+      chronology(timeline, timing),
       decisions(chronology, profile),
       requests(chronology),
       partners(chronology, decisions, profile) {
@@ -168,6 +174,14 @@ UtcTime HistoryState::end_of_receiver(MessageRecord const& message, Incarnation 
     auto const end = end_of(message.conversation);
     if (message.sent_by == SentBy::target) return end;
     return std::min(end, end_of_target(message.conversation, database));
+}
+
+Copies& HistoryState::prepare_copies(MessageRecord& message, Part part, std::optional<DatabaseNumber> origin,
+                                     InstanceNumber at) {
+    if (part == Part::acknowledgement) side(message).acknowledgement_index[{origin, at}].insert(message.key);
+    auto& copies = message.copies_at(part, origin, at);
+    if (copies.is_empty()) copies.headers.clear();
+    return copies;
 }
 
 std::vector<Header> HistoryState::headers(MessageRecord const& message, Copies const& copies) const {

@@ -6,6 +6,7 @@
 #include <list>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -54,6 +55,8 @@ struct Copies {
     std::vector<Header> headers = {};
     /// The copies that await their first step, by the time of their arrival or creation.
     std::map<UtcTime, std::size_t> fresh = {};
+    /// The times in `fresh` whose copies may have been lost in flight.
+    std::set<UtcTime> possibly_lost = {};
     /// The copies that may take a step at any time, and when they were last known to exist.
     std::size_t waiting = 0;
     UtcTime last_seen = never();
@@ -74,7 +77,11 @@ struct Copies {
     [[nodiscard]] bool is_delayed() const { return retry && retry->after == Retry::After::delay; }
     [[nodiscard]] bool has_logged_attempt() const { return attempts > 0 || is_delayed(); }
     [[nodiscard]] bool is_empty() const { return fresh.empty() && waiting == 0; }
+    [[nodiscard]] bool may_oldest_be_lost() const {
+        return !fresh.empty() && possibly_lost.contains(fresh.begin()->first);
+    }
     void add(Header const& header);
+    void remove_oldest_fresh();
     /// Turns the oldest fresh copy into a waiting one.
     void start_waiting(UtcTime now);
 };
@@ -135,6 +142,9 @@ struct SideRecord {
     bool has_logged_expiry = false;
     /// The acknowledgements of its messages, by the database that sent them.
     std::map<Incarnation, AcknowledgementLog> acknowledgements = {};
+    /// The messages that may have a copy of an acknowledgement, by the `origin` and `at` that it began with.
+    std::map<std::pair<std::optional<DatabaseNumber>, InstanceNumber>, std::set<MessageKey>>
+        acknowledgement_index = {};
 
     [[nodiscard]] bool may_be_delayed() const { return delayed_at || delayed_messages > 0; }
 };
@@ -170,7 +180,7 @@ struct Senders {
 
 class HistoryState {
 public:
-    HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Seconds tolerance);
+    HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Timing timing);
     HistoryState(HistoryState const&) = delete;
     HistoryState& operator=(HistoryState const&) = delete;
 
@@ -214,6 +224,9 @@ public:
     [[nodiscard]] UtcTime end_of_receiver(MessageRecord const& message, Incarnation database) const;
 
     // Routing.
+    /// The copies to which a new one is about to be added.
+    Copies& prepare_copies(MessageRecord& message, Part part, std::optional<DatabaseNumber> origin,
+                           InstanceNumber at);
     [[nodiscard]] std::vector<Header> headers(MessageRecord const& message, Copies const& copies) const;
     [[nodiscard]] DecisionInput decision_input(MessageRecord const& message, Copies const& copies,
                                                Header const& header = {}) const;

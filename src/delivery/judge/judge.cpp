@@ -9,16 +9,20 @@ namespace ssbroute::delivery {
 namespace {
 
 Check failed_check(Check::Verdict verdict, std::size_t place, judge::Violation violation) {
-    return {verdict, place, std::move(violation.instead), std::move(violation.rules),
-            std::move(violation.reason)};
+    return {verdict,
+            place,
+            std::move(violation.instead),
+            std::move(violation.rules),
+            std::move(violation.reason),
+            violation.lacks_copy};
 }
 
 }  // namespace
 
 Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options)
     : validator_(options.level == Level::steps
-                     ? judge::step_validator(timeline, profile, options.tolerance)
-                     : judge::delivery_validator(timeline, profile, options.tolerance)) {}
+                     ? judge::step_validator(timeline, profile, options.timing)
+                     : judge::delivery_validator(timeline, profile, options.timing)) {}
 Judge::~Judge() = default;
 
 bool Judge::accept_step(Observation const& step) {

@@ -118,7 +118,8 @@ TEST(JudgeTest, TheToleranceIsConfigurable) {
     auto history = delivered(0, "m");
     for (std::size_t i = 1; i < history.size(); ++i) history[i].at = at(3);
     auto const parts = conversations_with({to_one()});
-    EXPECT_EQ(judged(parts, {sends(0, "m")}, history, {.tolerance = 5}).verdict, Verdict::permitted);
+    EXPECT_EQ(judged(parts, {sends(0, "m")}, history, {.timing = {.tolerance = 5}}).verdict,
+              Verdict::permitted);
     auto const late = judged(parts, {sends(0, "m")}, history);
     EXPECT_EQ(late.verdict, Verdict::not_permitted);
     EXPECT_EQ(late.place, 1U);

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "delivery/judge/connections.hpp"
 #include "delivery/judge/effects.hpp"
 
 namespace ssbroute::delivery::judge {
@@ -86,7 +87,37 @@ private:
     [[nodiscard]] UtcTime first_step_deadline() const {
         auto const arrival = copies_.fresh.begin()->first;
         bool const is_response = copies_.origin && copies_.part != Part::message;
-        return is_response ? time_.latest(arrival.after_seconds(grace)) : time_.latest(arrival);
+        auto const timeout = may_hang(arrival) ? time_.network_timeout() : 0;
+        return time_.latest(arrival.after_seconds((is_response ? grace : 0) + timeout));
+    }
+
+    // Whether an attempt at that time may have to wait for the network timeout.
+    [[nodiscard]] bool may_hang(UtcTime at) const {
+        if (time_.network_timeout() == 0) return false;
+        auto const candidates = candidate_steps(state_, message_, copies_, copies_.at, at, Logged::no);
+        return std::any_of(candidates.begin(), candidates.end(),
+                           [](CandidateStep const& one) { return is_connection_failure(one.step.kind); });
+    }
+
+    // Whether the timeline ends, or the instance goes down, before the first attempt has timed out.
+    [[nodiscard]] bool may_be_interrupted(UtcTime arrival) const {
+        auto const until = arrival.after_seconds(time_.network_timeout());
+        return ((!now_ && time_.timeline().end() < until) || time_.may_be_down(copies_.at, arrival, until)) &&
+               may_hang(arrival);
+    }
+
+    // Part of MIRROR-2 and MIRROR-6. One failed query serves every copy that waits for the route.
+    [[nodiscard]] bool shares_failed_query(UtcTime arrival) const {
+        auto const candidates = candidate_steps(state_, message_, copies_, copies_.at, arrival, Logged::no);
+        auto const may_fail = [&](UtcTime at) {
+            return !state_.guarantees_progress(message_, copies_, at, 0);
+        };
+        return std::any_of(candidates.begin(), candidates.end(),
+                           [&](CandidateStep const& one) {
+                               return one.partner && state_.partners.has_failed_query(
+                                                         one.partner->route, arrival, first_step_deadline());
+                           }) &&
+               (may_fail(arrival) || may_fail(arrival.after_seconds(-time_.network_timeout())));
     }
 
     std::optional<Violation> check_oldest_fresh() {
@@ -96,7 +127,8 @@ private:
             copies_.start_waiting(arrival);
             return std::nullopt;
         }
-        if (may_be_down(arrival) || is_excused(arrival) || may_be_replaced(arrival)) {
+        if (may_be_down(arrival) || is_excused(arrival) || may_be_replaced(arrival) ||
+            may_be_interrupted(arrival)) {
             copies_.start_waiting(arrival);
             if (copies_.is_senders()) copies_.retry = {Retry::After::failure, arrival};
             return std::nullopt;
@@ -107,18 +139,32 @@ private:
             assume_arrival(state_, message_, copies_, copies_.at, arrival);
             candidates = optional_candidates(state_, message_, copies_, arrival, is_receipt);
         }
-        if (candidates.empty())
+        if (candidates.empty() && !copies_.may_oldest_be_lost())
             candidates = optional_candidates(state_, message_, copies_, arrival,
                                              [](CandidateStep const&) { return true; });
-        if (candidates.empty()) {
-            auto violation = missed(first_step(arrival), "at");
-            if (!copies_.origin && !violation.instead.empty() &&
-                violation.instead.front().kind == ObservationKind::forward)
-                violation.rules = {id(RuleOverTime::forward_2)};
-            return violation;
-        }
+        if (candidates.empty()) return check_without_step(arrival);
         record_step(state_, message_, candidates, candidates.front().step, Logged::no);
         return std::nullopt;
+    }
+
+    // The oldest fresh copy has taken no step, not even one that the history may omit.
+    std::optional<Violation> check_without_step(UtcTime arrival) {
+        bool const may_be_lost = copies_.may_oldest_be_lost();
+        if (!copies_.fresh.empty() && shares_failed_query(arrival)) {
+            copies_.start_waiting(arrival);
+            copies_.may_be_held = copies_.part == Part::message;
+            if (copies_.may_be_held && !may_be_lost) copies_.retry = {Retry::After::mirror_failure, arrival};
+            return std::nullopt;
+        }
+        if (may_be_lost) {
+            copies_.remove_oldest_fresh();
+            return std::nullopt;
+        }
+        auto violation = missed(first_step(arrival), "at");
+        if (!copies_.origin && !violation.instead.empty() &&
+            violation.instead.front().kind == ObservationKind::forward)
+            violation.rules = {id(RuleOverTime::forward_2)};
+        return violation;
     }
 
     // Whether the side ends, or an outage may lose its response, before the first step is due.
@@ -168,8 +214,8 @@ private:
     std::optional<Violation> check_waiting() {
         if (copies_.waiting == 0) return std::nullopt;
         if (auto violation = missed_request()) return violation;
-        if (auto const since = copies_.unfinished;
-            since && !now_ && time_.latest(*since) < end() && !may_be_left_out(*since))
+        if (auto const since = copies_.unfinished; since && !now_ && time_.latest(*since) < end() &&
+                                                   !may_be_interrupted(*since) && !may_be_left_out(*since))
             return missed({*since, id(RuleOverTime::mirror_2), "sending to the principal"}, "at");
         if (auto const deadline = copies_.retry ? missed_retry() : std::nullopt) {
             if (!may_be_left_out(deadline->at)) return missed(*deadline);
@@ -260,7 +306,8 @@ private:
         auto const preceding_events = request->last_end + 1;
         for (auto const view : time_.views(at, preceding_events))
             if (state_.decisions.location(input, view) != copies_.at) return std::nullopt;
-        if (!state_.guarantees_progress(message_, copies_, at, preceding_events)) return std::nullopt;
+        if (!state_.guarantees_progress(message_, copies_, at, preceding_events) || may_hang(at))
+            return std::nullopt;
         if (requests_at(at, preceding_events) &&
             state_.profile.answer<FruitlessRequest>() == FruitlessRequest::after_time_out)
             return std::nullopt;
@@ -344,6 +391,7 @@ private:
                                          [&](ProgressPeriod const& one) { return one.end <= after_due; });
         for (; next != periods.end() && next->begin < horizon(); ++next) {
             auto period = *next;
+            period.begin = time_.noticed(period.begin);
             narrow(period);
             auto const unblocked = std::max({since, period.begin, identified_at()});
             auto const deadline = std::max({after_due, unblocked.after_seconds(grace),

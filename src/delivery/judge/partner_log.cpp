@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "delivery/judge/connections.hpp"
 #include "delivery/rules/mirroring.hpp"
 
 namespace ssbroute::delivery::judge {
@@ -74,25 +75,42 @@ std::optional<BrokenRule> PartnerLog::may_query(Partner const& partner, std::vec
                       "the mirror is not contacted while the principal accepts messages"};
 }
 
+bool PartnerLog::has_failed_query(Partner::Route const& route, UtcTime since, UtcTime until) const {
+    auto const found = outages_.find(route);
+    if (found == outages_.end()) return false;
+    auto const& outages = found->second;
+    auto const next = std::partition_point(outages.begin(), outages.end(),
+                                           [&](Outage const& one) { return one.up < since; });
+    return next != outages.end() && next->down <= until;
+}
+
 void PartnerLog::record_claim(Partner const& partner) {
     auto& known = routes_[partner.route];
     known.has_claimed[partner.side] = true;
     if (known.in_use != partner.side) known.in_use.reset();
 }
 
-void PartnerLog::record_failure(Partner const& partner) { routes_[partner.route].in_use.reset(); }
+void PartnerLog::record_failure(Partner const& partner, UtcTime at) {
+    routes_[partner.route].in_use.reset();
+    auto& outages = outages_[partner.route];
+    if (outages.empty() || outages.back().up != never()) outages.push_back({at, never()});
+}
 
 void PartnerLog::record_send(Partner const& partner, NetworkView view, bool is_certain) {
     auto const at = view.now;
     auto& known = routes_[partner.route];
     if (known.in_use != partner.side || !partner.is_principal) {
         auto& queries = open_queries_[{std::get<0>(partner.route), partner.other}];
-        std::erase_if(queries, [&](auto const& one) { return chronology_.latest(one.second.at) < at; });
+        std::erase_if(queries, [&](auto const& one) {
+            return chronology_.latest(one.second.at).after_seconds(chronology_.network_timeout()) < at;
+        });
         queries.insert_or_assign(partner.route, OpenQuery{at, partner.decision.decided});
         known.in_use.reset();
     }
     known.has_delivered = true;
     if (!is_certain) return;
+    if (auto& outages = outages_[partner.route]; !outages.empty() && outages.back().up == never())
+        outages.back().up = at;
     known.has_claimed[1 - partner.side] = false;
     if (partner.is_principal) known.in_use = partner.side;
     known.used_at = at;
@@ -104,15 +122,17 @@ bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& 
     auto const found = open_queries_.find({instance, address});
     if (found == open_queries_.end()) return false;
     auto const views = chronology_.views(step.at, 0);
+    bool const is_timeout =
+        is_connection_failure(step.kind) && may_time_out(chronology_, instance, address, step.at);
     auto const is_answer_to = [&](auto const& entry) {
         OpenQuery const& query = entry.second;
+        if (is_timeout)
+            return step.at <= chronology_.latest(query.at).after_seconds(chronology_.network_timeout());
         return step.at <= chronology_.latest(query.at) &&
                std::any_of(views.begin(), views.end(), [&](NetworkView view) {
                    auto const& network = chronology_.network(view);
                    auto const there = network.reached(instance, address);
-                   if (!there)
-                       return step.kind == ObservationKind::no_answer ||
-                              step.kind == ObservationKind::unreachable;
+                   if (!there) return is_connection_failure(step.kind);
                    bool const claims =
                        network.claims(*there, query.decided.identifier, query.decided.service);
                    return step.kind == (claims ? ObservationKind::claims : ObservationKind::denies);

@@ -53,8 +53,11 @@ public:
                                                       std::vector<NextInstance> const& pair,
                                                       UtcTime at) const;
 
+    /// Whether a query failed by `until`, and the route was not used between that failure and `since`.
+    [[nodiscard]] bool has_failed_query(Partner::Route const& route, UtcTime since, UtcTime until) const;
+
     void record_claim(Partner const& partner);
-    void record_failure(Partner const& partner);
+    void record_failure(Partner const& partner, UtcTime at);
     /// `view` has the time of the step, and the earliest version of the network that it can have seen.
     void record_send(Partner const& partner, NetworkView view, bool is_certain);
     /// Accepts the mirror's answer to a query that was under way when the principal got its first message.
@@ -83,6 +86,8 @@ private:
     Decisions const& decisions_;
     ProfileOverTime const& profile_;
     std::map<Partner::Route, Knowledge> routes_;
+    // The periods from a failed query to the next message on the route.
+    std::map<Partner::Route, std::vector<Outage>> outages_;
     std::map<std::pair<InstanceNumber, Address>, std::map<Partner::Route, OpenQuery>> open_queries_;
 };
 

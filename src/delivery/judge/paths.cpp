@@ -4,6 +4,8 @@
 #include <set>
 #include <variant>
 
+#include "delivery/judge/connections.hpp"
+
 namespace ssbroute::delivery::judge {
 namespace {
 
@@ -26,6 +28,7 @@ public:
             add_principals();
             find_arrivals();
             if (phase.begin <= chronology_.timeline().end()) find_guarantees();
+            if (phase_ < paths_.works_from) paths_.blocked.insert(phase_);
             ++phase_;
         }
         return std::move(paths_);
@@ -147,6 +150,7 @@ private:
             if (all.empty()) paths_.works_from = next_phase;
             for (auto const& decision : all) {
                 auto const next = decisions_.next_instances(decision, instance, view_);
+                add_connection_failures(instance, next);
                 bool const is_delay = std::holds_alternative<Delay>(decision.outcome);
                 if (receiver(decision, instance)) paths_.never_local_from = next_phase;
                 auto const count = forwards(input, decision);
@@ -163,6 +167,16 @@ private:
                     paths_.lossless_from = next_phase;
             }
         }
+    }
+
+    // A copy that leaves at the end of this phase is in flight for up to the tolerance.
+    void add_connection_failures(InstanceNumber from, std::vector<NextInstance> const& next) {
+        auto const& phases = chronology_.phases();
+        if (phase_ + 1 == phases.size()) return;
+        NetworkView const left{view_.version, phases[phase_ + 1].begin};
+        for (auto const& one : next)
+            if (one.accepts && may_lose_in_flight(chronology_, from, one.instance.value_or(0), left))
+                paths_.connection_failures.insert(phase_ + 1);
     }
 
     [[nodiscard]] bool is_within_limit(std::optional<std::size_t> count) const {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -27,6 +28,10 @@ struct Paths {
     [[nodiscard]] bool may_drop(std::size_t from) const;
 
     std::map<Incarnation, Destination> destinations;
+    /// The phases that begin within the tolerance before a connection of the sender fails.
+    std::set<std::size_t> connection_failures;
+    /// The phases in which an attempt may fail to deliver the message.
+    std::set<std::size_t> blocked;
     // Each member below is the phase from which its condition stays false until the timeline ends.
     /// An attempt may fail to deliver the message.
     std::size_t works_from = 0;

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 #include "delivery/judge/candidate_steps.hpp"
+#include "delivery/judge/connections.hpp"
 #include "delivery/judge/covered_messages.hpp"
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/history_state.hpp"
@@ -159,10 +161,11 @@ private:
             return one.view.version > 0 && time_.time_of(one.view.version - 1) == time_.latest(step_.at);
         };
         if (step_.at < time_.latest(step_.at) &&
-            !std::all_of(candidates.begin(), candidates.end(), is_far_ahead))
+            std::any_of(candidates.begin(), candidates.end(),
+                        [&](CandidateStep const& one) { return !is_far_ahead(one) && !one.needs_timeout; }))
             std::erase_if(candidates, is_far_ahead);
         auto const rank = [](CandidateStep const& one) {
-            return std::pair(urgency(*one.copies), !one.is_alternative);
+            return std::tuple(!one.needs_timeout, urgency(*one.copies), !one.is_alternative);
         };
         std::iter_swap(candidates.begin(),
                        std::max_element(candidates.begin(), candidates.end(),
@@ -236,7 +239,16 @@ private:
             return time_.earliest(step_.at) <= std::exchange(message_.response_delayed, std::nullopt);
         if (kind == ObservationKind::acknowledge)
             return step_.part == Part::acknowledgement && message_.is_acknowledged() && is_at_sender();
+        if (outlasts_acknowledgement()) return true;
         return entry(kind).object == "address" && state_.partners.accept_late_answer(instance_, step_);
+    }
+
+    // An attempt that is under way can still fail after an earlier copy has been acknowledged.
+    [[nodiscard]] bool outlasts_acknowledgement() const {
+        return step_.part == Part::message && is_connection_failure(step_.kind) &&
+               message_.is_acknowledged() &&
+               step_.at <= message_.acknowledged_at.after_seconds(time_.network_timeout()) &&
+               is_at_sender() && may_time_out(time_, instance_, Address(step_.object), step_.at);
     }
 
     // ---- reporting
@@ -267,7 +279,11 @@ private:
         if (step_.kind == ObservationKind::error && step_.part == Part::message)
             return {{id(RuleOverTime::forward_2)},
                     "the conversation has not ended for a sender at this instance"};
-        if (candidates.empty()) return missing_copy();
+        if (candidates.empty()) {
+            auto violation = missing_copy();
+            violation.lacks_copy = true;
+            return violation;
+        }
         if (step_.kind == ObservationKind::request_route)
             return {{id(Rule::match_4), id(RuleOverTime::dynamic_1)},
                     "matching does not end at MATCH-4, or a request is already pending"};
@@ -292,6 +308,15 @@ private:
                            [&](CandidateStep const& one) { return one.matches(step_); });
     }
 
+    [[nodiscard]] std::string why_sender_has_no_copy() const {
+        if (message_.is_acknowledged()) return "the message has already been acknowledged";
+        bool const is_queued =
+            std::any_of(message_.copies.begin(), message_.copies.end(),
+                        [](Copies const& one) { return one.is_senders() && !one.is_empty(); });
+        return is_queued ? "the sender's copy of the message is with its database at another instance"
+                         : "the message has left, and the timeline turns resending off";
+    }
+
     [[nodiscard]] Violation missing_copy() const {
         auto const in_transit = id(RuleOverTime::forward_2);
         if (time_.network(time_.view_at(step_.at)).instance(instance_).reach == Reach::down)
@@ -299,11 +324,7 @@ private:
         if (step_.part == Part::error) return {{in_transit}, "no error for this message is at the instance"};
         if (step_.part == Part::acknowledgement)
             return {{id(RuleOverTime::ack_1)}, "no acknowledgement of this message is at the instance"};
-        if (is_at_sender())
-            return {{id(RuleOverTime::ack_1)},
-                    message_.is_acknowledged()
-                        ? "the message has already been acknowledged"
-                        : "the message has left, and the timeline turns resending off"};
+        if (is_at_sender()) return {{id(RuleOverTime::ack_1)}, why_sender_has_no_copy()};
         return {
             {step_.kind == ObservationKind::deliver && !message_.receipts.empty() ? id(RuleOverTime::order_1)
                                                                                   : in_transit},
@@ -319,8 +340,8 @@ private:
 
 class StepValidator final : public Validator {
 public:
-    StepValidator(Timeline const& timeline, ProfileOverTime const& profile, Seconds tolerance)
-        : state_(timeline, profile, tolerance) {}
+    StepValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing)
+        : state_(timeline, profile, timing) {}
 
     std::optional<Violation> accept(Observation const& step) override {
         ++state_.step_number;
@@ -437,8 +458,8 @@ private:
 }  // namespace
 
 std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                          Seconds tolerance) {
-    return std::make_unique<StepValidator>(timeline, profile, tolerance);
+                                          Timing timing) {
+    return std::make_unique<StepValidator>(timeline, profile, timing);
 }
 
 }  // namespace ssbroute::delivery::judge

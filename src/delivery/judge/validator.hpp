@@ -16,6 +16,7 @@ struct Violation {
     std::vector<std::string_view> rules;
     std::string reason;
     std::vector<Observation> instead = {};
+    bool lacks_copy = false;
 };
 
 /// Rejects a step whose message or instance is unknown, or that comes before its message is sent.

@@ -112,8 +112,11 @@ void Configuration::number_databases() {
 std::optional<InstanceNumber> Configuration::reached(InstanceNumber from, Address const& address) const {
     auto const to = resolve(from, address);
     if (is_loopback(address) && !instances_[from]->links) return to;
-    return to && instances_[*to]->reach == Reach::up && !links_down_.contains(link(from, *to)) ? to
-                                                                                               : std::nullopt;
+    return to && can_reach(from, *to) ? to : std::nullopt;
+}
+
+bool Configuration::can_reach(InstanceNumber from, InstanceNumber to) const {
+    return instances_[to]->reach == Reach::up && !links_down_.contains(link(from, to));
 }
 
 std::optional<InstanceNumber> Configuration::resolve(InstanceNumber from, Address const& address) const {

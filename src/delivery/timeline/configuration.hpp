@@ -55,6 +55,8 @@ public:
     [[nodiscard]] std::optional<InstanceNumber> resolve(InstanceNumber from, Address const& address) const;
     /// The instance that `from` reaches at `address`, or nothing if the address is unreachable.
     [[nodiscard]] std::optional<InstanceNumber> reached(InstanceNumber from, Address const& address) const;
+    /// Whether `to` and the link to it are up.
+    [[nodiscard]] bool can_reach(InstanceNumber from, InstanceNumber to) const;
 
     /// The database with that name at that instance, if there is one.
     [[nodiscard]] std::optional<DatabaseNumber> database(Endpoint const& place) const;

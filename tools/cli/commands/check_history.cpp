@@ -9,9 +9,12 @@
 #include <system_error>
 
 #include "cli/options/numbers.hpp"
+#include "cli/options/timing_options.hpp"
 #include "cli/text/history_text.hpp"
 #include "cli/text/output.hpp"
+#include "conformance/results/report.hpp"
 #include "conformance/verdicts/reading_fit.hpp"
+#include "delivery/judge/log_merge.hpp"
 #include "formats/json/own_formats.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/recording_json.hpp"
@@ -44,6 +47,8 @@ struct Judged {
     std::optional<delivery::Observation> wrong = std::nullopt;
     /// The fewest other answers to readings under which a rejected history is permitted, if there are any.
     conformance::PartialProfile permitted_under = {};
+    /// The position of a later step that may have sent the copy that the wrong step lacks.
+    std::optional<std::size_t> later_cause = std::nullopt;
 };
 
 // Longer histories are only streamed, so no readings are named for them.
@@ -62,11 +67,13 @@ conformance::PartialProfile permitting_readings(delivery::Timeline const& timeli
         .value_or(conformance::PartialProfile());
 }
 
-Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& profile,
-                       delivery::JudgeOptions const& options) {
+Expected<Judged> judge_in_file_order(std::istream& stream, delivery::ProfileOverTime const& profile,
+                                     delivery::JudgeOptions const& options) {
     std::optional<delivery::Timeline> timeline;
     std::optional<delivery::Judge> checker;
+    std::optional<delivery::judge::Chronology> chronology;
     Judged judged;
+    std::size_t position = 0;
     delivery::History kept;
     bool is_too_long = false;
     auto const start = [&](delivery::Timeline one) {
@@ -74,10 +81,16 @@ Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& pr
         checker.emplace(*timeline, profile, options);
     };
     auto const accept_step = [&](delivery::Observation const& step) {
-        if (!judged.wrong && !checker->accept_step(step)) judged.wrong = step;
+        if (!judged.wrong && !checker->accept_step(step)) {
+            judged.wrong = step;
+            if (checker->finish().lacks_copy) chronology.emplace(*timeline, options.timing);
+        }
+        bool const seeks_cause = chronology && !judged.later_cause;
+        if (seeks_cause && may_cause(*chronology, step, *judged.wrong)) judged.later_cause = position;
+        ++position;
         is_too_long = kept.size() == most_kept_steps;
         if (!is_too_long) kept.push_back(step);
-        return !judged.wrong || !is_too_long;
+        return !judged.wrong || !is_too_long || seeks_cause;
     };
     auto const read = formats::read_recording(stream, {start, accept_step});
     if (!read && !judged.wrong) return tl::unexpected(read.error());
@@ -87,15 +100,51 @@ Expected<Judged> judge(std::istream& stream, delivery::ProfileOverTime const& pr
     return judged;
 }
 
-OrderedJson to_json(Judged const& judged, Level level) {
+Expected<Judged> judge_merged(std::istream& stream, delivery::ProfileOverTime const& profile,
+                              delivery::JudgeOptions const& options) {
+    std::optional<delivery::Timeline> timeline;
+    delivery::History logs;
+    auto const start = [&](delivery::Timeline one) { timeline = std::move(one); };
+    auto const keep = [&](delivery::Observation const& step) {
+        logs.push_back(step);
+        return true;
+    };
+    if (auto const read = formats::read_recording(stream, {start, keep}); !read)
+        return tl::unexpected(read.error());
+    auto const order = delivery::judge::causal_order({*timeline, options.timing}, logs);
+    delivery::History history;
+    history.reserve(order.size());
+    for (auto const position : order) history.push_back(std::move(logs[position]));
+    Judged judged{check(*timeline, profile, history, options)};
+    if (judged.check.verdict == Check::Verdict::not_permitted) {
+        judged.wrong = history[judged.check.place];
+        judged.check.place = order[judged.check.place];
+    }
+    if (history.size() <= most_kept_steps && judged.check.verdict != Check::Verdict::permitted)
+        judged.permitted_under = permitting_readings(*timeline, history, profile, options);
+    return judged;
+}
+
+std::string merge_hint(std::size_t cause) {
+    return fmt::format(
+        "the step may precede its send at /history/{}; if each instance has its own log, use --merge-logs",
+        cause);
+}
+
+OrderedJson to_json(Judged const& judged, delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
     OrderedJson value = {{"verdict", word(check.verdict)}};
-    if (level == Level::deliveries) value["level"] = "deliveries";
+    if (options.level == Level::deliveries) value["level"] = "deliveries";
+    if (options.timing != delivery::Timing()) {
+        value["tolerance"] = options.timing.tolerance;
+        value["network_timeout"] = options.timing.network_timeout;
+    }
     if (check.verdict == Check::Verdict::permitted) return value;
     value["place"] = fmt::format("/history/{}", check.place);
     value["instead"] = formats::write_history(check.instead, Account::observable);
     value["rules"] = check.rules;
     value["reason"] = check.reason;
+    if (judged.later_cause) value["hint"] = merge_hint(*judged.later_cause);
     for (auto const& reading : conformance::all_readings)
         if ((judged.permitted_under.fixed & reading.mask) != 0)
             value["permitted_under"][std::string(reading.id)] =
@@ -103,10 +152,12 @@ OrderedJson to_json(Judged const& judged, Level level) {
     return value;
 }
 
-std::string to_text(Judged const& judged, Level level) {
+std::string to_text(Judged const& judged, delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
     std::string const text(word(check.verdict));
-    std::string const scope = level == Level::deliveries ? " (deliveries only)" : "";
+    std::string scope = options.level == Level::deliveries ? " (deliveries only)" : "";
+    if (options.timing.network_timeout > 0)
+        scope += fmt::format(" ({})", conformance::timing_text(options.timing));
     if (check.verdict == Check::Verdict::permitted) return styled(text, Style::good) + scope + "\n";
     auto lines = styled(text, Style::bad) + fmt::format(" at /history/{}{}\n", check.place, scope);
     if (judged.wrong) lines += message_line(*judged.wrong);
@@ -114,6 +165,7 @@ std::string to_text(Judged const& judged, Level level) {
     if (!check.instead.empty())
         lines += check.verdict == Check::Verdict::incomplete ? "missing:\n" : "permitted there:\n";
     for (auto const& one : check.instead) lines += message_line(one);
+    if (judged.later_cause) lines += fmt::format("hint: {}\n", merge_hint(*judged.later_cause));
     if (judged.permitted_under.fixed != 0)
         lines += fmt::format("permitted only under {}\n", conformance::text(judged.permitted_under));
     return lines;
@@ -133,12 +185,8 @@ CheckHistory::CheckHistory(CLI::App& program)
     : command_(program.add_subcommand("check-history", "Check a recorded history against the rules")) {
     command_->add_option("FILE", file_, "JSON object with a timeline and a history; - is standard input")
         ->required();
-    add_whole_number(*command_, "--tolerance", "Allowed network latency and clock skew (default: 1)",
-                     [this](std::uint64_t seconds) {
-                         judge_.tolerance =
-                             static_cast<delivery::Seconds>(std::min<std::uint64_t>(seconds, 1U << 31U));
-                     })
-        ->type_name("SECONDS");
+    add_timing_options(*command_, judge_.timing);
+    command_->add_flag("--merge-logs", merges_logs_, "Trust only the order of steps within each instance");
     command_
         ->add_option_function<std::string>(
             "--level",
@@ -165,11 +213,11 @@ ExitStatus CheckHistory::run() const {
             return complain({file_, "the file is empty or cannot be read" +
                                         (errno != 0 ? ": " + std::generic_category().message(errno) : "")});
     }
+    auto* const judge = merges_logs_ ? judge_merged : judge_in_file_order;
     auto const judged = judge(file_ == "-" ? std::cin : file, *profile, judge_);
     if (!judged) return complain(formats::in_source({file_, ""}, refusal_of(file_, judged.error())));
     Output output;
-    output.write(json_ ? formats::to_line(to_json(*judged, judge_.level)) + "\n"
-                       : to_text(*judged, judge_.level));
+    output.write(json_ ? formats::to_line(to_json(*judged, judge_)) + "\n" : to_text(*judged, judge_));
     auto const status = output.finish();
     return status == ExitStatus::done ? status_of(judged->check.verdict) : status;
 }

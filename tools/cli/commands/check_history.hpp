@@ -19,6 +19,7 @@ public:
 private:
     CLI::App* command_;
     std::string file_;
+    bool merges_logs_ = false;
     bool json_ = false;
     delivery::JudgeOptions judge_;
     HistoryOptions options_;

@@ -14,6 +14,7 @@
 #include "cli/commands/conform_laws.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/seconds.hpp"
+#include "cli/options/timing_options.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
@@ -74,7 +75,8 @@ std::unique_ptr<conformance::SuiteCase> suite_case(GoldenCase const& golden,
 std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
                                                    conformance::RunOptions const& options,
                                                    ReportOptions const& /*reports*/) {
-    return std::make_unique<conformance::TimelineCase>(golden, options.declared, options.conventions());
+    return std::make_unique<conformance::TimelineCase>(golden, options.declared, options.conventions(),
+                                                       options.timing);
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
@@ -143,6 +145,7 @@ Conform::Conform(CLI::App& program)
         ->excludes("--derived");
     command_->add_flag("--list", list_, "List the cases without running them");
     command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
+    add_timing_options(*command_, timing_);
     command_->add_flag("--errors", errors_, "Test that invalid scenarios are rejected");
     command_->add_flag("--deduplication", deduplication_,
                        "Test only that copies of a route do not raise its share");
@@ -403,6 +406,7 @@ Expected<conformance::RunOptions> Conform::options() const {
     options.limits.timeout = std::chrono::milliseconds(static_cast<std::int64_t>(timeout_ * 1000));
     options.jobs = jobs_;
     options.requires_optional = optional_;
+    options.timing = timing_;
     options.repeat = repeat_;
     if (most_failures_ > 0) options.most_failures = most_failures_;
     if (profile_.empty()) return options;
@@ -420,7 +424,7 @@ std::string Conform::reproduce(std::string const& implementation) const {
     if (optional_) text += " --optional";
     if (derived_) text += *derived_ ? " --derived" : " --no-derived";
     if (!profile_.empty()) text += " --profile " + shell_word(profile_);
-    return text;
+    return text + timing_arguments(timing_);
 }
 
 }  // namespace ssbroute::cli

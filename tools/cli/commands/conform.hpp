@@ -54,6 +54,7 @@ private:
     std::size_t every_ = 1;
     std::size_t jobs_ = 1;
     double timeout_ = 10;
+    delivery::Timing timing_;
     std::size_t repeat_ = 1;
     std::size_t most_failures_ = 0;
     std::string shard_ = "1/1";

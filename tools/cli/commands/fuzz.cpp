@@ -10,6 +10,7 @@
 #include "cli/interrupts.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/options/seconds.hpp"
+#include "cli/options/timing_options.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
@@ -47,7 +48,8 @@ std::string found_text(Disagreement const& found, std::string const& path, std::
            fmt::format("    reproduce with: ssbroute fuzz {} --seed {} --cases 1\n", arguments, found.seed);
 }
 
-std::string totals_text(conformance::FuzzResult const& result, conformance::Subject subject) {
+std::string totals_text(conformance::FuzzResult const& result, conformance::Subject subject,
+                        delivery::Timing timing) {
     auto text = fmt::format("\n{} {}: {} {}s asked, {} answers wrong, {} kinds of disagreement",
                             printable(result.implementation.name), printable(result.implementation.version),
                             result.asked, id(subject), result.wrong, result.disagreements.size());
@@ -56,7 +58,9 @@ std::string totals_text(conformance::FuzzResult const& result, conformance::Subj
     if (result.abandoned)
         text += fmt::format("\nstopped early: the implementation {}", printable(*result.abandoned));
     if (subject == conformance::Subject::timeline)
-        text += fmt::format("\nlevel: {}", conformance::level_in_words(result.implementation.level));
+        text +=
+            fmt::format("\nlevel: {}\ntiming: {}", conformance::level_in_words(result.implementation.level),
+                        conformance::timing_text(timing));
     if (subject == conformance::Subject::timeline && !result.implementation.parameters.empty())
         text += "\ndeclared parameters: " + conformance::parameters_text(result.implementation.parameters);
     return text;
@@ -74,6 +78,7 @@ Fuzz::Fuzz(CLI::App& program)
         ->type_name("CMD")
         ->required();
     command_->add_flag("--timelines", timelines_, "Test conversations over time instead of single decisions");
+    add_timing_options(*command_, timing_);
     add_whole_number(*command_, "--cases", "Number of cases (default: 10000, or no limit with --time)",
                      [this](std::uint64_t number) { cases_ = number; });
     add_whole_number(*command_, "--seed", "Random seed (default: a new one, which is printed)",
@@ -100,6 +105,7 @@ ExitStatus Fuzz::run() const {
     if (timelines_) options.subject = conformance::Subject::timeline;
     options.limits.timeout = milliseconds(timeout_);
     options.seed = seed_ ? *seed_ : random_seed();
+    options.timing = timing_;
     options.cases = cases_;
     options.with_optional = optional_;
     if (time_) options.time = milliseconds(*time_);
@@ -114,9 +120,10 @@ ExitStatus Fuzz::run() const {
     Output output;
     output.line(fmt::format("seed {}", options.seed));
     output.flush();
-    auto const arguments = fmt::format("{}{}--impl {}{}", timelines_ ? "--timelines " : "",
-                                       optional_ ? "--optional " : "", shell_word(implementation_),
-                                       profile_.empty() ? "" : " --profile " + shell_word(profile_));
+    auto const arguments =
+        fmt::format("{}{}--impl {}{}{}", timelines_ ? "--timelines " : "", optional_ ? "--optional " : "",
+                    shell_word(implementation_), profile_.empty() ? "" : " --profile " + shell_word(profile_),
+                    timing_arguments(timing_));
     std::optional<Error> fault;
     bool const is_terminal = is_interactive(stderr);
     auto const show = [&](std::size_t asked, std::size_t wrong) {
@@ -136,7 +143,7 @@ ExitStatus Fuzz::run() const {
 
     output.write(readings_text(timelines_ ? conformance::all_readings : conformance::decision_readings,
                                result->profile));
-    output.line(totals_text(*result, options.subject));
+    output.line(totals_text(*result, options.subject, timing_));
     bool const passed =
         result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
     bool const is_untested = result->asked > 0 && result->unsupported + result->tolerated == result->asked;

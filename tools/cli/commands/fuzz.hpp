@@ -7,6 +7,7 @@
 #include <string>
 
 #include "cli/exit_status.hpp"
+#include "delivery/judge/check.hpp"
 
 namespace ssbroute::cli {
 
@@ -27,6 +28,7 @@ private:
     bool strict_ = false;
     bool optional_ = false;
     double timeout_ = 10;
+    delivery::Timing timing_;
     std::string profile_;
     std::string directory_ = ".";
 };

@@ -320,7 +320,9 @@ std::string report_text(Report const& report, Summary const& summary) {
     text += known_failures_text(report);
     text += counts_text(report.implementation, summary.by_verdict, report.selected);
     if (report.suite == conformance::Suite::timelines)
-        text += fmt::format("level: {}\n", conformance::level_in_words(report.implementation.level));
+        text +=
+            fmt::format("level: {}\ntiming: {}\n", conformance::level_in_words(report.implementation.level),
+                        conformance::timing_text(report.timing));
     if (auto const parameters = parameters_text(report); !parameters.empty())
         text += fmt::format("declared parameters: {}\n", parameters);
     text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),

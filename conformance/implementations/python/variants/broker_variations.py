@@ -129,6 +129,23 @@ def add_latency(broker: Broker, run: Callable[[], list[Json]]) -> list[Json]:
     return [step | {"at": write_instant(read_instant(step["at"]) + SECOND // 5)} for step in run()]
 
 
+def breaks_connection(event: Json, ends: set[str]) -> bool:
+    if event["event"] == "link-down":
+        return {event["from"], event["to"]} == ends
+    return event["event"] == "instance-down" and event["instance"] in ends
+
+
+def lose_in_flight(broker: Broker, transmit: Callable[..., bool], copy: Copy, *given: Any) -> bool:
+    before = len(broker.in_transit)
+    has_left = transmit(copy, *given)
+    if len(broker.in_transit) > before:
+        ends = {copy.instance.name, broker.in_transit[before].instance.name}
+        upcoming = broker.events[vars(broker).get("applied_events", 0):]
+        if any(breaks_connection(one, ends) and read_instant(one["at"]) <= broker.now + SECOND for one in upcoming):
+            del broker.in_transit[before]
+    return has_left
+
+
 def late(broker: Broker, interval: Callable[[Copy], int | None], copy: Copy) -> int | None:
     due = interval(copy)
     return due and due + 80 * SECOND
@@ -252,6 +269,10 @@ VARIATIONS = {
                                        reject_second_target=when(lambda broker, *_: broker.profile["second-acknowledgement"] == "refused",
                                                                  lambda broker, _, copy, target, identifier:
                                                                  broker.log(copy, "refuse", identifier=identifier))),
+
+    # Network
+    "lossy-network": Change("A copy is lost if its link, its sender or its receiver fails within a second after it left.",
+                            apply=then(lambda broker, event: count(broker, "applied_events")), transmit=lose_in_flight),
 
     # Arrival
     "discards-early-messages": Change("A message that arrives out of order is discarded.", receive=when(is_early, discard_early)),

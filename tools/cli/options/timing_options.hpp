@@ -1,0 +1,17 @@
+// `--tolerance` and `--network-timeout`, for the commands that judge histories.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <string>
+
+#include "delivery/judge/check.hpp"
+
+namespace ssbroute::cli {
+
+/// If the command has `--timelines` already, the options require it. `timing` must outlive the parsing.
+void add_timing_options(CLI::App& command, delivery::Timing& timing);
+
+/// The options that differ from their defaults, each after a space.
+std::string timing_arguments(delivery::Timing timing);
+
+}  // namespace ssbroute::cli
