@@ -1,5 +1,5 @@
 # For FetchContent, with SOURCE_SUBDIR packaging/cmake: defines ssbroute::ssbroute and ssbroute::testing.
-# Meson builds both as static libraries, with this project's compiler and flags.
+# Meson builds both as static libraries, with the parent project's compiler and flags.
 cmake_minimum_required(VERSION 3.20)
 project(ssbroute CXX)
 
@@ -9,28 +9,28 @@ if(NOT TARGET tl::expected)
     find_package(tl-expected REQUIRED)
 endif()
 
-set(meson_build "${CMAKE_CURRENT_BINARY_DIR}/meson")
-set(prefix "${CMAKE_CURRENT_BINARY_DIR}/prefix")
-string(JOIN " " compiler ${CMAKE_CXX_COMPILER_LAUNCHER} "'${CMAKE_CXX_COMPILER}'" ${CMAKE_CXX_COMPILER_ARG1})
-string(JOIN "," search_path ${CMAKE_PREFIX_PATH})
+get_filename_component(source "${CMAKE_CURRENT_SOURCE_DIR}/../.." ABSOLUTE)
+set(work "${CMAKE_CURRENT_BINARY_DIR}/libraries$<CONFIG>")
+set(prefix "${work}/prefix")
+set(generated "${work}/meson/packaging/libraries")
+configure_file(check_abi.cpp.in ssbroute_check_abi.cpp COPYONLY)
 
-include(ExternalProject)
-ExternalProject_Add(
+# The headers are installed during the build and keep their timestamps, so a build tool cannot rely on those.
+# A digest on the command line recompiles the parent's objects in the first build after an upgrade.
+file(GLOB_RECURSE headers "${source}/src/*.hpp" "${source}/conformance/testing/include/*.hpp")
+set(digest "")
+foreach(file IN LISTS headers ITEMS "${source}/meson.build")
+    file(SHA1 "${file}" file_digest)
+    string(SHA1 digest "${digest}${file_digest}")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
+endforeach()
+
+add_custom_target(
     ssbroute-libraries
-    SOURCE_DIR "${CMAKE_CURRENT_SOURCE_DIR}/../.."
-    BINARY_DIR "${meson_build}"
-    CONFIGURE_COMMAND
-        "${CMAKE_COMMAND}" -E rm -rf "${meson_build}/meson-private"
-    COMMAND
-        "${CMAKE_COMMAND}" -E env "CXX=${compiler}" "CXXFLAGS=${CMAKE_CXX_FLAGS}"
-        "${SSBROUTE_MESON}" setup "${meson_build}" <SOURCE_DIR> "--prefix=${prefix}" --libdir=lib
-        -Dlibraries_only=true -Ddefault_library=static "-Dcmake_prefix_path=${search_path}" ${SSBROUTE_MESON_OPTIONS}
-    # This also compiles. DESTDIR is meant for the parent project's own installation.
-    BUILD_COMMAND "${CMAKE_COMMAND}" -E env --unset=DESTDIR "${SSBROUTE_MESON}" install -C "${meson_build}" --only-changed --quiet
-    BUILD_ALWAYS TRUE
-    BUILD_BYPRODUCTS "${prefix}/lib/libssbroute.a" "${prefix}/lib/libssbroute-testing.a"
-    INSTALL_COMMAND ""
-    EXCLUDE_FROM_ALL TRUE
+    COMMAND "${CMAKE_COMMAND}" "-Dwork=${work}" -P "${CMAKE_CURRENT_SOURCE_DIR}/build_libraries.cmake"
+    BYPRODUCTS "${prefix}/lib/libssbroute.a" "${prefix}/lib/libssbroute-testing.a" "${generated}/ssbroute_abi.hpp"
+    COMMENT "Building the ssbroute libraries"
+    VERBATIM
 )
 
 function(ssbroute_add_library alias name)
@@ -38,9 +38,25 @@ function(ssbroute_add_library alias name)
     add_library(ssbroute::${alias} ALIAS ${name})
     add_dependencies(${name} ssbroute-libraries)
     target_compile_features(${name} INTERFACE cxx_std_20)
-    target_include_directories(${name} SYSTEM INTERFACE "${prefix}/include" "${prefix}/include/ssbroute")
+    target_compile_definitions(${name} INTERFACE "SSBROUTE_HEADERS_DIGEST=${digest}")
+    target_include_directories(${name} SYSTEM INTERFACE "${prefix}/include" "${prefix}/include/ssbroute" "${generated}")
+    target_sources(${name} INTERFACE "${CMAKE_CURRENT_BINARY_DIR}/ssbroute_check_abi.cpp")
     target_link_libraries(${name} INTERFACE "${prefix}/lib/lib${name}.a" tl::expected)
 endfunction()
 
 ssbroute_add_library(ssbroute ssbroute)
 ssbroute_add_library(testing ssbroute-testing)
+
+# The settings go through a file, because a command cannot evaluate generator expressions such as $<COMPILE_LANGUAGE:CXX>.
+get_directory_property(definitions COMPILE_DEFINITIONS)
+get_directory_property(options COMPILE_OPTIONS)
+string(JOIN " " compiler ${CMAKE_CXX_COMPILER_LAUNCHER} "'${CMAKE_CXX_COMPILER}'" ${CMAKE_CXX_COMPILER_ARG1})
+set(configuration "$<UPPER_CASE:$<CONFIG>>")
+string(TOUPPER "${CMAKE_BUILD_TYPE};${CMAKE_CONFIGURATION_TYPES}" configuration_flags)
+list(TRANSFORM configuration_flags PREPEND CMAKE_CXX_FLAGS_)
+set(settings "")
+foreach(name source digest compiler definitions options configuration ${configuration_flags}
+        CMAKE_CXX_FLAGS CMAKE_SYSROOT CMAKE_PREFIX_PATH SSBROUTE_MESON SSBROUTE_MESON_OPTIONS)
+    string(APPEND settings "set(${name} [==[${${name}}]==])\n")
+endforeach()
+file(GENERATE OUTPUT "${work}/settings.cmake" CONTENT "${settings}" CONDITION "$<COMPILE_LANGUAGE:CXX>" TARGET ssbroute)

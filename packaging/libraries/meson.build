@@ -13,6 +13,17 @@ if meson.is_subproject()
     subdir_done()
 endif
 
+# For the check in packaging/cmake.
+if get_option('libraries_only')
+    configure_file(
+        output: 'ssbroute_abi.hpp',
+        configuration: {
+            'SSBROUTE_SIZEOF_STRING': cpp.sizeof('std::string', prefix: '#include <string>'),
+            'SSBROUTE_SIZEOF_VECTOR': cpp.sizeof('std::vector<int>', prefix: '#include <vector>'),
+        },
+    )
+endif
+
 # The flags are explicit, because Meson would otherwise make users depend on all of the build dependencies.
 pkgconfig = import('pkgconfig')
 pkgconfig.generate(
