@@ -1,7 +1,14 @@
 # The conformance kit: judges any implementation that speaks the protocol.
 conformance_include = include_directories('..')
 public_include = include_directories('testing/include')
-if for_browsers or not json.found()
+if not json.found()
+    subdir_done()
+endif
+
+# The npm package only judges outcomes.
+if for_browsers
+    subdir('generation')
+    subdir('verdicts')
     subdir_done()
 endif
 
@@ -104,6 +111,7 @@ conformance_tests = executable(
         'timelines/timeline_verdict_test.cpp',
         'verdicts/decision_verdict_test.cpp',
         'verdicts/evidence_test.cpp',
+        'verdicts/outcome_verdict_test.cpp',
         'verdicts/profile_test.cpp',
         'verdicts/reading_fit_test.cpp',
         'verdicts/verdict_test.cpp',

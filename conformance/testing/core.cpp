@@ -28,6 +28,10 @@ testing_detail::ShrinkableScenario shrinkable(generation::PaddedScenario const& 
             }};
 }
 
+OutcomeJudge outcome_judge(Profile const& profile, OptionalCases optional) {
+    return {profile_of(declared(profile).answers), conventions(optional)};
+}
+
 }  // namespace
 
 Expected<Scenario> scenario_from_json(std::string_view json) {
@@ -67,18 +71,12 @@ Answer answer(Scenario const& scenario, Profile const& profile) {
 
 bool is_permitted(Scenario const& scenario, Outcome const& outcome, Profile const& profile,
                   OptionalCases optional) {
-    auto const answers = declared(profile);
-    if (oracle_permits(scenario, outcome, profile)) return true;
-    auto const assessment = assess(scenario, answers, Response(OneOutcome{outcome}), conventions(optional));
-    return !is_failure(assessment.judgement.verdict);
+    return outcome_judge(profile, optional).verdict(scenario, outcome).value().passed();
 }
 
 std::string explain_verdict(Scenario const& scenario, Outcome const& outcome, Profile const& profile,
                             OptionalCases optional) {
-    auto const golden = generated_case(scenario);
-    return explanation_of(
-        golden, judge_decision(golden, OneOutcome{outcome}, declared(profile), conventions(optional)),
-        profile);
+    return outcome_judge(profile, optional).explanation(scenario, outcome);
 }
 
 std::vector<std::string> golden_case_ids(OptionalCases optional) {

@@ -1,6 +1,5 @@
 #include "conformance/testing/judging.hpp"
 
-#include <algorithm>
 #include <cstdlib>
 #include <fmt/format.h>
 #include <iostream>
@@ -9,7 +8,6 @@
 
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/request_json.hpp"
-#include "conformance/verdicts/expected_steps.hpp"
 
 namespace ssbroute::in_process {
 
@@ -17,17 +15,14 @@ using namespace conformance;
 using formats::GoldenCase;
 
 PartialProfile declared(Profile const& profile) {
-    PartialProfile result;
     for (auto const& one : readings) {
         auto const number = profile.preferred(one.reading);
         if (number >= one.answers.size())
             throw std::invalid_argument(
                 fmt::format("the profile gives the reading {} the answer {}; use 0 for {} or 1 for {}",
                             one.id, number, one.answers[0], one.answers[1]));
-        result.fixed |= bit(one.reading);
-        if (number != 0) result.answers |= bit(one.reading);
     }
-    return result;
+    return fully_declared(profile);
 }
 
 Conventions conventions(OptionalCases optional) {
@@ -60,17 +55,7 @@ Response response_of(RouterUnderTest const& router, Scenario const& scenario, st
 }
 
 bool oracle_permits(Scenario const& scenario, Outcome const& outcome, Profile const& profile) {
-    RoutingProcess process(scenario);
-    auto const permitted = answer(process, profile, OtherReadings::left_out).permitted;
-    return std::find(permitted.begin(), permitted.end(), outcome) != permitted.end();
-}
-
-std::string explanation_of(GoldenCase const& golden, Judgement const& judgement, Profile const& profile) {
-    auto const steps = expected_steps(golden.scenario_json, declared(profile));
-    auto text = fmt::format("{}\nExpected steps to {}:\n", judgement.explanation, steps.outcome);
-    for (auto const& step : steps.applied) text += fmt::format("    {:<13}{}\n", step.rule, step.result);
-    for (auto const& route : steps.not_taken) text += fmt::format("    {}\n", route);
-    return text + "Scenario, for `ssbroute decide`:\n" + scenario_to_json(golden.scenario);
+    return OutcomeJudge{profile, Conventions::required}.verdict(scenario, outcome).value().passed();
 }
 
 }  // namespace ssbroute::in_process

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/verdicts/verdict.hpp"
+#include "conformance/verdicts/outcome_verdict.hpp"
 
 namespace ssbroute::in_process {
 
@@ -29,7 +29,6 @@ conformance::Response response_of(RouterUnderTest const& router, Scenario const&
 /// readings.
 bool oracle_permits(Scenario const& scenario, Outcome const& outcome, Profile const& profile);
 
-std::string explanation_of(formats::GoldenCase const& golden, conformance::Judgement const& judgement,
-                           Profile const& profile);
+using conformance::explanation_of;
 
 }  // namespace ssbroute::in_process

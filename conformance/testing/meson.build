@@ -1,6 +1,6 @@
 # The library for other people's tests. It is self-contained, because it calls private functions of the other libraries.
 testing_objects = []
-foreach part : [ssbroute_library, io_library, formats_library, generation_library, corpus_library, derived_library, verdicts_library, deduplication_library]
+foreach part : [ssbroute_library, io_library, formats_library, generation_library, corpus_library, derived_library, outcome_judge_library, verdicts_library, deduplication_library]
     testing_objects += part.extract_all_objects(recursive: false)
 endforeach
 testing_library = static_library(

@@ -1,22 +1,36 @@
-# The verdict on one decision, and known failures, for both `conform` and the testing library. It needs no processes, reports or timelines.
+# Profiles, and the verdict on one outcome. The bindings link this library, so it must not need the corpus.
+outcome_judge_library = static_library(
+    'ssbroute-outcome-judge',
+    files(
+        'evidence.cpp',
+        'expected_steps.cpp',
+        'generated_case.cpp',
+        'outcome_text.cpp',
+        'outcome_verdict.cpp',
+        'profile.cpp',
+        'reading_fit.cpp',
+        'readings.cpp',
+        'tolerance.cpp',
+        'verdict.cpp',
+    ),
+    dependencies: [decision_formats_dep, scenario_generation_dep],
+    kwargs: part_of_testing_library,
+)
+outcome_judge_dep = declare_dependency(link_with: outcome_judge_library, dependencies: [decision_formats_dep, scenario_generation_dep])
+if for_browsers
+    subdir_done()
+endif
+
+# The verdict on one case, and known failures, for both `conform` and the testing library. It needs no processes, reports or timelines.
 verdicts_library = static_library(
     'ssbroute-verdicts',
     files(
         'decision_verdict.cpp',
-        'evidence.cpp',
-        'expected_steps.cpp',
-        'generated_case.cpp',
         'known_list.cpp',
-        'outcome_text.cpp',
-        'profile.cpp',
         'ratchet.cpp',
-        'reading_fit.cpp',
-        'readings.cpp',
         'sampling_plan.cpp',
-        'tolerance.cpp',
-        'verdict.cpp',
     ),
-    dependencies: derived_dep,
+    dependencies: [outcome_judge_dep, derived_dep],
     kwargs: part_of_testing_library,
 )
-verdicts_dep = declare_dependency(link_with: verdicts_library, dependencies: derived_dep)
+verdicts_dep = declare_dependency(link_with: verdicts_library, dependencies: [outcome_judge_dep, derived_dep])

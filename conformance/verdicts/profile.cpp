@@ -176,18 +176,18 @@ std::string text(AnyReading const& reading, Finding const& finding) {
 
 Expected<PartialProfile> read_profile(Json const& value) {
     formats::ObjectReader reader(value, {"readings"});
-    auto const* member = reader.require("readings");
+    auto const profile = reader.made("readings", reader.require("readings"), read_profile_answers);
     if (reader.fault()) return tl::unexpected(*reader.fault());
-    if (!member->is_object())
-        return tl::unexpected(Error{"/readings", formats::expected_but_found("an object", *member)});
+    return *profile;
+}
+
+Expected<PartialProfile> read_profile_answers(Json const& value) {
+    if (!value.is_object()) return tl::unexpected(Error{"", formats::expected_but_found("an object", value)});
     PartialProfile profile;
-    for (auto const& [name, answer] : member->get_ref<Json::object_t const&>()) {
-        auto const place = "/readings" + formats::pointer_token(name);
-        auto const reading =
-            std::find_if(all_readings.begin(), all_readings.end(),
-                         [&wanted = name](AnyReading const& one) { return one.id == wanted; });
-        if (reading == all_readings.end())
-            return tl::unexpected(Error{place, "expected the id of a reading"});
+    for (auto const& [name, answer] : value.get_ref<Json::object_t const&>()) {
+        auto const place = formats::pointer_token(name);
+        auto const* reading = find_any_reading(name);
+        if (reading == nullptr) return tl::unexpected(Error{place, "expected the id of a reading"});
         auto const given = answer.is_string() ? answer.get<std::string>() : "";
         if (given != reading->answers[0] && given != reading->answers[1])
             return tl::unexpected(Error{

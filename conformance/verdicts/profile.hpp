@@ -70,6 +70,8 @@ std::string text(AnyReading const& reading, Finding const& finding);
 Expected<PartialProfile> read_profile(formats::Json const& value);
 /// The same from a file; an Error's place is the file and the pointer.
 Expected<PartialProfile> read_profile_file(std::string const& path);
+/// The member `readings` of a profile.
+Expected<PartialProfile> read_profile_answers(formats::Json const& value);
 formats::OrderedJson write_profile(PartialProfile const& profile);
 
 }  // namespace ssbroute::conformance

@@ -6,6 +6,12 @@
 
 namespace ssbroute::conformance {
 
+AnyReading const* find_any_reading(std::string_view reading_id) {
+    for (auto const& reading : all_readings)
+        if (reading.id == reading_id) return &reading;
+    return nullptr;
+}
+
 Profile profile_of(Answers answers) {
     Profile profile;
     for (auto const& one : readings)
@@ -33,6 +39,12 @@ Answers answers_in(Deviations deviations) {
     Answers result = 0;
     for (auto const& reading : readings)
         if (deviations.contains(reading.reading)) result |= bit(reading.reading);
+    return result;
+}
+
+PartialProfile fully_declared(Profile const& profile) {
+    PartialProfile result{0, answers_in(delivery::ProfileOverTime{profile})};
+    for (auto const& reading : decision_readings) result.fixed |= reading.mask;
     return result;
 }
 

@@ -38,6 +38,9 @@ inline constexpr auto all_readings = [] {
 }();
 inline constexpr std::span<AnyReading const> decision_readings{all_readings.data(), readings.size()};
 
+/// Null if no reading has this id.
+AnyReading const* find_any_reading(std::string_view reading_id);
+
 Profile profile_of(Answers answers);
 delivery::ProfileOverTime profile_over_time(Answers answers);
 Answers answers_in(delivery::ProfileOverTime const& profile);
@@ -56,6 +59,9 @@ struct PartialProfile {
     }
     friend bool operator==(PartialProfile const&, PartialProfile const&) = default;
 };
+
+/// Declares the profile's answer to every reading of a decision, so that none is inferred.
+PartialProfile fully_declared(Profile const& profile);
 
 /// For example, `forwarding-inactive=delay, self-address=address`.
 std::string text(PartialProfile const& profile);
