@@ -136,6 +136,14 @@ ssbroute_result* ssbroute_explain(ssbroute_oracle const* oracle, char const* sce
         [&] { return ssbroute::api::explain(oracle->value, view(scenario, scenario_size)); });
 }
 
+ssbroute_result* ssbroute_check_decision(ssbroute_oracle const* oracle, char const* scenario,
+                                         size_t scenario_size, char const* outcome, size_t outcome_size) {
+    return result_of_asking([&] {
+        return ssbroute::api::check_decision(oracle->value, view(scenario, scenario_size),
+                                             view(outcome, outcome_size));
+    });
+}
+
 ssbroute_result* ssbroute_follow(ssbroute_oracle const* oracle, char const* scenario, size_t scenario_size,
                                  char const* options, size_t options_size) {
     return result_of_asking([&] {

@@ -4,7 +4,8 @@
  * - Text is UTF-8. Arguments that come with a size in bytes need no terminating null.
  * - Options are a JSON object; pass a size of 0 for the defaults. Unknown members are errors.
  * - Every call returns a result that the caller frees. Arguments can be freed as soon as the call returns.
- * - No function throws, exits, prints, or opens a file. All functions are thread-safe.
+ * - No function throws, prints, or opens a file. All functions are thread-safe.
+ * - If memory runs out, a call either reports SSBROUTE_FAILED or aborts the process.
  */
 #ifndef SSBROUTE_H
 #define SSBROUTE_H
@@ -38,7 +39,7 @@ typedef struct ssbroute_result ssbroute_result;
 typedef enum ssbroute_status {
     SSBROUTE_DONE = 0,        /* the text is the answer */
     SSBROUTE_WRONG_INPUT = 1, /* the text says what is wrong with the input, and where */
-    SSBROUTE_FAILED = 2       /* out of memory, or an internal error */
+    SSBROUTE_FAILED = 2       /* an internal error, or a recoverable allocation failure */
 } ssbroute_status;
 
 /* These functions accept a null pointer and treat it as the result of a failed call. */
@@ -61,6 +62,8 @@ typedef struct ssbroute_oracle ssbroute_oracle;
  *   "contested": false      omit outcomes that require non-preferred answers
  *   "ways": 1000000         reject a message with more possible paths than this
  *   "explanations": 250000  reject an explanation if outcomes times routes exceeds this
+ *   "optional": true        make ssbroute_check_decision fail tolerated replies
+ * The text of a profile (spec/schema/profile.schema.json) is valid as options.
  */
 SSBROUTE_API ssbroute_result* ssbroute_oracle_new(char const* options, size_t options_size,
                                                   ssbroute_oracle** oracle);
@@ -72,6 +75,13 @@ SSBROUTE_API ssbroute_result* ssbroute_decide(ssbroute_oracle const* oracle, cha
 /* Like ssbroute_decide, with "trace", "why_not" and "transmission_status" in each outcome. */
 SSBROUTE_API ssbroute_result* ssbroute_explain(ssbroute_oracle const* oracle, char const* scenario,
                                                size_t scenario_size);
+/*
+ * Judges an outcome, such as {"outcome": "drop"}. Returns {"passed", "verdict"}, with an "explanation" if it
+ * fails (spec/schema/verdict.schema.json). A wrong outcome also has the status SSBROUTE_DONE: check "passed".
+ */
+SSBROUTE_API ssbroute_result* ssbroute_check_decision(ssbroute_oracle const* oracle, char const* scenario,
+                                                      size_t scenario_size, char const* outcome,
+                                                      size_t outcome_size);
 /*
  * Follows one path through the rules under the preferred readings. Returns {"outcome", "choices": [{"rule",
  * "alternatives", "pick"}], "trace", "why_not", "transmission_status"}. Either option selects the path:

@@ -71,6 +71,20 @@ static void test_versions(void) {
     check(strcmp(ssbroute_version(), VERSION) == 0, "the library has the project's version");
 }
 
+static void test_verdicts(void) {
+    ssbroute_oracle* oracle =
+        oracle_with("{\"readings\": {\"absent-service-outgoing\": \"drop\", \"both-claim\": \"neither\"}}");
+    check(is_answer(ssbroute_check_decision(oracle, TEXT(absent_service), TEXT("{\"outcome\": \"drop\"}")),
+                    "{\"passed\":true,\"verdict\":\"permitted\"}"),
+          "an outcome is judged under the profile");
+    check(
+        contains(ssbroute_check_decision(oracle, TEXT(scenario), TEXT("{\"outcome\": \"drop\"}")), "MATCH-7"),
+        "a wrong outcome is explained");
+    check(failed_at(ssbroute_check_decision(oracle, TEXT(scenario), NULL, 0), "/outcome"),
+          "a missing outcome is an input error");
+    ssbroute_oracle_free(oracle);
+}
+
 static void test_oracles(void) {
     ssbroute_oracle* oracle = NULL;
     check(is_answer(ssbroute_oracle_new(NULL, 0, &oracle), "") && oracle != NULL,
@@ -99,10 +113,12 @@ static void test_wrong_input(void) {
     ssbroute_oracle* oracle = oracle_with("");
     char const unknown[] = "{\"contested\": true, \"reading\": {}}";
     ssbroute_oracle* none = oracle;
-    check(is_wrong(ssbroute_oracle_new(unknown, strlen(unknown), &none), "/reading",
-                   "/reading: unknown member, expected one of readings, contested, ways, explanations") &&
-              none == NULL,
-          "an unknown option");
+    check(
+        is_wrong(
+            ssbroute_oracle_new(unknown, strlen(unknown), &none), "/reading",
+            "/reading: unknown member, expected one of readings, contested, ways, explanations, optional") &&
+            none == NULL,
+        "an unknown option");
     check(is_wrong(ssbroute_decide(oracle, TEXT("{}")), "", "expected a member 'instance'"),
           "a member that is missing");
     check(is_wrong(ssbroute_decide(oracle, TEXT("{\"instance\": 1}")), "/instance",
@@ -150,6 +166,7 @@ static void test_failure(void) {
 int main(void) {
     test_versions();
     test_oracles();
+    test_verdicts();
     test_wrong_input();
     test_routing_tables();
     check(contains(ssbroute_rules(), "{\"id\":\"MATCH-2\",\"text\":\""), "the rules");

@@ -132,6 +132,28 @@ export function decide(scenario: Scenario | string, options?: OracleOptions): An
 /** Like `decide`, with the rules behind each outcome and the reason that each other route was eliminated. */
 export function explain(scenario: Scenario | string, options?: OracleOptions): ExplainedAnswer;
 
+export interface DecisionVerdict {
+    /** Whether the outcome is permitted or tolerated. */
+    passed: boolean;
+    verdict: 'permitted' | 'tolerated' | 'contested' | 'not permitted';
+    /** Why the outcome is tolerated. */
+    reason?: string;
+    /** The fewest changes to the readings that would permit a contested outcome. */
+    permitted_under?: Readings;
+    /** For a failure, the id of a convention that the scenario depends on. */
+    convention?: string;
+    /** For a failure, the expected outcomes and steps. The wording can change. */
+    explanation?: string;
+}
+
+export interface CheckOptions extends OracleOptions {
+    /** Set to true to fail outcomes that are only tolerated. */
+    optional?: boolean | null;
+}
+
+/** Judges the outcome that a router chose. A wrong outcome does not throw: check `passed`. */
+export function checkDecision(scenario: Scenario | string, outcome: Outcome | string, options?: CheckOptions): DecisionVerdict;
+
 /** A choice that the documentation leaves to the server. */
 export interface Choice {
     rule: string;

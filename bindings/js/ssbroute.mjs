@@ -175,7 +175,7 @@ function oracleWith(options) {
 }
 
 function askOracle(name, scenario, options, ...more) {
-    const texts = [textOf(scenario), ...more.map(json)];
+    const texts = [scenario, ...more].map(textOf);
     const ofOracle = json(options);
     return answer(() => call(name, oracleWith(ofOracle), ...texts));
 }
@@ -213,6 +213,10 @@ export function decide(scenario, options = {}) {
 
 export function explain(scenario, options = {}) {
     return JSON.parse(askOracle('ssbroute_explain', scenario, options));
+}
+
+export function checkDecision(scenario, outcome, options = {}) {
+    return JSON.parse(askOracle('ssbroute_check_decision', scenario, options, outcome));
 }
 
 export function follow(scenario, options = {}) {

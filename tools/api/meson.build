@@ -22,9 +22,13 @@ oracle_api_library = static_library(
     files('catalogue.cpp', 'oracle.cpp', 'path_search.cpp'),
     specification,
     include_directories: tools_include,
-    dependencies: [formats_dep, picture_dep],
+    dependencies: [formats_dep, outcome_judge_dep, picture_dep],
 )
-oracle_api_dep = declare_dependency(link_with: oracle_api_library, include_directories: tools_include, dependencies: [formats_dep, picture_dep])
+oracle_api_dep = declare_dependency(
+    link_with: oracle_api_library,
+    include_directories: tools_include,
+    dependencies: [formats_dep, outcome_judge_dep, picture_dep],
+)
 
 oracle_api_tests = executable(
     'oracle-api-tests',

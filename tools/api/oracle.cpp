@@ -8,6 +8,8 @@
 
 #include "api/options.hpp"
 #include "api/path_search.hpp"
+#include "conformance/verdicts/outcome_verdict.hpp"
+#include "conformance/verdicts/profile.hpp"
 #include "formats/json/answer_json.hpp"
 #include "formats/json/explanation_json.hpp"
 #include "formats/json/follow_json.hpp"
@@ -72,8 +74,10 @@ Expected<std::uint64_t> read_limit(Json const& value) {
 Expected<Oracle> read_oracle(std::string_view options) {
     auto const value = parse_options(options);
     if (!value) return tl::unexpected(value.error());
-    ObjectReader reader(*value, {"readings", "contested", "ways", "explanations"});
-    auto const profile = reader.made("readings", reader.find("readings"), formats::read_profile);
+    ObjectReader reader(*value, {"readings", "contested", "ways", "explanations", "optional"});
+    auto const profile = reader.made("readings", reader.find("readings"), conformance::read_profile_answers)
+                             .value_or(conformance::PartialProfile());
+    bool const requires_conventions = reader.flag("optional", false);
     auto const other_readings =
         reader.flag("contested", true) ? OtherReadings::explored : OtherReadings::left_out;
     Limits limits;
@@ -81,7 +85,7 @@ Expected<Oracle> read_oracle(std::string_view options) {
     limits.explanations =
         reader.made("explanations", reader.find("explanations"), read_limit).value_or(limits.explanations);
     if (reader.fault()) return tl::unexpected(*reader.fault());
-    return Oracle{profile.value_or(Profile()), other_readings, limits};
+    return Oracle{conformance::profile_of(profile.answers), other_readings, limits, requires_conventions};
 }
 
 Expected<std::string> decide(Oracle const& oracle, std::string_view scenario) {
@@ -106,6 +110,21 @@ Expected<std::string> explain(Oracle const& oracle, std::string_view scenario) {
             formats::write_answer(line, found, oracle.profile);
             return formats::to_line(line);
         });
+}
+
+Expected<std::string> check_decision(Oracle const& oracle, std::string_view scenario,
+                                     std::string_view outcome) {
+    auto const asked = scenario_in(scenario);
+    if (!asked) return tl::unexpected(asked.error());
+    auto const given = formats::parse_json(outcome).and_then(formats::read_outcome);
+    if (!given) return tl::unexpected(formats::below("/outcome", given.error()));
+    conformance::OutcomeJudge const judge{
+        oracle.profile, conformance::conventions_required_if(oracle.requires_conventions), oracle.limits};
+    return judge.verdict(*asked, *given).map([&](conformance::OutcomeVerdict const& verdict) {
+        auto line = formats::OrderedJson::object();
+        judge.write(line, verdict, *asked, *given);
+        return formats::to_line(line);
+    });
 }
 
 Expected<std::string> follow(Oracle const& oracle, std::string_view scenario, std::string_view options) {

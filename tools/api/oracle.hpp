@@ -15,6 +15,8 @@ struct Oracle {
     Profile profile = {};
     OtherReadings other_readings = OtherReadings::explored;
     Limits limits = {};
+    /// The option `optional`: `check_decision` tolerates no reply.
+    bool requires_conventions = false;
 };
 
 /// `{"readings": {"absent-service-outgoing": "drop"}, "contested": false, "ways": 1000000, "explanations":
@@ -26,6 +28,10 @@ Expected<Oracle> read_oracle(std::string_view options);
 Expected<std::string> decide(Oracle const& oracle, std::string_view scenario);
 /// The same, with `trace`, `why_not` and `transmission_status` in each outcome.
 Expected<std::string> explain(Oracle const& oracle, std::string_view scenario);
+
+/// The verdict on an outcome (spec/schema/verdict.schema.json).
+Expected<std::string> check_decision(Oracle const& oracle, std::string_view scenario,
+                                     std::string_view outcome);
 
 /// `{"picks": [1, 0]}`: the alternative that is taken at each granted choice, the first where none is named.
 /// Instead of picks, `{"outcome": {...}}` searches for a path to that outcome.

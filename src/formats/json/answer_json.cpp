@@ -180,17 +180,6 @@ Expected<ContestedOutcomeRead> read_contested_outcome(Json const& value) {
     return read_with_readings(value, Answers::not_preferred);
 }
 
-Expected<Profile> read_profile(Json const& value) {
-    if (!value.is_object()) return tl::unexpected(Error{"", expected_but_found("an object", value)});
-    Profile profile;
-    for (auto const& [name, member] : value.get_ref<Json::object_t const&>()) {
-        auto const read = read_reading(name, member, Answers::any);
-        if (!read) return tl::unexpected(read.error());
-        profile.prefer(read->reading, read->answer);
-    }
-    return profile;
-}
-
 Expected<Outcome> read_outcome_with_readings(Json const& value) {
     return read_with_readings(value, Answers::any).map([](ContestedOutcomeRead read) {
         return std::move(read.outcome);

@@ -31,7 +31,4 @@ Expected<ContestedOutcomeRead> read_contested_outcome(Json const& value);
 /// documents.
 Expected<Outcome> read_outcome_with_readings(Json const& value);
 
-/// `{"absent-service-outgoing": "drop"}`: the documents' profile, with these answers preferred.
-Expected<Profile> read_profile(Json const& value);
-
 }  // namespace ssbroute::formats
