@@ -35,6 +35,14 @@ c_interface_test = executable(
 )
 test('C interface', c_interface_test, protocol: 'tap', suite: 'units')
 
+native_verdicts = executable(
+    'native-verdicts',
+    'native_verdicts.cpp',
+    link_with: c_interface_library,
+    dependencies: [testing_dep, json, pugixml, utf8proc],
+    override_options: 'optimization=0',
+)
+
 # Python cannot load a library that is sanitized or static.
 if get_option('b_sanitize') == 'none' and get_option('default_library') != 'static'
     test(

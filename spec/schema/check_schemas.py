@@ -36,7 +36,7 @@ except ImportError:
 
 SCHEMAS = [
     "scenario", "answer", "golden-group", "protocol", "timeline", "timeline-group", "import", "findings", "differences",
-    "message-answer",
+    "message-answer", "verdict",
 ]
 # Which definition the inputs of a file are held to. The two sides of the protocol are told apart by their names.
 HELD_TO = {
@@ -272,9 +272,9 @@ def check_program(tap, program, has_diagnosis, golden, validator_of):
     groups = [group for group in files.values() if "timeline" not in group]
     cases = [(group, case) for group in groups for case in group["cases"]]
 
-    def check(name, arguments, definition, number=len(cases), text=None):
+    def check(name, arguments, definition, number=len(cases), text=None, status=0):
         done = subprocess.run([program, *arguments], input=text, capture_output=True, text=True)
-        faults = [] if done.returncode == 0 else [f"exit status {done.returncode}", done.stderr]
+        faults = [] if done.returncode == status else [f"exit status {done.returncode}", done.stderr]
         lines = [json.loads(line) for line in done.stdout.splitlines()]
         if len(lines) != number:
             faults.append(f"{len(lines)} lines, expected {number}")
@@ -299,6 +299,9 @@ def check_program(tap, program, has_diagnosis, golden, validator_of):
     reply = HELD_TO["protocol reply"]
     check("serve prints replies", ["serve"], reply, len(requests), text)
     check("serve --sample prints replies", ["serve", "--sample", "1"], reply, len(requests), text)
+    log = "".join(json.dumps({**question, "outcome": {"outcome": "drop"}}) + "\n" for question in questions)
+    check("serve prints verdicts", ["serve"], "protocol.schema.json", text=log)
+    check("check-decisions prints verdicts", ["check-decisions", "--json", "-"], "verdict.schema.json", len(cases) + 1, log + "{", 1)
     if has_diagnosis:
         check_reviews(tap, program, [group["instance"] for group in groups], validator_of)
 

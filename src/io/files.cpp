@@ -1,7 +1,6 @@
 #include "io/files.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
@@ -37,10 +36,9 @@ Expected<std::string> read_file(std::string const& path, std::size_t most_bytes)
     std::error_code has_no_size;
     if (auto const size = fs::file_size(path, has_no_size); !has_no_size && size > most_bytes)
         return tl::unexpected(Error{path, too_large(most_bytes)});
-    errno = 0;
-    std::ifstream file(path, std::ios::binary);
-    if (!file) return tl::unexpected(Error{path, "cannot open the file: " + reason(errno)});
-    return read_all(file, path, most_bytes);
+    auto const file = open_input(path);
+    if (!file) return tl::unexpected(file.error());
+    return read_all(**file, path, most_bytes);
 }
 
 Expected<std::vector<std::string>> files_below(std::string const& directory) {
@@ -87,20 +85,15 @@ Source read_beginning(std::string const& path, std::size_t bytes) {
     return source;
 }
 
-LineRead read_line(std::istream& stream, std::string& line, std::size_t most_bytes) {
-    line.clear();
-    std::array<char, 4096> piece{};
-    while (line.size() <= most_bytes) {
-        stream.getline(piece.data(), piece.size());
-        bool const has_line_feed = stream.good();
-        line.append(piece.data(), static_cast<std::size_t>(stream.gcount()) - (has_line_feed ? 1 : 0));
-        if (line.size() > most_bytes) break;
-        if (has_line_feed) return LineRead::line;
-        if (stream.eof() || stream.bad())
-            return line.empty() || stream.bad() ? LineRead::end : LineRead::line;
-        stream.clear();  // the piece was full
+Expected<std::unique_ptr<std::istream>> open_input(std::string const& path) {
+    if (path == standard_input) {
+        if (std::cin.eof()) return tl::unexpected(Error{known_as(path), "can be read only once"});
+        return std::make_unique<std::istream>(std::cin.rdbuf());
     }
-    return LineRead::too_long;
+    errno = 0;
+    auto file = std::make_unique<std::ifstream>(path, std::ios::binary);
+    if (!*file) return tl::unexpected(Error{path, "cannot open the file: " + reason(errno)});
+    return std::unique_ptr<std::istream>(std::move(file));
 }
 
 Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths, std::size_t most_bytes) {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
-#include <iosfwd>
+#include <istream>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -21,10 +21,8 @@ Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths
 /// Reads the beginning of a regular file, without recording it as an input. Sets `read_error` on failure.
 Source read_beginning(std::string const& path, std::size_t bytes);
 
-enum class LineRead : std::uint8_t { line, end, too_long };
-
-/// Like std::getline, but gives up on a line that has more than `most_bytes`.
-LineRead read_line(std::istream& stream, std::string& line, std::size_t most_bytes = largest_document);
+/// Opens a file, or standard input for `-`, to be read as a stream.
+Expected<std::unique_ptr<std::istream>> open_input(std::string const& path);
 
 /// Protects a file from being overwritten by this process. read_sources calls it for everything it reads.
 void record_input(std::string const& path);

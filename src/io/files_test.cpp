@@ -77,22 +77,5 @@ TEST(ReadSources, TellsOfAFileThatCannotBeRead) {
     EXPECT_THAT(fault.message, StartsWith("cannot read the file: "));
 }
 
-TEST(ReadLine, ReadsLinesOfAnyLengthUpToItsLimit) {
-    for (std::size_t const length : {0U, 4094U, 4095U, 4096U, 8190U}) {
-        std::string const first(length, 'x');
-        std::istringstream stream(first + "\n" + first + "y");
-        std::string line;
-        EXPECT_EQ(read_line(stream, line), LineRead::line);
-        EXPECT_EQ(line, first);
-        EXPECT_EQ(read_line(stream, line), LineRead::line);
-        EXPECT_EQ(line, first + "y");
-        EXPECT_EQ(read_line(stream, line), LineRead::end);
-    }
-    std::istringstream stream("12345\n123456\n");
-    std::string line;
-    EXPECT_EQ(read_line(stream, line, 5), LineRead::line);
-    EXPECT_EQ(read_line(stream, line, 5), LineRead::too_long);
-}
-
 }  // namespace
 }  // namespace ssbroute::formats

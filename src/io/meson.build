@@ -1,7 +1,7 @@
 # Reading files and decoding their text.
 io_library = static_library(
     'ssbroute-io',
-    files('files.cpp', 'source.cpp', 'text_encoding.cpp'),
+    files('files.cpp', 'line_reader.cpp', 'source.cpp', 'text_encoding.cpp'),
     dependencies: ssbroute_dep,
     kwargs: part_of_testing_library,
 )
@@ -17,6 +17,7 @@ io_tests = executable(
     'io-tests',
     files(
         'files_test.cpp',
+        'line_reader_test.cpp',
         'output/output_file_test.cpp',
         'source_test.cpp',
         'text_encoding_test.cpp',

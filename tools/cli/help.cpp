@@ -45,15 +45,28 @@ constexpr std::array command_help = {
                 "--filter 'examples/*' > cases.jsonl\n"
                 "Write a script that runs the cases on a test server\n"
                 "--format tsql > suite.sql"},
+    CommandHelp{"check-decisions", for_implementers,
+                "Check the decisions that your router logged\n"
+                "decisions.jsonl\n"
+                "Print a verdict for each record, using your answers to the readings\n"
+                "--json --profile profile.json decisions.jsonl",
+                R"(Each line is a record. The id is optional, and other members are ignored:
+  {"id": 7, "scenario": {...}, "outcome": {"outcome": "delay"}}
+
+)"},
     CommandHelp{"check-history", for_implementers,
                 "Check what your broker recorded, allowing two seconds of latency\n"
-                "--tolerance 2 recorded.json"},
+                "--tolerance 2 recorded.json\n"
+                "Check the logs of several instances on a real network\n"
+                "--merge-logs --network-timeout 25 recorded.json"},
     CommandHelp{"report", for_implementers,
                 "Combine the reports of two shards\n"
                 "merge shard1.json shard2.json --report junit=all.xml"},
     CommandHelp{"decide", for_reviewers,
                 "Show every permitted outcome, and why each other route lost\n"
                 "--explain scenario.json\n"
+                "Run Microsoft's example 3\n"
+                "--case 'examples/3-*'\n"
                 "Read an ambiguous passage the other way\n"
                 "--reading absent-service-outgoing=drop scenario.json",
                 R"(A minimal scenario:

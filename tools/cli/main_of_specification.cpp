@@ -1,5 +1,6 @@
 // The entry point of a build with -Ddiagnosis=disabled: the commands for implementers and reviewers.
 #include "cli/commands/cases.hpp"
+#include "cli/commands/check_decisions.hpp"
 #include "cli/commands/check_history.hpp"
 #include "cli/commands/conform.hpp"
 #include "cli/commands/decide.hpp"
@@ -12,6 +13,6 @@
 
 int main(int argc, char** argv) {
     using namespace ssbroute::cli;
-    return run_program<Decide, Serve, Rules, Cases, Conform, Fuzz, ReportCommand, Simulate, CheckHistory>(
-        argc, argv);
+    return run_program<Decide, Serve, Rules, Cases, Conform, Fuzz, ReportCommand, Simulate, CheckHistory,
+                       CheckDecisions>(argc, argv);
 }

@@ -32,9 +32,9 @@ export function inputs(format) {
     return texts;
 }
 
-/** Runs the program. */
-export function run(args, input = '') {
-    const done = spawnSync(given('SSBROUTE'), args, { input, encoding: 'utf8', cwd: root, maxBuffer: 2 ** 30 });
+/** Runs the program that an environment variable names. */
+export function run(args, input = '', variable = 'SSBROUTE') {
+    const done = spawnSync(given(variable), args, { input, encoding: 'utf8', cwd: root, maxBuffer: 2 ** 30 });
     assert.equal(done.error, undefined);
     return done;
 }

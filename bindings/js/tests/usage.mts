@@ -1,5 +1,5 @@
 // What a program in TypeScript writes; the compiler checks it against the package's types.
-import { decide, emitSql, explain, importSql, lint, rules, SsbrouteError, version, where as diagnose } from 'ssbroute';
+import { checkDecision, decide, emitSql, explain, importSql, lint, rules, SsbrouteError, version, where as diagnose } from 'ssbroute';
 import type { Answer, Import, Outcome, Scenario } from 'ssbroute';
 
 const scenario: Scenario = {
@@ -22,6 +22,7 @@ function inWords(outcome: Outcome): string {
 }
 
 const answer: Answer = decide(scenario, { readings: { 'identical-routes': 'all-members' }, contested: false });
+const passed: boolean = checkDecision(scenario, answer.permitted[0], { optional: true }).passed;
 const words: string[] = answer.permitted.map(inWords);
 const reading: string | undefined = answer.contested[0]?.readings['identical-routes'];
 const because: string = explain(JSON.stringify(scenario)).permitted[0].why_not[0].because;
@@ -39,4 +40,4 @@ decide(scenario, { reading: {} });
 // @ts-expect-error: what is imported is a text
 importSql(scenario.instance);
 
-export { because, map, preferred, reading, script, severity, version, where, words };
+export { because, map, passed, preferred, reading, script, severity, version, where, words };

@@ -29,7 +29,8 @@ Expected<std::vector<GoldenCase>> decisions_in(Source const& source) {
     if (document && is_timeline_group(*document)) return {};
     return document.and_then(read_golden_group).map_error([&](Error error) {
         return in_source(source,
-                         other_format(source.text, {OwnFormat::golden_group, OwnFormat::timeline_group})
+                         other_format(source.text, {OwnFormat::golden_group, OwnFormat::timeline_group,
+                                                    OwnFormat::decision_log})
                              .value_or(std::move(error)));
     });
 }

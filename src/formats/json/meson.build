@@ -6,11 +6,12 @@ formats_sources = files(
     'follow_json.cpp',
     'json_text.cpp',
     'object_reader.cpp',
+    'outline.cpp',
     'own_formats.cpp',
     'scenario_json.cpp',
 )
 if not for_browsers
-    formats_sources += files('corpus.cpp', 'golden_json.cpp', 'json_patch.cpp')
+    formats_sources += files('corpus.cpp', 'decision_log.cpp', 'golden_json.cpp', 'json_patch.cpp')
 endif
 formats_library = static_library('ssbroute-formats', formats_sources, dependencies: [io_dep, json], kwargs: part_of_testing_library)
 decision_formats_dep = declare_dependency(link_with: formats_library, dependencies: [io_dep, json])

@@ -4,19 +4,17 @@
 #include <array>
 #include <cstddef>
 #include <fmt/format.h>
-#include <functional>
-#include <set>
 #include <string>
 
-#include "formats/json/json_text.hpp"
+#include "formats/json/outline.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
 struct FormatSignature {
     OwnFormat format;
-    /// Top-level members that identify the format. The second may be empty.
-    std::array<std::string_view, 2> members;
+    /// Top-level members that identify the format. Unused entries are empty.
+    std::array<std::string_view, 3> members;
     std::string_view description;
     /// Empty if no command reads the format.
     std::string_view commands = {};
@@ -42,6 +40,13 @@ constexpr std::array format_signatures = {
                     {"group", "cases"},
                     "a group of golden cases",
                     "`ssbroute decide` or `ssbroute conform --cases`"},
+    // `decide` reads a log with ids as a list of cases.
+    FormatSignature{OwnFormat::decision_lines,
+                    {"id", "scenario", "outcome"},
+                    "a decision log",
+                    "`ssbroute check-decisions`"},
+    FormatSignature{
+        OwnFormat::decision_log, {"scenario", "outcome"}, "a decision log", "`ssbroute check-decisions`"},
     FormatSignature{OwnFormat::decision_lines,
                     {"id", "scenario"},
                     "a list of cases, one per line",
@@ -66,39 +71,6 @@ constexpr std::array format_signatures = {
 constexpr FormatSignature known_failures_signature{
     OwnFormat::known_failures, {}, "a list of known failures", "`ssbroute conform --known`"};
 
-using MemberNames = std::set<std::string, std::less<>>;
-
-// Collects the member names of the first object, up to its end or the first syntax error.
-class MemberNameCollector final : public nlohmann::json_sax<Json> {
-public:
-    [[nodiscard]] MemberNames const& names() const { return names_; }
-
-    bool key(string_t& name) override {
-        if (depth_ == 1) names_.insert(name);
-        return true;
-    }
-    bool start_object(std::size_t /*size*/) override { return ++depth_ <= deepest_nesting; }
-    bool start_array(std::size_t /*size*/) override { return depth_ > 0 && ++depth_ <= deepest_nesting; }
-    bool end_object() override { return --depth_ > 0; }
-    bool end_array() override { return --depth_ > 0; }
-
-    bool null() override { return true; }
-    bool boolean(bool /*value*/) override { return true; }
-    bool number_integer(number_integer_t /*value*/) override { return true; }
-    bool number_unsigned(number_unsigned_t /*value*/) override { return true; }
-    bool number_float(number_float_t /*value*/, string_t const& /*text*/) override { return true; }
-    bool string(string_t& /*value*/) override { return true; }
-    bool binary(binary_t& /*value*/) override { return true; }
-    bool parse_error(std::size_t /*position*/, std::string const& /*token*/,
-                     Json::exception const& /*error*/) override {
-        return false;
-    }
-
-private:
-    MemberNames names_;
-    std::size_t depth_ = 0;
-};
-
 // `conform --update-known` writes comments, and then a line that starts with `complete`.
 bool is_known_failures_file(std::string_view text) {
     while (text.starts_with('#')) text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
@@ -107,11 +79,8 @@ bool is_known_failures_file(std::string_view text) {
 
 FormatSignature const* signature_of(std::string_view text) {
     if (is_known_failures_file(text)) return &known_failures_signature;
-    MemberNameCollector collector;
-    Json::sax_parse(text, &collector);
-    auto const is_present = [&](std::string_view name) {
-        return name.empty() || collector.names().contains(name);
-    };
+    auto const names = outline_of(text).names;
+    auto const is_present = [&](std::string_view name) { return name.empty() || names.contains(name); };
     for (auto const& signature : format_signatures)
         if (std::all_of(signature.members.begin(), signature.members.end(), is_present)) return &signature;
     return nullptr;

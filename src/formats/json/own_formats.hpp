@@ -17,6 +17,7 @@ enum class OwnFormat : std::uint8_t {
     server_export,
     golden_group,
     decision_lines,
+    decision_log,
     timeline,
     timeline_group,
     timeline_lines,

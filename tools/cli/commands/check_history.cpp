@@ -8,6 +8,7 @@
 #include <optional>
 #include <system_error>
 
+#include "cli/options/case_input.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/options/timing_options.hpp"
 #include "cli/text/history_text.hpp"
@@ -15,6 +16,7 @@
 #include "conformance/results/report.hpp"
 #include "conformance/verdicts/reading_fit.hpp"
 #include "delivery/judge/log_merge.hpp"
+#include "formats/json/decision_log.hpp"
 #include "formats/json/own_formats.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/recording_json.hpp"
@@ -174,6 +176,11 @@ std::string to_text(Judged const& judged, delivery::JudgeOptions const& options)
 // A file in another format fails at a member that recordings do not have. Other errors are the reader's to
 // explain.
 Error refusal_of(std::string const& file, Error const& error) {
+    if (formats::is_decision_log(formats::read_beginning(file, formats::log_sample_bytes).text))
+        return {"", std::string(decision_log_hint)};
+    // Standard input cannot be read again, so only its first member is known.
+    if (file == "-" && (error.where == "/id" || error.where == "/scenario" || error.where == "/outcome"))
+        return {error.where, fmt::format("{}; {}", error.message, decision_log_hint)};
     if (error.where.starts_with("/timeline") || error.where.empty()) return error;
     auto const beginning = formats::read_beginning(file, formats::largest_source);
     return formats::other_format(beginning.text, {formats::OwnFormat::recording}).value_or(error);

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/exit_status.hpp"
-#include "cli/options/history_options.hpp"
+#include "cli/options/profile_options.hpp"
 #include "delivery/judge/judge.hpp"
 
 namespace ssbroute::cli {
@@ -22,7 +22,7 @@ private:
     bool merges_logs_ = false;
     bool json_ = false;
     delivery::JudgeOptions judge_;
-    HistoryOptions options_;
+    ProfileOptions options_;
 };
 
 }  // namespace ssbroute::cli

@@ -13,6 +13,7 @@
 #include "cli/bundled.hpp"
 #include "cli/commands/conform_laws.hpp"
 #include "cli/interrupts.hpp"
+#include "cli/options/case_input.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
 #include "cli/text/output.hpp"
@@ -211,7 +212,7 @@ ExitStatus Conform::run() const {
         return run(conformance::built_in_decisions(derived_.value_or(results_.empty()),
                                                    conformance::filter_of(globs_)));
     auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
-                                        : formats::read_sources(paths_);
+                                        : read_case_sources(paths_);
     if (!sources) return complain(sources.error());
     if (timelines_) {
         auto const corpus = formats::timeline_cases_of(*sources);

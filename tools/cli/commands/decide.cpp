@@ -6,10 +6,12 @@
 #include <optional>
 #include <utility>
 
+#include "cli/options/case_input.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/text/decision_text.hpp"
 #include "cli/text/output.hpp"
 #include "conformance/derived/built_in_cases.hpp"
+#include "conformance/runner/runner.hpp"
 #include "formats/json/corpus.hpp"
 #include "formats/json/explanation_json.hpp"
 #include "formats/json/golden_json.hpp"
@@ -17,13 +19,13 @@
 #include "formats/json/scenario_json.hpp"
 #include "formats/picture/decision_picture.hpp"
 #include "formats/picture/format.hpp"
-#include "io/files.hpp"
 #include "io/text_encoding.hpp"
 #include "oracle/answer.hpp"
 #include "oracle/explanation.hpp"
 #include "oracle/follow.hpp"
 #include "oracle/sample.hpp"
 #include "text/utf_8.hpp"
+#include "text/wildcard.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -38,7 +40,17 @@ struct Question {
     std::string golden_case;  // empty: the file is a scenario
     std::string title;
     Scenario scenario;
+    std::string passage = {};  // empty unless the case transcribes one
 };
+
+std::string passage_of(std::string const& source, std::string const& transcribes) {
+    return source.empty() || transcribes.empty() ? transcribes : fmt::format("{} ({})", transcribes, source);
+}
+
+Question question_of(std::string const& file, formats::GoldenCase golden) {
+    return {file, std::move(golden.id), std::move(golden.title), std::move(golden.scenario),
+            passage_of(golden.source, golden.transcribes)};
+}
 
 Error not_a_scenario(std::string_view found) {
     return {"", fmt::format("expected a scenario in JSON, with `instance` and `message`, found {}; for T-SQL "
@@ -71,14 +83,15 @@ Expected<std::vector<Question>> questions_in_lines(formats::Source const& source
             auto const found = value.find(member);
             return found != value.end() && found->is_string() ? found->get<std::string>() : std::string();
         };
-        questions.push_back({source.name, text_of("id"), text_of("title"), std::move(*scenario)});
+        questions.push_back({source.name, text_of("id"), text_of("title"), std::move(*scenario),
+                             passage_of(text_of("source"), text_of("transcribes"))});
     }
     return questions;
 }
 
 std::optional<Error> for_another_command(formats::Source const& source) {
-    return formats::other_format(source.text,
-                                 {OwnFormat::scenario, OwnFormat::golden_group, OwnFormat::decision_lines});
+    return formats::other_format(source.text, {OwnFormat::scenario, OwnFormat::golden_group,
+                                               OwnFormat::decision_lines, OwnFormat::decision_log});
 }
 
 Expected<std::vector<Question>> questions_in(formats::Source source) {
@@ -102,23 +115,25 @@ Expected<std::vector<Question>> questions_in(formats::Source source) {
     source.text = {};  // not needed any more, and it may be large
     auto cases = formats::read_golden_group(*document);
     if (!cases) return tl::unexpected(at_file(std::move(cases.error())));
-    for (auto& golden : *cases)
-        questions.push_back(
-            {source.name, std::move(golden.id), std::move(golden.title), std::move(golden.scenario)});
+    for (auto& golden : *cases) questions.push_back(question_of(source.name, std::move(golden)));
     return questions;
 }
 
-Expected<std::vector<Question>> built_in_question(std::string const& id) {
-    if (id.empty()) return tl::unexpected(Error{"FILE", "no input; give a file or --case ID"});
-    auto found = conformance::built_in_decision(id);
-    if (!found)
+Expected<std::vector<Question>> built_in_questions(std::string const& glob) {
+    if (glob.empty()) return tl::unexpected(Error{"FILE", "no input; give a file or --case ID"});
+    if (auto exact = conformance::built_in_decision(glob))
+        return std::vector{question_of("", std::move(*exact))};
+    std::vector<Question> questions;
+    for (auto& golden : conformance::built_in_decisions(true, conformance::filter_of({glob})))
+        if (matches_glob(glob, golden.id)) questions.push_back(question_of("", std::move(golden)));
+    if (questions.empty())
         return tl::unexpected(
-            Error{"--case " + id, "no such built-in case; `ssbroute conform --list` lists them"});
-    return std::vector<Question>{{"", id, std::move(found->title), std::move(found->scenario)}};
+            Error{"--case " + glob, "no such built-in case; `ssbroute conform --list` lists them"});
+    return questions;
 }
 
 Expected<std::vector<Question>> all_questions(std::vector<std::string> const& files) {
-    auto sources = formats::read_sources(files);
+    auto sources = read_case_sources(files);
     if (!sources) return tl::unexpected(std::move(sources.error()));
     // A folder of golden groups can also hold timelines and profiles. They are errors only if nothing else is
     // there.
@@ -137,10 +152,15 @@ Expected<std::vector<Question>> all_questions(std::vector<std::string> const& fi
     return questions;
 }
 
-// Leaves only the question with this id; an empty one leaves all.
+// Leaves only the question with this id or, if there is none, those that match it as a glob; an empty one
+// leaves all.
 Expected<void> keep_case(std::vector<Question>& questions, std::string const& id) {
     if (id.empty()) return {};
-    std::erase_if(questions, [&](Question const& one) { return one.golden_case != id; });
+    bool const is_exact = std::any_of(questions.begin(), questions.end(),
+                                      [&](Question const& one) { return one.golden_case == id; });
+    std::erase_if(questions, [&](Question const& one) {
+        return is_exact ? one.golden_case != id : !matches_glob(id, one.golden_case);
+    });
     if (questions.empty()) return tl::unexpected(Error{"--case " + id, "no such case in the input files"});
     return {};
 }
@@ -192,15 +212,14 @@ Expected<OrderedJson> add_explained_answer(OrderedJson line, RoutingProcess& pro
 }  // namespace
 
 Decide::Decide(CLI::App& program)
-    : command_(
-          program.add_subcommand("decide", "Route the message in a scenario and show the rules applied")) {
+    : command_(program.add_subcommand("decide", "Route the message in a scenario and show each step")) {
     command_->add_option("FILE", files_,
                          "Scenarios or golden groups, or a directory of them; - reads standard input");
     command_->add_flag("--json", json_, "Print one line of JSON for each answer");
     command_->add_flag("--explain", explain_, "Explain why the other routes are not used");
     command_
         ->add_option("--case", case_,
-                     "Decide only this case; without FILE, a built-in golden or derived case")
+                     "Decide only the cases that match this id or wildcard; without FILE, built-in cases")
         ->type_name("ID");
     diagram_.add_to(*command_, "the first permitted (or the sampled) outcome", {".svg", ".mmd", ".dot"});
     options_.add_to(*command_);
@@ -214,7 +233,7 @@ Decide::Decide(CLI::App& program)
 ExitStatus Decide::run() const {
     auto const profile = options_.profile();
     if (!profile) return complain(profile.error());
-    auto questions = files_.empty() ? built_in_question(case_) : all_questions(files_);
+    auto questions = files_.empty() ? built_in_questions(case_) : all_questions(files_);
     if (!questions) return complain(questions.error());
     if (auto const kept = keep_case(*questions, case_); !kept) return complain(kept.error());
     if (diagram_.wanted() && questions->size() != 1)
@@ -226,6 +245,11 @@ ExitStatus Decide::run() const {
         if (drawn != ExitStatus::done || diagram_.name() == "-") return drawn;
     }
 
+    bool const is_glob = !case_.empty() && questions->front().golden_case != case_;
+    if (is_glob && !json_)
+        std::stable_partition(questions->begin(), questions->end(),
+                              [](Question const& one) { return !one.passage.empty(); });
+
     Output output;
     auto status = ExitStatus::done;
     for (auto const& question : *questions) {
@@ -233,9 +257,9 @@ ExitStatus Decide::run() const {
         RoutingProcess process(question.scenario);
         auto const& name = question.golden_case.empty() ? question.file : question.golden_case;
         auto line = OrderedJson::object();
-        if (questions->size() > 1) line["source"] = source_of(question);
+        if (is_glob || questions->size() > 1) line["source"] = source_of(question);
         auto const text = json_ ? answer_line(process, *profile, std::move(line))
-                                : answer_text(process, *profile, name, question.title);
+                                : answer_text(process, *profile, name, question.title, question.passage);
         if (text)
             output.write(*text);
         else
@@ -254,10 +278,12 @@ Expected<std::string> Decide::answer_line(RoutingProcess& process, Profile const
 }
 
 Expected<std::string> Decide::answer_text(RoutingProcess& process, Profile const& profile,
-                                          std::string const& name, std::string const& title) const {
+                                          std::string const& name, std::string const& title,
+                                          std::string const& passage) const {
     auto const detail = explain_ ? Detail::everything : Detail::rules;
     return ask(process, options_, profile).map([&](std::vector<OutcomeWithWay> const& outcomes) {
-        return decision_text({name, title, process, outcomes, profile, options_.other_readings(), detail});
+        return decision_text(
+            {name, title, process, outcomes, profile, options_.other_readings(), detail, passage});
     });
 }
 

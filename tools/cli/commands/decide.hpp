@@ -27,7 +27,8 @@ private:
     [[nodiscard]] Expected<std::string> answer_line(RoutingProcess& process, Profile const& profile,
                                                     formats::OrderedJson line) const;
     [[nodiscard]] Expected<std::string> answer_text(RoutingProcess& process, Profile const& profile,
-                                                    std::string const& name, std::string const& title) const;
+                                                    std::string const& name, std::string const& title,
+                                                    std::string const& passage) const;
     [[nodiscard]] ExitStatus draw(Scenario const& scenario, Profile const& profile) const;
 
     CLI::App* command_;

@@ -1,15 +1,16 @@
 #include "cli/commands/serve.hpp"
 
-#include <iostream>
 #include <string>
 
-#include "cli/options/history_options.hpp"
 #include "cli/text/output.hpp"
+#include "conformance/verdicts/outcome_verdict.hpp"
 #include "delivery/simulation/histories.hpp"
 #include "formats/json/answer_json.hpp"
+#include "formats/json/outline.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/protocol_json.hpp"
 #include "io/files.hpp"
+#include "io/line_reader.hpp"
 #include "oracle/answer.hpp"
 #include "oracle/sample.hpp"
 #include "version.hpp"
@@ -22,9 +23,16 @@ using formats::OrderedJson;
 
 enum class Place { first_line, later };
 
-OrderedJson reply(formats::Question const& question, QuestionOptions const& options, Profile const& profile) {
+OrderedJson reply(formats::Question const& question, QuestionOptions const& options, Profile const& profile,
+                  conformance::Conventions conventions) {
     RoutingProcess process(question.scenario);
     auto line = formats::answer_to(question.id);
+    if (question.outcome) {
+        conformance::OutcomeJudge const checker{profile, conventions, options.limits};
+        auto const verdict = checker.verdict(question.scenario, *question.outcome);
+        if (!verdict) return formats::write_error({question.id, verdict.error()});
+        checker.write(line, *verdict, question.scenario, *question.outcome);
+    }
     if (options.seed) {
         line["outcome"] = formats::write_outcome(sample(process, *options.seed, profile));
         return line;
@@ -59,9 +67,9 @@ OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions con
 }
 
 OrderedJson reply(formats::Request const& request, Place place, QuestionOptions const& options,
-                  ProfileOverTime const& profile) {
+                  ProfileOverTime const& profile, conformance::Conventions conventions) {
     if (auto const* question = std::get_if<formats::Question>(&request))
-        return reply(*question, options, profile.decision);
+        return reply(*question, options, profile.decision, conventions);
     if (auto const* question = std::get_if<formats::TimelineQuestion>(&request))
         return reply(*question, options, profile);
     if (auto const* fault = std::get_if<formats::Unanswerable>(&request)) return formats::write_error(*fault);
@@ -69,7 +77,10 @@ OrderedJson reply(formats::Request const& request, Place place, QuestionOptions 
     return formats::write_error({std::nullopt, {"", "protocol: allowed only on the first line"}});
 }
 
-bool is_blank(std::string const& line) { return line.find_first_not_of(" \t\r") == std::string::npos; }
+formats::Request request_in(formats::InputLine const& line) {
+    if (line.error) return formats::Unanswerable{formats::outline_of(line.text).id, *line.error};
+    return formats::read_request(line.text);
+}
 
 }  // namespace
 
@@ -77,26 +88,26 @@ Serve::Serve(CLI::App& program)
     : command_(program.add_subcommand(
           "serve", "Run as an oracle: answer JSON requests from standard input, one per line")) {
     options_.add_to(*command_);
+    command_->add_flag("--optional", optional_, "Fail a request's outcome if it is only tolerated");
 }
 
 ExitStatus Serve::run() const {
-    auto const profile = HistoryOptions{options_.fixed_readings}.profile();
+    auto const profile = options_.answers.profile();
     if (!profile) return complain(profile.error());
+    auto const input = formats::open_input("-");
+    if (!input) return complain(input.error());
 
     Output output;
-    auto place = Place::first_line;
-    for (std::string line; output.works();) {
-        auto const read = formats::read_line(std::cin, line);
-        if (read == formats::LineRead::end) break;
-        if (read == formats::LineRead::too_long)
-            return complain({"standard input", "a line is " + formats::too_large(formats::largest_document)});
-        if (is_blank(line)) continue;
-        output.line(formats::to_line(reply(formats::read_request(line), place, options_, *profile)));
+    formats::LineReader lines(**input);
+    auto const conventions = conformance::conventions_required_if(optional_);
+    for (auto place = Place::first_line; output.works(); place = Place::later) {
+        auto const* line = lines.next();
+        if (line == nullptr) break;
+        output.line(formats::to_line(reply(request_in(*line), place, options_, *profile, conventions)));
         output.flush();
-        place = Place::later;
     }
     auto const status = output.finish();
-    return std::cin.bad() ? complain({"standard input", "could not be read completely"}) : status;
+    return lines.error() ? complain({"standard input", lines.error()->message}) : status;
 }
 
 }  // namespace ssbroute::cli

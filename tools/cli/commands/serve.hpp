@@ -17,6 +17,7 @@ public:
 private:
     CLI::App* command_;
     QuestionOptions options_;
+    bool optional_ = false;
 };
 
 }  // namespace ssbroute::cli

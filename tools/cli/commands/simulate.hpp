@@ -10,7 +10,7 @@
 
 #include "cli/exit_status.hpp"
 #include "cli/options/diagram_file.hpp"
-#include "cli/options/history_options.hpp"
+#include "cli/options/profile_options.hpp"
 #include "cli/options/timeline_input.hpp"
 #include "cli/text/output.hpp"
 #include "delivery/simulation/histories.hpp"
@@ -49,7 +49,7 @@ private:
     std::optional<std::uint64_t> seed_;
     DiagramFile diagram_;
     delivery::Bounds bounds_;
-    HistoryOptions options_;
+    ProfileOptions options_;
 };
 
 }  // namespace ssbroute::cli

@@ -4,9 +4,8 @@
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <optional>
-#include <string>
-#include <vector>
 
+#include "cli/options/profile_options.hpp"
 #include "model/error.hpp"
 #include "oracle/exploration.hpp"
 #include "oracle/profile.hpp"
@@ -16,10 +15,10 @@ namespace ssbroute::cli {
 /// `--ways`.
 void add_limit_of_ways(CLI::App& command, Limits& limits);
 
-/// `--sample`, `--reading`, `--no-contested`, `--ways`.
+/// `--sample`, `--reading`, `--profile`, `--no-contested`, `--ways`.
 struct QuestionOptions {
     std::optional<std::uint64_t> seed;
-    std::vector<std::string> fixed_readings;
+    ProfileOptions answers;
     bool no_contested = false;
     Limits limits = {};
 

@@ -50,7 +50,7 @@ TEST_F(QuestionOptionsTest, LeaveOutOtherReadings) {
 TEST_F(QuestionOptionsTest, FixEveryReadingToEitherAnswer) {
     for (auto const& reading : readings)
         for (AnswerNumber number = 0; number < 2; ++number) {
-            options_.fixed_readings.clear();
+            options_.answers.fixed_readings.clear();
             command_.clear();
             parse({"--reading", std::string(reading.id) + "=" + std::string(reading.answers[number])});
             Profile expected;
@@ -70,7 +70,7 @@ TEST_F(QuestionOptionsTest, FixSeveralReadings) {
 TEST_F(QuestionOptionsTest, RefuseAnUnknownReading) {
     for (std::string const text :
          {"mood=good", "Expiry-Instant=live", "=live", "", "expiry-instant", "expiry-instant "}) {
-        options_.fixed_readings = {text};
+        options_.answers.fixed_readings = {text};
         auto const profile = options_.profile();
         ASSERT_FALSE(profile) << text;
         EXPECT_EQ(profile.error().where, "--reading " + text);
@@ -80,7 +80,7 @@ TEST_F(QuestionOptionsTest, RefuseAnUnknownReading) {
 
 TEST_F(QuestionOptionsTest, RefuseAnUnknownAnswerAndNameTheAnswers) {
     for (std::string const answer : {"", "drop", "Live", " live", "live=live"}) {
-        options_.fixed_readings = {"expiry-instant=" + answer};
+        options_.answers.fixed_readings = {"expiry-instant=" + answer};
         auto const profile = options_.profile();
         ASSERT_FALSE(profile) << answer;
         EXPECT_EQ(profile.error(),
@@ -89,13 +89,13 @@ TEST_F(QuestionOptionsTest, RefuseAnUnknownAnswerAndNameTheAnswers) {
 }
 
 TEST_F(QuestionOptionsTest, RefuseTwoAnswersToAReading) {
-    options_.fixed_readings = {"expiry-instant=live", "expiry-instant=expired"};
+    options_.answers.fixed_readings = {"expiry-instant=live", "expiry-instant=expired"};
     EXPECT_EQ(options_.profile().error(), (Error{"--reading expiry-instant=expired",
                                                  "this reading was already given a different answer"}));
 }
 
 TEST_F(QuestionOptionsTest, AllowTheSameAnswerTwice) {
-    options_.fixed_readings = {"expiry-instant=live", "expiry-instant=live"};
+    options_.answers.fixed_readings = {"expiry-instant=live", "expiry-instant=live"};
     EXPECT_EQ(options_.profile()->preferred(Reading::expiry_instant), 1);
 }
 

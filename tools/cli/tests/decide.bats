@@ -503,3 +503,26 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     [ -z "$output" ]
     [[ $stderr == *"ends in .svg or .mmd or .dot"* ]]
 }
+
+@test "--case takes a wildcard, and the text lists transcribed cases first" {
+    sed -i 's/"id": "incoming",/& "transcribes": "Paragraph 2",/' group.json
+    run -0 ssbroute decide --case '*ing' group.json
+    contains matching/incoming "Transcribes Paragraph 2 (Service Broker Routing)" matching/outgoing
+    run -0 ssbroute decide --json --case '*/out*' group.json
+    contains '"case":"rules/matching/outgoing"'
+    [ "${#lines[@]}" -eq 1 ]
+}
+
+@test "--case selects the same built-in cases as --filter" {
+    run -0 ssbroute decide --json --case '*examples/3-*'
+    [ "$(cut -d '"' -f 10 <<<"$output")" = "$(ssbroute cases --filter '*examples/3-*' | cut -d '"' -f 4)" ]
+    refused "--case nothing/*: no such built-in case" ssbroute decide --case 'nothing/*'
+}
+
+@test "--explain points out a route in a table that was not searched" {
+    sed 's/"origin_database": "Sales", //' send.json >incoming.json
+    run -0 ssbroute decide --explain incoming.json
+    contains "route OrderPartsRoute" "Sales, whose table was not searched"
+    run -0 ssbroute decide --explain send.json
+    [[ $output != *"not searched"* ]]
+}

@@ -1,7 +1,9 @@
 # The command line. The diagnosis adds its own files to command_tests.
 command_tests += files(
+    'check_decisions.bats',
     'decide.bats',
     'file_formats.bats',
+    'oracle_page.bats',
     'program.bats',
     'rules.bats',
     'serve.bats',

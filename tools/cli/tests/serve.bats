@@ -88,7 +88,7 @@ LINES
     [ -z "$stderr" ]
     [ "${#lines[@]}" -eq 9 ]
     [ "${lines[0]}" = "{\"error\":\"expected a member 'id'\"}" ]
-    [ "${lines[1]}" = '{"id":7,"error":"seed: unknown member, expected one of id, scenario"}' ]
+    [ "${lines[1]}" = '{"id":7,"error":"seed: unknown member, expected one of id, scenario, outcome"}' ]
     [ "${lines[2]}" = "{\"id\":7,\"error\":\"expected a member 'scenario'\"}" ]
     [ "${lines[3]}" = '{"error":"id: expected an integer or a string, found 7.0"}' ]
     [ "${lines[4]}" = "{\"error\":\"expected a member 'id'\"}" ]
@@ -238,4 +238,20 @@ LINES
     [ "$(<first)" = '{"id":1,'"${sent#\{}" ]
     [ "$(<status)" -eq 141 ]
     [ ! -s message ]
+}
+
+@test "deep nesting is refused in little memory, and the next request is answered" {
+    { printf '{"id": 1, "scenario": '; head -c 30000000 /dev/zero | tr '\0' '['; echo; question 2 send.json; } >requests
+    # A sanitizer reserves more than that for itself.
+    if [ "${SANITIZE:-none}" = none ]; then ulimit -v 300000; fi
+    run -0 serve
+    contains '{"id":1,"error":' "at most 64 nested" '{"id":2,"permitted"'
+}
+
+@test "a line that is too long gets an error, and the next request is answered" {
+    printf '{"id": 1, "scenario": "' >requests
+    truncate -s 257M requests
+    { echo; question 2 send.json; } >>requests
+    run -0 serve
+    contains '{"id":1,"error":' "256 MB" '{"id":2,"permitted"'
 }

@@ -54,8 +54,24 @@ std::string why_not_text(std::vector<WhyNot> const& routes) {
     return text;
 }
 
-std::string explanation_text(Explanation const& explanation) {
-    auto text = why_not_text(explanation.why_not);
+// Lists the routes that name the message's service in tables that the trace never searched.
+std::string unsearched_routes_text(Scenario const& scenario, std::vector<TraceStep> const& steps) {
+    std::string text;
+    for (auto const& database : scenario.instance().databases()) {
+        auto const searches_it = [&](TraceStep const& step) { return step.table == database.name; };
+        if (std::any_of(steps.begin(), steps.end(), searches_it)) continue;
+        auto const named = database.routes.named(scenario.message().to_service_name.text());
+        for (auto const& route : named.all())
+            text += visible(fmt::format(
+                        "    route {} names this service, but is in {}, whose table was not searched",
+                        route.name, database.name)) +
+                    "\n";
+    }
+    return text;
+}
+
+std::string explanation_text(Scenario const& scenario, Explanation const& explanation) {
+    auto text = why_not_text(explanation.why_not) + unsearched_routes_text(scenario, explanation.trace);
     if (auto const& status = explanation.transmission_status)
         text += fmt::format("    transmission_status, {}: {}\n", status->number, status->meaning);
     return text;
@@ -91,6 +107,7 @@ std::string outcome_line(DecisionToPrint const& decision, OutcomeWithWay const& 
 std::string decision_text(DecisionToPrint const& decision) {
     auto text = styled(visible(decision.name), Style::bold) + "\n";
     if (!decision.title.empty()) text += visible(decision.title) + "\n";
+    if (!decision.passage.empty()) text += visible("Transcribes " + decision.passage) + "\n";
     text += visible(in_words(decision.process.scenario())) + "\n";
 
     std::string last_trace;
@@ -110,7 +127,8 @@ std::string decision_text(DecisionToPrint const& decision) {
         ++traces;
         text += trace;
         last_trace = trace;
-        if (decision.detail == Detail::everything) text += explanation_text(explanation);
+        if (decision.detail == Detail::everything)
+            text += explanation_text(decision.process.scenario(), explanation);
     }
     return text + "\n";
 }

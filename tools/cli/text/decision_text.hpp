@@ -24,6 +24,8 @@ struct DecisionToPrint {
     Profile const& profile;
     OtherReadings other_readings;
     Detail detail;
+    /// The passage of the documentation that the case transcribes, if any.
+    std::string passage = {};
 };
 
 /// The outcomes, each with its route, its address or database and the rules in order with what each looked

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cli/commands/cases.hpp"
+#include "cli/commands/check_decisions.hpp"
 #include "cli/commands/check_history.hpp"
 #include "cli/commands/conform.hpp"
 #include "cli/commands/decide.hpp"
@@ -52,7 +53,8 @@ struct SimulateNetwork : Simulate {
 
 int run_all_commands(int argc, char const* const* argv) {
     return run_program<Decide, Where, Lint, Diff, Serve, RulesAndFindings, Cases, Conform, Fuzz,
-                       ReportCommand, ImportCommand, SimulateNetwork, TraceRoute, CheckHistory>(argc, argv);
+                       ReportCommand, ImportCommand, SimulateNetwork, TraceRoute, CheckHistory,
+                       CheckDecisions>(argc, argv);
 }
 
 }  // namespace ssbroute::cli

@@ -3,21 +3,14 @@
 #include <string>
 #include <utility>
 
+#include "formats/json/answer_json.hpp"
 #include "formats/json/object_reader.hpp"
+#include "formats/json/outline.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 
 namespace ssbroute::formats {
 namespace {
-
-bool is_id(Json const& value) { return value.is_number_integer() || value.is_string(); }
-
-std::optional<Json> id_of(Json const& line) {
-    if (!line.is_object()) return std::nullopt;
-    auto const member = line.find("id");
-    if (member == line.end() || !is_id(*member)) return std::nullopt;
-    return *member;
-}
 
 // No place in the line itself is one in the scenario: the error is told for the whole, and names the member.
 Error of_line(Error error) {
@@ -36,9 +29,11 @@ std::optional<Error> fault_of_greeting(Json const& line) {
 }
 
 std::optional<Error> fault_of_question(Json const& line, std::string_view asked) {
-    ObjectReader reader(line, {"id", asked});
+    auto reader = asked == "scenario" ? ObjectReader(line, {"id", asked, "outcome"})
+                                      : ObjectReader(line, {"id", asked});
     auto const* id = reader.require("id");
-    if (id != nullptr && !is_id(*id)) reader.fail({"/id", expected_but_found("an integer or a string", *id)});
+    if (id != nullptr && !id_of(line))
+        reader.fail({"/id", expected_but_found("an integer or a string", *id)});
     reader.require(asked);
     return reader.fault();
 }
@@ -46,7 +41,8 @@ std::optional<Error> fault_of_question(Json const& line, std::string_view asked)
 // A line that is JSON, but repeats a member or is nested too deeply, still has its id, unless it repeats
 // that.
 Unanswerable unread(std::string_view text, Error error) {
-    auto id = error.where == "/id" ? std::nullopt : id_of(Json::parse(text, nullptr, false));
+    auto [names, id, has_syntax_error] = outline_of(text);
+    if (has_syntax_error) id.reset();
     for (std::string const asked : {"/scenario", "/timeline"}) {
         if (error.where.rfind(asked + "/", 0) != 0) continue;
         error.where.erase(0, asked.size());
@@ -77,7 +73,10 @@ Request read_request(std::string_view text) {
     }
     auto scenario = read_scenario((*line)["scenario"]);
     if (!scenario) return Unanswerable{std::move(id), std::move(scenario.error())};
-    return Question{std::move(id), std::move(*scenario)};
+    if (!line->contains("outcome")) return Question{std::move(id), std::move(*scenario)};
+    auto outcome = read_outcome((*line)["outcome"]);
+    if (!outcome) return Unanswerable{std::move(id), of_line(below("/outcome", std::move(outcome.error())))};
+    return Question{std::move(id), std::move(*scenario), std::move(*outcome)};
 }
 
 OrderedJson write_greeting(std::string_view implementation, std::string_view version) {

@@ -8,6 +8,7 @@
 #include "delivery/timeline/timeline.hpp"
 #include "formats/json/json_text.hpp"
 #include "model/error.hpp"
+#include "model/outcome.hpp"
 #include "model/scenario.hpp"
 
 namespace ssbroute::formats {
@@ -17,10 +18,11 @@ inline constexpr int protocol_version = 1;
 /// `{"protocol": 1}`: who are you?
 struct Greeting {};
 
-/// `{"id": 7, "scenario": {...}}`.
+/// `{"id": 7, "scenario": {...}}`, with an optional `outcome` to judge.
 struct Question {
     Json id;  // an integer or a string
     Scenario scenario;
+    std::optional<Outcome> outcome = std::nullopt;
 };
 
 /// `{"id": 7, "timeline": {...}}`: the optional profile of conversations over time.

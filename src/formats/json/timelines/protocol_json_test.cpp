@@ -59,7 +59,7 @@ TEST(ReadRequest, TellsAFaultOfTheLineForTheWholeAndNamesTheMember) {
     EXPECT_EQ(unanswerable(question("true")).error,
               (Error{"", "id: expected an integer or a string, found true"}));
     EXPECT_EQ(unanswerable(R"({"id": 7, "scenario": {}, "seed": 1})").error,
-              (Error{"", "seed: unknown member, expected one of id, scenario"}));
+              (Error{"", "seed: unknown member, expected one of id, scenario, outcome"}));
     EXPECT_EQ(unanswerable(R"({"protocol": 2})").error, (Error{"", "protocol: expected 1, found 2"}));
     EXPECT_EQ(unanswerable(R"({"protocol": 1, "name": "x"})").error,
               (Error{"", "name: unknown member, expected one of protocol"}));
@@ -86,6 +86,7 @@ TEST(ReadRequest, KeepsTheIdOfALineThatIsNestedTooDeeply) {
     auto const fault = unanswerable(R"({"id": 7, "scenario": )" + deep + "}");
     EXPECT_EQ(fault.id, Json(7));
     EXPECT_EQ(fault.error.message, "expected at most 64 nested arrays and objects");
+    EXPECT_EQ(unanswerable(R"({"scenario": )" + deep + R"(, "id": 7})").id, Json(7));
 }
 
 TEST(ReadRequest, KnowsNoIdWhereALineHasNone) {

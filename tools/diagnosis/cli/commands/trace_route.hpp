@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/exit_status.hpp"
-#include "cli/options/history_options.hpp"
+#include "cli/options/profile_options.hpp"
 #include "diagnosis/cli/options/network_input.hpp"
 
 namespace ssbroute::cli {
@@ -33,7 +33,7 @@ private:
     std::string conversation_;
     std::string at_;
     bool json_ = false;
-    HistoryOptions options_;
+    ProfileOptions options_;
 };
 
 }  // namespace ssbroute::cli

@@ -1,7 +1,8 @@
-// What the commands about timelines have in common on the command line.
+// The options that choose answers to readings.
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,11 +11,13 @@
 
 namespace ssbroute::cli {
 
-/// `--reading`, for readings of a decision and over time.
-struct HistoryOptions {
+/// `--profile` and `--reading`. Every command accepts every reading, even one that cannot affect it.
+struct ProfileOptions {
+    std::optional<std::string> profile_file;
     std::vector<std::string> fixed_readings;
 
     void add_to(CLI::App& command);
+    /// The preferred answers, overridden by the file, and then by `--reading`.
     [[nodiscard]] Expected<delivery::ProfileOverTime> profile() const;
 };
 

@@ -1,0 +1,72 @@
+#include "formats/json/outline.hpp"
+
+#include <cstddef>
+#include <utility>
+
+namespace ssbroute::formats {
+namespace {
+
+class OutlineScanner final : public nlohmann::json_sax<Json> {
+public:
+    ObjectOutline take() { return std::move(outline_); }
+
+    bool key(string_t& name) override {
+        if (depth_ != 1) return true;
+        bool const is_new = outline_.names.insert(name).second;
+        if (name == "id") outline_.id.reset();
+        is_in_id_ = is_new && name == "id";
+        return true;
+    }
+    bool start_object(std::size_t /*size*/) override { return ++depth_ <= max_depth; }
+    bool start_array(std::size_t /*size*/) override { return depth_ > 0 && ++depth_ <= max_depth; }
+    bool end_object() override { return leave(); }
+    bool end_array() override { return leave(); }
+
+    bool null() override { return true; }
+    bool boolean(bool /*value*/) override { return true; }
+    bool number_integer(number_integer_t value) override { return keep_id(value); }
+    bool number_unsigned(number_unsigned_t value) override { return keep_id(value); }
+    bool number_float(number_float_t /*value*/, string_t const& /*text*/) override { return true; }
+    bool string(string_t& value) override { return keep_id(value); }
+    bool binary(binary_t& /*value*/) override { return true; }
+    bool parse_error(std::size_t /*position*/, std::string const& /*token*/,
+                     Json::exception const& /*error*/) override {
+        outline_.has_syntax_error = true;
+        return false;
+    }
+
+private:
+    // Deep enough to find an id after a value that the parser rejects. A level costs about a byte.
+    static constexpr std::size_t max_depth = 1U << 17U;
+
+    bool leave() {
+        --depth_;
+        return true;
+    }
+
+    template <typename Value>
+    bool keep_id(Value const& value) {
+        if (is_in_id_ && depth_ == 1) outline_.id.emplace(value);
+        return true;
+    }
+
+    ObjectOutline outline_;
+    std::size_t depth_ = 0;
+    bool is_in_id_ = false;
+};
+
+}  // namespace
+
+ObjectOutline outline_of(std::string_view text) {
+    OutlineScanner scanner;
+    Json::sax_parse(text, &scanner);
+    return scanner.take();
+}
+
+std::optional<Json> id_of(Json const& object) {
+    auto const member = object.find("id");
+    if (member == object.end() || !(member->is_number_integer() || member->is_string())) return std::nullopt;
+    return *member;
+}
+
+}  // namespace ssbroute::formats

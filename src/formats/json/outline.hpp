@@ -1,0 +1,28 @@
+// Scans the top level of a JSON object that may be invalid or too large to parse.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "formats/json/json_text.hpp"
+
+namespace ssbroute::formats {
+
+struct ObjectOutline {
+    std::set<std::string, std::less<>> names;
+    /// The member `id`, if it occurs once and is an integer or a string.
+    std::optional<Json> id;
+    /// Text after the first object counts as an error.
+    bool has_syntax_error = false;
+};
+
+/// Builds no document. Stops at the first syntax error, or at nesting far beyond `deepest_nesting`.
+ObjectOutline outline_of(std::string_view text);
+
+/// The member `id` of a parsed object, if it is an integer or a string.
+std::optional<Json> id_of(Json const& object);
+
+}  // namespace ssbroute::formats

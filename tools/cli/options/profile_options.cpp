@@ -1,0 +1,60 @@
+#include "cli/options/profile_options.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <utility>
+
+#include "conformance/verdicts/profile.hpp"
+
+namespace ssbroute::cli {
+namespace {
+
+Expected<conformance::PartialProfile> parse_reading_options(std::vector<std::string> const& values) {
+    conformance::PartialProfile all;
+    for (auto const& value : values) {
+        auto const invalid = [&](std::string message) {
+            return tl::unexpected(Error{"--reading " + value, std::move(message)});
+        };
+        auto const equals = value.find('=');
+        auto const* reading = conformance::find_any_reading(value.substr(0, equals));
+        if (equals == std::string::npos || reading == nullptr)
+            return invalid("expected ID=ANSWER with the id of a reading; `ssbroute rules` lists them");
+        auto const given = value.substr(equals + 1);
+        if (given != reading->answers[0] && given != reading->answers[1])
+            return invalid(fmt::format("expected one of {}", fmt::join(reading->answers, ", ")));
+        conformance::PartialProfile const one{reading->mask,
+                                              given == reading->answers[1] ? reading->mask : 0};
+        if (all.conflicts_with(one) != 0) return invalid("this reading was already given a different answer");
+        all.fixed |= one.fixed;
+        all.answers |= one.answers;
+    }
+    return all;
+}
+
+}  // namespace
+
+void ProfileOptions::add_to(CLI::App& command) {
+    command
+        .add_option("--reading", fixed_readings,
+                    "Choose how to read an ambiguity in the documentation; see `ssbroute rules`")
+        ->type_name("ID=ANSWER")
+        ->take_all()
+        ->expected(1)
+        ->allow_extra_args(false);
+    command
+        .add_option_function<std::string>(
+            "--profile", [this](std::string const& path) { profile_file = path; },
+            "Take the answers to readings from a JSON file; --reading overrides it")
+        ->type_name("FILE");
+}
+
+Expected<delivery::ProfileOverTime> ProfileOptions::profile() const {
+    auto const overrides = parse_reading_options(fixed_readings);
+    if (!overrides) return tl::unexpected(overrides.error());
+    auto const base =
+        profile_file ? conformance::read_profile_file(*profile_file) : conformance::PartialProfile();
+    if (!base) return tl::unexpected(base.error());
+    return conformance::profile_over_time((base->answers & ~overrides->fixed) | overrides->answers);
+}
+
+}  // namespace ssbroute::cli

@@ -1,0 +1,112 @@
+#!/usr/bin/env bats
+# Judging outcomes with check-decisions and serve, and the profiles that they share with other commands.
+
+load commands
+
+root=$BATS_TEST_DIRNAME/../../..
+drop='{"outcome": "drop"}'
+delay='{"outcome": "delay"}'
+
+# record SCENARIO-FILE OUTCOME [MEMBERS]: one line of a log.
+record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' ' ' <"$1")" "$2"; }
+
+@test "any permitted outcome passes, in any spelling and with extra members" {
+    {
+        record send.json '{"outcome": "send", "address": "tcp://HOST2.example:4022/", "mirror_address": null}'
+        record either.json '{"outcome": "deliver", "database": "B"}' '"id": null, "level": "info"'
+    } >log
+    sed 's/$/\r/' log | iconv -t UTF-16 >wide
+    prints "4 records: 4 passed (0 tolerated), 0 failed (0 contested), 0 invalid" ssbroute check-decisions wide - <log
+}
+
+@test "a failure shows its line, id, steps and convention" {
+    sed '1s/{/{"now": "2026-05-01T10:00:00.000001Z", /' send.json >precise.json
+    { record absent.json "$drop"; echo; record precise.json "$drop" '"id": "order-9"'; } >log
+    run -1 ssbroute check-decisions log
+    contains 'log: line 3, id "order-9": not permitted' time-precision MATCH-2 "1 passed" "1 failed"
+}
+
+@test "a tolerated drop passes unless --optional is given" {
+    sed 's|"LOCAL"|"TCP://me:4022"|; s|"databases"|"addresses": ["TCP://me:4022"], "is_message_forwarding_enabled": true, &|' absent.json >loop.json
+    record loop.json "$drop" '"id": 1' >log
+    run -0 ssbroute check-decisions log
+    contains "1 passed (1 tolerated)"
+    run -1 ssbroute check-decisions --optional log
+    run -0 ssbroute serve <log
+    contains '"passed":true,"verdict":"tolerated"'
+    run -0 ssbroute serve --optional <log
+    contains '"passed":false' '"explanation":"expected forward'
+}
+
+@test "a contested outcome needs its reading, and --reading overrides the profile" {
+    record absent.json "$delay" >log
+    echo '{"readings": {"absent-service-incoming": "delay", "both-claim": "neither"}}' >profile.json
+    run -1 ssbroute check-decisions log
+    contains "absent-service-incoming=delay" "1 failed (1 contested)"
+    run -0 ssbroute check-decisions --profile profile.json --reading expiry-instant=live log
+    run -1 ssbroute check-decisions --reading absent-service-incoming=drop --profile profile.json log
+    refused "none.json: cannot open" ssbroute check-decisions --profile none.json log
+    refused "standard input: can be read only once" ssbroute serve --profile - <profile.json
+}
+
+@test "every command with --reading takes --profile, and decide accepts every reading" {
+    for command in $(ssbroute --help | sed -n 's/^  \([a-z][a-z-]*\)  .*/\1/p'); do
+        run -0 ssbroute help "$command"
+        [[ $output != *"--reading ID"* ]] || contains "--profile FILE"
+    done
+    for profile in "$root"/spec/profiles/*.json; do
+        prints "$sent" ssbroute decide --json --profile "$profile" --reading both-claim=neither send.json
+    done
+}
+
+@test "invalid lines fail the run but do not stop it" {
+    { record send.json null; echo '{"scenario": {}}'; echo '{"id": 3, "scen'; echo '[]'; record absent.json "$drop"; } >log
+    run -1 ssbroute check-decisions log
+    contains "line 1: invalid: /outcome" "line 2: invalid" "line 3, id 3: invalid: column" "line 4: invalid" "1 passed" "4 invalid"
+}
+
+@test "a record beyond --ways does not pass" {
+    record either.json '{"outcome": "deliver", "database": "B"}' >log
+    run -1 ssbroute check-decisions --ways 1 log
+    contains "limit 'ways'" "0 passed"
+}
+
+@test "an empty, unreadable or foreign file fails even beside a correct log" {
+    record absent.json "$drop" >log
+    echo >empty
+    run -1 ssbroute check-decisions log empty
+    contains "empty: no decisions"
+    run -2 ssbroute check-decisions missing . log
+    contains "missing: cannot open" ".: could not be read" "1 passed"
+    run -1 ssbroute check-decisions log send.json
+    contains "ssbroute decide"
+}
+
+@test "text output is bounded, and JSON has every verdict" {
+    yes "$(record send.json "$drop")" | head -n 120 >log
+    run -1 ssbroute check-decisions log
+    [ "$(grep -c '^log: line' <<<"$output")" -eq 100 ]
+    [ "$(grep -c 'Expected steps' <<<"$output")" -eq 5 ]
+    contains "120 failed"
+    run -1 ssbroute check-decisions --json log
+    [ "$(grep -c '"explanation"' <<<"$output")" -eq 120 ]
+}
+
+@test "other commands name check-decisions on standard error" {
+    record send.json "$drop" >plain
+    record send.json "$drop" '"id": 1' >numbered
+    iconv -t UTF-16 plain >wide
+    cp plain huge
+    truncate -s 300M huge
+    run -0 --separate-stderr ssbroute decide --json numbered
+    [ "$output" = "$sent" ]
+    [[ $stderr == *check-decisions* ]]
+    for file in plain wide huge -; do
+        for command in decide check-history "conform --impl false --cases"; do
+            read -ra words <<<"$command"
+            run -2 --separate-stderr ssbroute "${words[@]}" "$file" <plain
+            [ -z "$output" ]
+            [[ $stderr == *check-decisions* ]]
+        done
+    done
+}

@@ -1,0 +1,55 @@
+// The output of check-decisions. Records are printed as they arrive, and only counts are kept.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "cli/exit_status.hpp"
+#include "cli/text/output.hpp"
+#include "cli/text/progress.hpp"
+#include "conformance/verdicts/outcome_verdict.hpp"
+#include "formats/json/decision_log.hpp"
+
+namespace ssbroute::cli {
+
+struct JudgedRecord {
+    std::string const& path;
+    std::uint64_t line;
+    formats::DecisionRecord const& record;
+    /// An Error if the record is invalid or exceeds a limit.
+    Expected<conformance::OutcomeVerdict> const& verdict;
+};
+
+class DecisionLogReport {
+public:
+    DecisionLogReport(conformance::OutcomeJudge const& checker, bool as_json)
+        : judge_(checker), as_json_(as_json) {}
+
+    void add(JudgedRecord const& judged);
+    /// Reports a file that is unreadable or has no decisions. The run ends with at least this status.
+    void add_file_error(Error const& error, ExitStatus status);
+    [[nodiscard]] bool is_writable() const { return output_.works(); }
+    /// Prints the counts, and returns the status of the run.
+    ExitStatus finish();
+
+private:
+    [[nodiscard]] std::uint64_t total() const { return passed_ + failed_ + invalid_; }
+    [[nodiscard]] std::string json_line(JudgedRecord const& judged) const;
+    /// Empty for a record that is only counted.
+    [[nodiscard]] std::string text_lines(JudgedRecord const& judged) const;
+
+    conformance::OutcomeJudge judge_;
+    bool as_json_;
+    bool is_on_terminal_ = is_interactive(stdout);
+    Output output_;
+    std::optional<Progress> progress_;
+    ExitStatus status_ = ExitStatus::done;
+    std::uint64_t passed_ = 0;
+    std::uint64_t tolerated_ = 0;
+    std::uint64_t failed_ = 0;
+    std::uint64_t contested_ = 0;
+    std::uint64_t invalid_ = 0;
+};
+
+}  // namespace ssbroute::cli
