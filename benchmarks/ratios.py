@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the benchmarks and prints a Markdown table. Exits 1 if growth or memory use exceeds its threshold.
+"""Runs the benchmarks and prints a Markdown table. Exits 1 if a result exceeds its threshold.
 
 Comparisons between different programs depend on the machine, so they are only reported.
 """
@@ -17,6 +17,7 @@ import tempfile
 import time
 
 import ctest_example
+import decision_logs
 import estates
 import outages
 import over_time
@@ -225,18 +226,21 @@ def library_lines(build: pathlib.Path) -> list[results.Result]:
     scenarios = [json.dumps(json.loads(line)["scenario"]) for line in subprocess.check_output([program, "cases"]).splitlines()]
     questions = recorded_questions(build, scenarios, len(scenarios))
     conform = [program, "conform", "--optional", "--impl", shlex.quote(str(build / "conformance" / "cpp-adapter"))]
-    speedups, suites = [], []
+    speedups, rates, suites = [], [], []
     for _ in range(CONFORM_RUNS):
         seconds = float(subprocess.check_output([benchmark, "is-permitted"], input="\n".join(scenarios), text=True))
         speedups.append(cpu_seconds([program, "serve"], questions) / seconds)
+        rates.append(len(scenarios) / seconds / 1000)
         suites.append(elapsed([benchmark, "suite"]) / elapsed(conform))
     return [("serve / is_permitted, the built-in cases", statistics.median(speedups), None),
+            ("is_permitted, thousands of decisions per second", statistics.median(rates), None),
             ("elapsed time of the suite, in process / conform with the C++ adapter", statistics.median(suites), None)]
 
 
 def main():
     groups = {
         "oracle": lambda: oracle_lines(build, arguments.package),
+        "logs": lambda: decision_logs.lines(build / "ssbroute", time_and_memory),
         "library": lambda: library_lines(build) + ctest_example.lines(build),
         "import": lambda: reading_lines(build),
         "simulation": lambda: delivery_lines(build) + [

@@ -6,6 +6,9 @@ from collections.abc import Iterable
 from pathlib import Path
 
 PAGE = Path(__file__).resolve().parents[1] / "docs/performance.md"
+HEADER = "| Benchmark | Result | Threshold |\n|---|--:|--:|\n"
+# In these groups, the page shows results named "COLUMN, ROW" as a grid.
+GRID_COLUMNS = {"estates": ["where", "where --fix", "lint", "diff"]}
 
 Result = tuple[str, float, float | None]  # name, value, threshold
 
@@ -21,17 +24,39 @@ def record(group: str, table: str) -> None:
     PAGE.write_text(f"{before}{begin}\n\n{table}\nMeasured on {machine()}.\n\n{rest[rest.index(end):]}", encoding="utf-8")
 
 
+def is_exceeded(result: Result) -> bool:
+    _, value, threshold = result
+    return threshold is not None and value > threshold
+
+
+def row(name: str, cells: list[Result]) -> str:
+    """One row of a table. Its results share a threshold."""
+    values = " | ".join(f"{value:.2f}" for _, value, _ in cells)
+    return f"| {name} | {values} | {cells[0][2] or 'none'}{' (exceeded)' if any(map(is_exceeded, cells)) else ''} |\n"
+
+
+def tables(results: list[Result], columns: list[str]) -> str:
+    grid: dict[str, dict[str, Result]] = {}
+    others = HEADER
+    for result in results:
+        column, _, name = result[0].partition(", ")
+        if column in columns:
+            grid.setdefault(name, {})[column] = result
+        else:
+            others += row(result[0], [result])
+    if not grid:
+        return others
+    header = f"| Input | {' | '.join(columns)} | Threshold |\n|---|{'--:|' * (len(columns) + 1)}\n"
+    return header + "".join(row(name, [cells[column] for column in columns]) for name, cells in grid.items()) + "\n" + others
+
+
 def report(group: str, results: Iterable[Result], write: bool) -> bool:
     """Prints each result as it arrives. Returns whether all are within their thresholds."""
-    table = "| Benchmark | Result | Threshold |\n|---|--:|--:|\n"
-    print(f"\n{group}\n\n{table}", end="", flush=True)
-    passed = True
-    for name, value, threshold in results:
-        exceeded = threshold is not None and value > threshold
-        passed = passed and not exceeded
-        row = f"| {name} | {value:.2f} | {threshold or 'none'}{' (exceeded)' if exceeded else ''} |\n"
-        print(row, end="", flush=True)
-        table += row
+    print(f"\n{group}\n\n{HEADER}", end="", flush=True)
+    measured = []
+    for result in results:
+        print(row(result[0], [result]), end="", flush=True)
+        measured.append(result)
     if write:
-        record(group, table)
-    return passed
+        record(group, tables(measured, GRID_COLUMNS.get(group, [])))
+    return not any(map(is_exceeded, measured))
