@@ -16,12 +16,11 @@ namespace {
 
 Error no_decisions_in(std::string const& path) {
     auto const beginning = formats::read_beginning(path, formats::log_sample_bytes);
-    Error const empty{
-        "", "no decisions to judge; a log has one JSON object per line, with `scenario` and `outcome`"};
-    if (formats::is_decision_log(beginning.text)) return {"", "no record is valid"};
-    return formats::other_format(beginning.text,
-                                 {formats::OwnFormat::decision_log, formats::OwnFormat::decision_lines})
-        .value_or(empty);
+    auto const other = formats::other_format(
+        beginning.text, {formats::OwnFormat::decision_log, formats::OwnFormat::decision_lines});
+    return other.value_or(Error{"",
+                                "no decisions to judge; a log has one JSON object per line (LF or CRLF), "
+                                "with a valid `scenario` and `outcome`"});
 }
 
 void check_log(std::string const& path, conformance::OutcomeJudge const& checker, DecisionLogReport& report) {
