@@ -1,7 +1,6 @@
 // Finds the readings under which a response is correct, for both decisions and timelines.
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -19,7 +18,10 @@ struct Evidence {
     std::vector<Answers> allowed;  // sorted; within `met`
 
     friend bool operator==(Evidence const&, Evidence const&) = default;
-    friend auto operator<=>(Evidence const&, Evidence const&) = default;
+    // Emscripten's std::vector has no operator<=>.
+    friend bool operator<(Evidence const& a, Evidence const& b) {
+        return a.met != b.met ? a.met < b.met : a.allowed < b.allowed;
+    }
 };
 
 /// Every combination of answers to these readings, in ascending order.
