@@ -17,7 +17,7 @@ add_test() {
 }
 
 count() {
-    meson test -C build "$@" >/dev/null || true
+    meson test -C build >/dev/null || true
     "$BATS_TEST_DIRNAME/count_tests.py" build/meson-logs/testlog
 }
 
