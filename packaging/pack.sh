@@ -75,7 +75,7 @@ suite() {
     cp spec/profiles/*.json "$folder/profiles"
     packaging/copy_pages.py "$folder/spec" spec/{routing,readings,histories,cross-reference,errata,sources}.md
     sed "s/VERSION/$version/" packaging/suite/README.md >"$folder/README.md"
-    for schema in answer profile protocol scenario timeline timeline-group; do
+    for schema in answer profile protocol scenario timeline timeline-group verdict; do
         cp "spec/schema/$schema.schema.json" "$folder/schemas"
     done
     "$build/ssbroute" cases >"$folder/decisions.jsonl"

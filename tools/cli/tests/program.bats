@@ -57,7 +57,7 @@ misused() {
     run -2 ssbroute
     [ "$output" = "$(ssbroute --help)" ]
     [[ $output == *"For implementers"*conform*"For reviewers"*decide*"For DBAs"*where* ]]
-    [ "$(commands | wc -l)" -eq 14 ]
+    [ "$(commands | wc -l)" -eq 15 ]
 }
 
 # bats test_tags=diagnosis
