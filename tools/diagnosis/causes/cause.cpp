@@ -88,7 +88,7 @@ Diagnostic wrong_address(TripHop const& at) {
     return found;
 }
 
-// LOOP-2. The route at fault is on the server that is closest to the destination.
+// See LOOP-2. The route at fault is on the server that is closest to the destination.
 Diagnostic forwarding_loop(TripHop const& at) {
     std::vector<Hop const*> cycle = {&at.hop};
     while (cycle.back()->server != at.hop.link->to->server) cycle.push_back(at.walk.before(*cycle.back()));
@@ -213,7 +213,7 @@ Diagnostic cause_by_ending(TripHop const& at) {
     }
 }
 
-// LOOP-1. The message was blocked after a route had led it back to its own server.
+// See LOOP-1. The message was blocked after a route had led it back to its own server.
 void mention_loop(TripHop const& at, TableLookup const& looped, Diagnostic& cause) {
     auto const& route = *looped.route;
     bool const is_blamed = is_one_of(route.name, cause.routes);

@@ -118,7 +118,7 @@ MaybeCause offline_database(TripHop const& at) {
     return std::nullopt;
 }
 
-// LOCATE-1. A LOCAL route names a database that has moved, and a local one has the service too.
+// See LOCATE-1. A LOCAL route names a database that has moved, and a local one has the service too.
 MaybeCause local_route_to_moved_database(TripHop const& at) {
     auto const& route = at.lookup.route;
     if (at.identifier() || !route || !route->address.is_local() || !route->broker_instance ||

@@ -123,7 +123,7 @@ MaybeCause stale_conversation(TripHop const& at) {
     return found;
 }
 
-// MATCH-1. A route for a database that exists is not at fault, and neither is one to another server.
+// See MATCH-1. A route for a database that exists is not at fault, and neither is one to another server.
 MaybeCause route_for_another_identifier(TripHop const& at) {
     auto const& identifiers = at.estate.identifiers();
     if (!at.identifier() || !identifiers.is_given(*at.identifier()) ||

@@ -10,7 +10,7 @@
 
 namespace ssbroute::diagnosis {
 
-// EXPIRY-1. A lifetime cannot be removed or restored, so the fix is a new route.
+// See EXPIRY-1. A lifetime cannot be removed or restored, so the fix is a new route.
 MaybeCause expired_route(TripHop const& at) {
     bool const is_local = local_destination(at).has_value();
     if (!is_local && !can_pass_on(at)) return std::nullopt;

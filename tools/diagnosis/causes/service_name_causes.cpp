@@ -88,7 +88,7 @@ MaybeCause misspelled_route(TripHop const& at) {
     return std::nullopt;
 }
 
-// NAME-1. No service has the message's name, but one has almost that name.
+// See NAME-1. No service has the message's name, but one has almost that name.
 MaybeCause look_alike_service(TripHop const& at) {
     auto const& wanted = at.service().text();
     if (at.walk.is_return() || !at.estate.sites_with(at.service()).empty()) return std::nullopt;

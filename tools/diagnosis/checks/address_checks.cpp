@@ -83,7 +83,7 @@ public:
             [&](ServiceName const& name) { return services.has(name) || !msdb.named(name.text()).empty(); });
     }
 
-    // LOOP-1. A message that would be sent to this instance is routed again as if it came from outside.
+    // See LOOP-1. A message that would be sent to this instance is routed again as if it came from outside.
     void check(MatchedSet const& matched) {
         if (matched.routing.stays_local()) return;
         auto const& set = matched.set;
@@ -201,7 +201,7 @@ private:
     std::map<std::pair<Rule, Route const*>, Reception> by_choice_;
 };
 
-// TRANSPORT-2. The names that a TRANSPORT route would take and cannot read an address from.
+// See TRANSPORT-2. The names that a TRANSPORT route would take and cannot read an address from.
 std::vector<std::string_view> names_without_address(Table const& table, RouteSet const& set,
                                                     KnownServices const& services) {
     if (auto const& service = set.all()[0].remote_service_name) return {service->text()};

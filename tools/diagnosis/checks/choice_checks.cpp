@@ -190,8 +190,8 @@ void check_one_address(Estate const& estate, Table const& table, RouteSet const&
                      "Keep the route with the current mirror address.");
 }
 
-// CHOOSE-0. Routes equal in identifier, service name, address and mirror address are one route; those that
-// differ in mirror address are one as well, and any of them may stand for it.
+// See CHOOSE-0. Routes equal in identifier, service name, address and mirror address are one route; those
+// that differ in mirror address are one as well, and any of them may stand for it.
 void check_identical(Estate const& estate, Table const& table, RouteSet const& set, Findings& findings) {
     if (!set.has_identical()) return;
     std::unordered_map<std::string, std::vector<Route const*>> by_address;

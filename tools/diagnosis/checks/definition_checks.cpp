@@ -320,8 +320,8 @@ bool is_suspicious(Route const& route, UtcTime now) {
            has_port_of_database_engine(route.address) || (mirror && has_port_of_database_engine(*mirror));
 }
 
-// DEFINE-11. The names of routes are unique in their database; under most collations, names that only look
-// alike are the same name.
+// See DEFINE-11. The names of routes are unique in their database; under most collations, names that only
+// look alike are the same name.
 void check_route_names(Table const& table, std::vector<Route const*> const& as_given, Findings& findings) {
     for (auto const& group : table.route_names.groups()) {
         std::vector<Route const*> alike;

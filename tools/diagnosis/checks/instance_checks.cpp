@@ -151,7 +151,7 @@ void check_queues(Server const& server, Findings& findings) {
         }
 }
 
-// LOCATE-3. Any database that has it; LOCATE-2 only helps senders in one of them.
+// See LOCATE-3. Any database that has it; LOCATE-2 only helps senders in one of them.
 void check_services(Server const& server, Instance const& instance, Findings& findings) {
     auto const databases = instance.databases();
     auto const with_services =
@@ -213,7 +213,7 @@ bool is_answered_in_msdb(Estate const& estate, Table const& msdb, Route const& r
                   });
 }
 
-// FORWARD-1. Incoming messages that choose such a route are dropped.
+// See FORWARD-1. Incoming messages that choose such a route are dropped.
 void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings& findings) {
     auto const targets = targets_of_msdb(estate, msdb);
     std::vector<Route const*> routes;
@@ -254,8 +254,8 @@ bool leads_to_mirroring_partner(Server const& server, Route const& route) {
            });
 }
 
-// FORWARD-2. A message that is incoming already is forwarded to such an address like to any other (LOOP-1),
-// and comes back, until its forward count ends it (LOOP-2).
+// See FORWARD-2. A message that is incoming already is forwarded to such an address like to any other
+// (LOOP-1), and comes back, until its forward count ends it (LOOP-2).
 void check_forwarding_to_itself(Table const& msdb, Findings& findings) {
     for (auto const& matched : msdb.matched) {
         for (auto const* route : matched.routing.remote_routes()) {

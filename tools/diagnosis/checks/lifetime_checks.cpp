@@ -50,7 +50,7 @@ std::string what_it_is_for(Route const& route) {
 
 Topic lifetime_topic() { return {"Route lifetimes", lifetime_kinds}; }
 
-// EXPIRY-1. A route whose lifetime has passed is as if it were not in the table.
+// See EXPIRY-1. A route whose lifetime has passed is as if it were not in the table.
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings) {
     Expiry const expiry{now};
     for (auto const* route : table.database.routes.by_lifetime()) {

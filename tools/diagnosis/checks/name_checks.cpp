@@ -67,8 +67,8 @@ bool check_beside_service(Table const& table, RoutesOfOneName const& name, Known
     return true;
 }
 
-// NAME-1. Names that only look alike are different names. A name that no service has is told if a service has
-// one like it; if none has, all the routes with names like it.
+// See NAME-1. Names that only look alike are different names. A name that no service has is told if a service
+// has one like it; if none has, all the routes with names like it.
 void check_similar(Table const& table, KnownServices const& services, Findings& findings) {
     std::vector<LookAlikes::Numbered> untold;
     std::vector<RoutesOfOneName const*> names;

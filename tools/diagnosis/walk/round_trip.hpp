@@ -10,7 +10,7 @@ namespace ssbroute::diagnosis {
 
 RoundTrip round_trip(Estate const& estate, Conversation const& conversation, Limits const& limits = {});
 
-/// ACK-1. After the first acknowledgement, messages carry the target's identifier and can take other routes.
+/// See ACK-1. After the first acknowledgement, messages are routed by the target's identifier.
 /// Empty if the first message has an identifier already, or if the target's was not given.
 std::optional<Walk> walk_of_later_messages(Estate const& estate, Conversation const& conversation,
                                            Site const& target);
