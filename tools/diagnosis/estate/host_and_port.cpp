@@ -1,10 +1,10 @@
 #include "diagnosis/estate/host_and_port.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 
 #include "model/ascii.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -31,9 +31,7 @@ HostAndPort host_and_port(std::string_view text) {
     auto const separator = rest.find_first_of(":,;", found.host.size());
     if (separator == std::string_view::npos) return found;
     rest = after_any_of(rest.substr(separator + 1), " ");
-    int port = 0;
-    std::from_chars(rest.data(), rest.data() + rest.size(), port);
-    if (port > 0 && port <= 65535) found.port = port;
+    found.port = parse_port(rest.substr(0, rest.find_first_not_of("0123456789")));
     return found;
 }
 

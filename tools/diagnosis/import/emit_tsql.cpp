@@ -1,7 +1,6 @@
 #include "diagnosis/import/emit_tsql.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <optional>
 #include <set>
@@ -18,6 +17,7 @@
 #include "model/ascii.hpp"
 #include "model/stand_in.hpp"
 #include "routing/route_definition.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -38,10 +38,7 @@ bool is_auto_created_local(Route const& route) {
 std::optional<int> port_of(Address const& address) {
     if (!address.is_network() || !address.is_well_formed()) return std::nullopt;
     auto const text = address.canonical();
-    int port = 0;
-    auto const digits = text.rfind(':') + 1;
-    std::from_chars(text.data() + digits, text.data() + text.size(), port);
-    return port;
+    return parse_port(text.substr(text.rfind(':') + 1));
 }
 
 // Addresses that rest on an assumed port do not count.

@@ -1,10 +1,14 @@
 #include "diagnosis/import/exports/delimited_table.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <utility>
 
 #include "diagnosis/import/exports/surroundings.hpp"
+#include "diagnosis/import/exports/views.hpp"
+#include "model/ascii.hpp"
+#include "text/trim.hpp"
 
 // Debian's CSV libraries (libcsv, fast-cpp-csv-parser) do not report the line and column of a value, and the
 // second needs the columns at compile time.
@@ -132,6 +136,26 @@ std::vector<std::string> names_in(Record const& record) {
     return names;
 }
 
+// Whether the text is NULL, a bit, a number, a time, a GUID or an address, and so not the name of a column.
+bool is_typed_value(std::string const& text) {
+    constexpr std::array words = {"", "null", "\\n", "true", "false", "local", "transport"};
+    return std::find(words.begin(), words.end(), ascii::lower(trim(text, "(<[{}]>)"))) != words.end() ||
+           is_digit(text.front()) || std::count_if(text.begin(), text.end(), is_digit) >= 4;
+}
+
+// A record of names alone cannot be a row if it is too wide, or has a name where a typed value belongs.
+bool is_unrelated_header(Record const& record, std::vector<std::string> columns) {
+    auto names = names_in(record);
+    names.resize(length_of(record, 0));
+    if (std::any_of(names.begin(), names.end(), is_typed_value)) return false;
+    if (names.size() > columns.size()) return true;
+    columns.resize(names.size());
+    return KnownColumns(columns).has_any(
+        {Column::broker_instance, Column::service_broker_guid, Column::is_broker_enabled, Column::service_id,
+         Column::is_message_forwarding_enabled, Column::port, Column::to_broker_instance,
+         Column::message_count, Column::enqueue_time});
+}
+
 }  // namespace
 
 std::vector<std::string> values_in(std::string_view line, char separator) {
@@ -153,7 +177,9 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
     for (lines.advance(); !lines.at_end();) {
         auto const line = lines.here();
         if (is_server_error(line.text)) break;
-        if (is_blank(line.text) || is_remark(line.text)) {
+        bool const is_row =
+            columns > 1 && is_hash_comment(line.text) && values_in(line.text, separator).size() == columns;
+        if (is_blank(line.text) || (is_remark(line.text) && !is_row)) {
             after_gap = true;
             lines.advance();
             continue;
@@ -168,7 +194,8 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
         auto const length = length_of(record, columns);
         // After a blank line, a record with far fewer values is prose.
         if (after_gap && !record.fault && length < std::max<std::size_t>(2, columns / 2 + 1)) break;
-        if (is_header(line.text, separator)) break;
+        if (is_header(line.text, separator) || (after_gap && is_unrelated_header(record, table.columns)))
+            break;
         lines.go_to(reader.next_line());
         if (!record.fault && is_empty(record)) continue;
         bool const may_end_early = length > 1 || columns == 1;

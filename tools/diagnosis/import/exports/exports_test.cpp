@@ -184,7 +184,8 @@ TEST(ExportedRoutes, ThatCannotBeAreReportedAndLeftOut) {
                          "NULL\nS,LOCAL,tomorrow\n"),
         ElementsAre("2:1 error: sys.routes, address: expected a value, found none",
                     "3:1 error: sys.routes, name: expected a value, found none",
-                    "4:9 error: sys.routes, lifetime: 'tomorrow' is not a time such as 2026-01-01T00:00:00"));
+                    "4:9 error: sys.routes, lifetime: 'tomorrow' is not a time such as 2026-01-01T00:00:00, "
+                    "with a four-digit year"));
     EXPECT_THAT(routes(read("name,address,remote_service_name,broker_instance\nR,NULL\nS,LOCAL\n", "A"), "A"),
                 ElementsAre("S: NULL NULL NULL LOCAL NULL"));
 }
@@ -366,7 +367,7 @@ TEST(ExportedMessages, AreRowsOfTheTransmissionQueue) {
     EXPECT_THAT(found.exported.reported, IsEmpty());
     EXPECT_THAT(messages(found),
                 ElementsAre("A -> Svc (NULL) by initiator: No route",
-                            "A -> Svc (x) by initiator: ", "A -> Svc (NULL) by initiator: NULL"));
+                            "A -> Svc (x) by initiator: ", "A -> Svc (NULL) by initiator: "));
     EXPECT_EQ(found.exported.servers[0].messages[1].place, (Place{"views.txt", 3, 1}));
     EXPECT_NE(found.instance.database("A"), nullptr);
 }

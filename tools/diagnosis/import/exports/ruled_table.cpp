@@ -223,6 +223,14 @@ public:
         return pieces && pieces->size() == splitter_.columns();
     }
 
+    // Unlike a comment, a row has a value for each column, or padding that ends where its columns do.
+    [[nodiscard]] bool is_row_with_hash(std::string_view line) const {
+        if (!is_hash_comment(line)) return false;
+        auto const pieces = splitter_.by_position(trim_end(line), Measure::characters);
+        return fits_columns(line) ||
+               (pieces && pieces->size() > 1 && trimmed(line).find("  ") != std::string_view::npos);
+    }
+
     [[nodiscard]] bool is_footer(std::string_view line) const {
         auto const& rule = splitter_.rule();
         if (rule.separator != ' ')
@@ -332,7 +340,8 @@ Table read_ruled(TextLines& lines, std::vector<Fault>& faults) {
     for (lines = lines.behind(), lines.advance(); !lines.at_end(); lines.advance()) {
         auto const line = lines.here();
         if (is_server_error(line.text)) break;
-        if (is_blank(line.text) || is_remark(line.text) || (!after_gap && reader.is_footer(line.text))) {
+        if (is_blank(line.text) || (is_remark(line.text) && !reader.is_row_with_hash(line.text)) ||
+            (!after_gap && reader.is_footer(line.text))) {
             after_gap = true;
             continue;
         }

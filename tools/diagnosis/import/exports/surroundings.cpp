@@ -117,7 +117,7 @@ bool is_server_error(std::string_view line) {
 bool is_remark(std::string_view line) {
     auto const text = trimmed(line);
     auto const begins_with = [&](std::string_view words) { return text.substr(0, words.size()) == words; };
-    return begins_with("```") || begins_with("~~~") || begins_with("# ") || begins_with("#TYPE ") ||
+    return begins_with("```") || begins_with("~~~") || is_hash_comment(text) || begins_with("#TYPE ") ||
            begins_with("Completion time: ") || is_row_count(text);
 }
 

@@ -10,6 +10,9 @@ namespace ssbroute::formats {
 /// Matches a line such as `(3 rows affected)`, in any language.
 bool is_row_count(std::string_view line);
 
+/// A name can begin with `# ` too, so such a line is a row if it fits its table.
+inline bool is_hash_comment(std::string_view line) { return trimmed(line).starts_with("# "); }
+
 /// A line that ends a table: a row count, a completion time, a code fence or a comment.
 bool is_remark(std::string_view line);
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <fmt/format.h>
 #include <optional>
@@ -11,6 +10,7 @@
 
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "model/ascii.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -25,11 +25,11 @@ struct Date {
 
 std::string text_of(Date date) { return fmt::format("{:04}-{:02}-{:02}", date.year, date.month, date.day); }
 
-std::optional<int> number(std::string_view digits) {
-    int value = 0;
-    auto const parsed = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    bool const is_whole = parsed.ec == std::errc() && parsed.ptr == digits.data() + digits.size();
-    return is_whole && value >= 0 ? std::optional(value) : std::nullopt;
+std::optional<int> number(std::string_view digits) { return parse_whole_number<int>(digits); }
+
+// A shorter year has no century, and can be mistaken for a day.
+std::optional<int> full_year(std::string_view digits) {
+    return digits.size() == 4 ? number(digits) : std::nullopt;
 }
 
 std::optional<int> month_named(std::string_view word) {
@@ -77,7 +77,7 @@ std::vector<Date> dates_in(TimeScanner& text) {
         auto const day = number(text.digits());
         text.sign(',');
         text.spaces();
-        auto const year = number(text.digits());
+        auto const year = full_year(text.digits());
         return day && year ? std::vector<Date>{{*year, *month, *day}} : std::vector<Date>{};
     }
     auto const first = text.digits();
@@ -90,15 +90,13 @@ std::vector<Date> dates_in(TimeScanner& text) {
     auto const b = month ? month : number(second);
     auto const c = number(third);
     if (!a || !b || !c) return {};
-    if (month) return {{*c, *b, *a}};
-    if (std::string_view("-./").find(separator) == std::string_view::npos) return {};
-    constexpr std::size_t year_digits = 4;
-    if (first.size() == year_digits) return {{*a, *b, *c}};
-    if (third.size() != year_digits) return {};
+    if (!month && std::string_view("-./").find(separator) == std::string_view::npos) return {};
+    if (full_year(first)) return {{*a, *b, *c}};
+    if (!full_year(third)) return {};
     Date const day_first{*c, *b, *a};
     Date const month_first{*c, *a, *b};
-    // In a date with dots, the day always comes first.
-    if (separator == '.' || day_first == month_first) return {day_first};
+    // In a date with dots or a month's name, the day always comes first.
+    if (month || separator == '.' || day_first == month_first) return {day_first};
     return {month_first, day_first};
 }
 
@@ -124,10 +122,13 @@ std::optional<std::string> time_of_day_in(TimeScanner& text) {
 // `/Date(1924952400000)/`, milliseconds since 1970, as Windows PowerShell writes a time into JSON.
 std::optional<UtcTime> powershell_time(std::string_view text) {
     constexpr std::string_view begin = "/Date(";
-    if (text.substr(0, begin.size()) != begin) return std::nullopt;
-    std::int64_t milliseconds = 0;
-    std::from_chars(text.data() + begin.size(), text.data() + text.size(), milliseconds);
+    if (!text.starts_with(begin) || !text.ends_with(")/")) return std::nullopt;
+    text = text.substr(begin.size(), text.size() - begin.size() - 2);
+    // An offset, as in `+0100`, only names the writer's time zone.
+    if (auto const sign = text.find_first_of("+-", 1); sign < text.size() && text.size() - sign == 5)
+        text = text.substr(0, sign);
     constexpr std::int64_t year_10000 = 253402300800000;
+    auto const milliseconds = parse_whole_number<std::int64_t>(text).value_or(year_10000);
     if (milliseconds <= -year_10000 || milliseconds >= year_10000) return std::nullopt;
     return UtcTime::from_unix_seconds(milliseconds / 1000);
 }
@@ -154,7 +155,9 @@ std::vector<UtcTime> times_in(std::string_view text) {
 
 tl::expected<UtcTime, std::string> read_time(std::string_view text) {
     auto const times = times_in(text);
-    if (times.empty()) return tl::unexpected(std::string("is not a time such as 2026-01-01T00:00:00"));
+    if (times.empty())
+        return tl::unexpected(
+            std::string("is not a time such as 2026-01-01T00:00:00, with a four-digit year"));
     if (times.size() == 1) return times.front();
     return tl::unexpected(
         fmt::format("may be {} or {}; write it in that form", times[0].text(), times[1].text()));

@@ -20,7 +20,7 @@ TEST(ReadTime, AcceptsClientAndRegionalFormats) {
           "2031-12-31 14:00:00.0000000 +01:00", "31.12.2031 13:00", "31.12.2031 13:00:00",
           "12/31/2031 1:00:00 PM", "12/31/2031 13:00", "31/12/2031 13:00:00", "31-12-2031 13:00:00",
           "2031/12/31 13:00:00", "Dec 31 2031  1:00PM", "31 Dec 2031 13:00", "31-Dec-2031 13:00:00",
-          "/Date(1956488400000)/"})
+          "/Date(1956488400000)/", "/Date(1956488400000+0100)/", "2031-Dec-31 13:00"})
         EXPECT_EQ(time_or_fault(text), "2031-12-31T13:00:00Z") << text;
 }
 
@@ -45,7 +45,8 @@ TEST(ReadTime, RejectsInvalidTimes) {
     // The last is what Excel leaves of a time with fractions of a second.
     for (std::string_view const text :
          {"", "tomorrow", "31.12.31 13:00", "2031-13-01 00:00", "32/13/2031", "12/31/2031 13:00 PM",
-          "2031-12-31 25:00", "2031-12-31 13:00 x", "48213.5", "/Date(99999999999999999)/", "00:00.0"})
+          "2031-12-31 25:00", "2031-12-31 13:00 x", "48213.5", "30-Nov-31", "Nov 30 31", "/Date()/",
+          "/Date(12ab)/", "/Date(1956", "/Date(99999999999999999)/", "00:00.0"})
         EXPECT_THAT(time_or_fault(text), HasSubstr("is not a time")) << text;
 }
 

@@ -1,7 +1,6 @@
 #include "diagnosis/import/exports/values.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <utility>
 
@@ -11,6 +10,7 @@
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -36,9 +36,8 @@ bool means_null(std::string_view text) {
     return ascii::equal_without_case(text, "null");
 }
 
-// An empty text is NULL, except in transmission_status, where it means that no error has occurred.
 bool is_null(Cell const& cell, Column column) {
-    if (cell.text.empty()) return column != Column::transmission_status || cell.quoted == Quoted::no;
+    if (cell.text.empty()) return true;
     return means_null(cell.text) && (cell.quoted == Quoted::no || can_be_null(column));
 }
 
@@ -63,6 +62,10 @@ std::string without_number_format(std::string_view number) {
 RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns,
                      std::vector<SkippedValue>* skipped)
     : view_(view), row_(row), skipped_(skipped) {
+    // Most formats cannot tell an empty text from NULL, so both are a blank status.
+    static Cell const blank{};
+    if (view == CatalogueView::transmission_queue && columns.has(Column::transmission_status))
+        cells_[place(Column::transmission_status)] = &blank;
     for (auto const& cell : row.cells) {
         auto const column = columns.at(cell.column);
         if (column && !is_null(cell, *column)) cells_[place(*column)] = &cell;
@@ -105,25 +108,13 @@ Read<std::optional<bool>> RowValues::bit(Column column) const {
 }
 
 Read<std::optional<std::uint32_t>> RowValues::count(Column column) const {
-    return parsed<std::uint32_t>(
-        column, "a whole number", [](std::string_view word) -> std::optional<std::uint32_t> {
-            auto const digits = without_number_format(word);
-            std::uint32_t number = 0;
-            auto const* const end = digits.data() + digits.size();
-            auto const result = std::from_chars(digits.data(), end, number);
-            return result.ec == std::errc() && result.ptr == end ? std::optional(number) : std::nullopt;
-        });
+    return parsed<std::uint32_t>(column, "a whole number", [](std::string_view word) {
+        return parse_whole_number<std::uint32_t>(without_number_format(word));
+    });
 }
 
 Read<std::optional<int>> RowValues::port(Column column) const {
-    return parsed<int>(column, "a port from 1 to 65535", [](std::string_view word) -> std::optional<int> {
-        constexpr int highest = 65535;
-        int port = 0;
-        auto const end = word.data() + word.size();
-        auto const parsed = std::from_chars(word.data(), end, port);
-        bool const is_port = parsed.ec == std::errc() && parsed.ptr == end && port >= 1 && port <= highest;
-        return is_port ? std::optional(port) : std::nullopt;
-    });
+    return parsed<int>(column, "a port from 1 to 65535", parse_port);
 }
 
 Read<std::optional<BrokerIdentifier>> RowValues::guid(Column column) const {

@@ -1,7 +1,6 @@
 #include "diagnosis/import/tsql/evaluation.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <iterator>
 #include <optional>
@@ -11,6 +10,7 @@
 #include "diagnosis/import/tsql/classifier.hpp"
 #include "model/ascii.hpp"
 #include "text/trim.hpp"
+#include "text/whole_number.hpp"
 #include "text/wildcard.hpp"
 
 namespace ssbroute::formats {
@@ -82,15 +82,6 @@ bool equal_texts(std::string_view a, std::string_view b, Case letters) {
     return letters == Case::counts ? a == b : ascii::equal_without_case(a, b);
 }
 
-// A whole number; nothing for any other.
-std::optional<std::int64_t> as_number(std::string_view text) {
-    std::int64_t number = 0;
-    auto const* const end = text.data() + text.size();
-    auto const [rest, fault] = std::from_chars(text.data(), end, number);
-    if (text.empty() || fault != std::errc() || rest != end) return std::nullopt;
-    return number;
-}
-
 // Where one of them is a number, the other is taken as one.
 Truth equal(Value const& a, Value const& b, Case letters) {
     using Kind = Value::Kind;
@@ -99,16 +90,16 @@ Truth equal(Value const& a, Value const& b, Case letters) {
     if ((a.text == unnamed_database) != (b.text == unnamed_database))
         return is_system_database(a.text) || is_system_database(b.text) ? Truth::no : Truth::not_known;
     if (a.kind == Kind::text && b.kind == Kind::text) return known(equal_texts(a.text, b.text, letters));
-    auto const x = as_number(a.text);
-    auto const y = as_number(b.text);
+    auto const x = parse_whole_number<std::int64_t>(a.text);
+    auto const y = parse_whole_number<std::int64_t>(b.text);
     return x && y ? known(*x == *y) : Truth::not_known;
 }
 
 // Only whole numbers are ordered.
 Truth is_ordered(Value const& a, ComparisonOfValues::Operator comparison, Value const& b) {
     using Operator = ComparisonOfValues::Operator;
-    auto const x = as_number(a.text);
-    auto const y = as_number(b.text);
+    auto const x = parse_whole_number<std::int64_t>(a.text);
+    auto const y = parse_whole_number<std::int64_t>(b.text);
     if (!x || !y || (a.kind == Value::Kind::text && b.kind == Value::Kind::text)) return Truth::not_known;
     if (*x == *y)
         return known(comparison == Operator::less_or_equal || comparison == Operator::greater_or_equal);
@@ -341,7 +332,8 @@ Value Evaluation::sum(std::vector<Operand> const& operands) {
         // Beside text that is no number, a number must come from a string variable. Otherwise it is
         // arithmetic.
         auto const is_text = [](Value const& one) {
-            return one.kind == Value::Kind::text && !one.text.empty() && !as_number(one.text);
+            return one.kind == Value::Kind::text && !one.text.empty() &&
+                   !parse_whole_number<std::int64_t>(one.text);
         };
         bool const has_number = result.kind == Value::Kind::number || next.kind == Value::Kind::number;
         if (has_number && !is_text(result) && !is_text(next)) return {};

@@ -1,6 +1,5 @@
 #include "diagnosis/import/tsql/expression_builder.hpp"
 
-#include <charconv>
 #include <memory>
 #include <utility>
 
@@ -8,6 +7,7 @@
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "model/ascii.hpp"
 #include "text/utf_8.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats::tsql {
 
@@ -82,13 +82,11 @@ Operand ExpressionBuilder::case_expression(Node const& node, Place place) const 
 
 // Beyond ASCII, CHAR depends on the code page, and NCHAR on the collation once surrogates are involved.
 Operand ExpressionBuilder::character(Node const& node, Place place) const {
-    auto const digits = source_.text(children(node).front());
-    unsigned code = 0;
-    auto const [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), code);
+    auto const code = parse_whole_number<unsigned>(source_.text(children(node).front()));
     unsigned const limit = ascii::lower(source_.text(node).front()) == 'n' ? 0xD800U : 0x80U;
-    if (error == std::errc() && end == digits.data() + digits.size() && code < limit) {
+    if (code && *code < limit) {
         std::string text;
-        append(text, code);
+        append(text, *code);
         return {Operand::Kind::constant, std::move(text), std::move(place)};
     }
     return {Operand::Kind::other, excerpt(source_.text(node)), std::move(place)};

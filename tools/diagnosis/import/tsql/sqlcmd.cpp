@@ -1,7 +1,6 @@
 #include "diagnosis/import/tsql/sqlcmd.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <set>
 #include <utility>
@@ -9,6 +8,7 @@
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/prose.hpp"
 #include "diagnosis/import/tsql/sqlcmd_line.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -38,11 +38,7 @@ Connection connection(std::string server, Place place) {
     if (auto const colon = rest.find(':'); colon != std::string_view::npos && rest.substr(0, 1) != "[")
         rest.remove_prefix(colon + 1);
     if (auto const comma = rest.rfind(','); comma != std::string_view::npos) {
-        auto const digits = rest.substr(comma + 1);
-        int port = 0;
-        auto const [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
-        if (error == std::errc() && end == digits.data() + digits.size() && port > 0 && port <= 65535)
-            result.port = port;
+        result.port = parse_port(rest.substr(comma + 1));
         rest = rest.substr(0, comma);
     }
     if (auto const backslash = rest.find('\\'); backslash != std::string_view::npos) {

@@ -1,9 +1,9 @@
 #include "diagnosis/import/tsql/sqlcmd_line.hpp"
 
-#include <charconv>
 #include <limits>
 
 #include "diagnosis/import/tsql/lexical.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats::tsql {
 namespace {
@@ -109,8 +109,8 @@ template <>
 struct action<count> {
     template <typename Input>
     static void apply(Input const& in, SqlcmdLine& line) {
-        if (std::from_chars(in.begin(), in.end(), line.times).ec != std::errc())
-            line.times = std::numeric_limits<std::size_t>::max();
+        line.times = parse_whole_number<std::size_t>(in.string_view())
+                         .value_or(std::numeric_limits<std::size_t>::max());
     }
 };
 template <>

@@ -1,7 +1,6 @@
 #include "diagnosis/import/tsql/statement_builder.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <iterator>
 #include <limits>
@@ -17,6 +16,7 @@
 #include "diagnosis/import/tsql/parse.hpp"
 #include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
+#include "text/whole_number.hpp"
 
 namespace ssbroute::formats::tsql {
 namespace {
@@ -316,11 +316,9 @@ private:
     // Of more digits than there are, the largest.
     std::int64_t whole_number(Node const& node) {
         auto const text = source_.text(node);
-        std::int64_t value = 0;
-        auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-        if (end != text.data() + text.size())
+        if (text.find_first_not_of("0123456789", text.starts_with('-') ? 1 : 0) != std::string_view::npos)
             fail(node, fmt::format("expected a whole number, found {}", excerpt(text)));
-        return error == std::errc() ? value : std::numeric_limits<std::int64_t>::max();
+        return parse_whole_number<std::int64_t>(text).value_or(std::numeric_limits<std::int64_t>::max());
     }
 
     void add_create_route(Node const& node, Statements& statements) {
