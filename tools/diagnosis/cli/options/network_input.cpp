@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include "cli/text/output.hpp"
@@ -10,13 +11,22 @@
 #include "diagnosis/estate/simulated_network.hpp"
 #include "diagnosis/import/recognizer.hpp"
 #include "formats/json/own_formats.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
-bool starts_with_json_object(std::string const& text) {
-    auto const first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
-    return first != std::string::npos && text[first] == '{';
+// Skips leading comments, so that the JSON reader can report them.
+bool starts_with_json_object(std::string_view text) {
+    text = trim_start(text, " \t\r\n\xEF\xBB\xBF");
+    while (text.starts_with("/*") || text.starts_with("//") || text.starts_with("--") ||
+           text.starts_with('#')) {
+        std::string_view const closing = text.starts_with("/*") ? "*/" : "\n";
+        auto const end = text.find(closing);
+        if (end == std::string_view::npos) return false;
+        text = trim_start(text.substr(end + closing.size()));
+    }
+    return text.starts_with('{');
 }
 
 bool is_export(formats::Source const& source) {

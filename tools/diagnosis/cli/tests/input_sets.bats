@@ -188,3 +188,29 @@ site() {
     contains "message: waiting"
     refused "--from PARTS01/Sales: the input has no such database" ssbroute where --from PARTS01/Sales --to OrderParts "$export"
 }
+
+@test "a subfolder that is named after its project is read" {
+    mkdir -p Mill/manual
+    echo '<Project><ItemGroup><Build Include="queue.sql"/></ItemGroup></Project>' >Mill/Mill.sqlproj
+    echo "CREATE QUEUE Inbox" >Mill/queue.sql
+    echo "USE Mill CREATE ROUTE R WITH ADDRESS = 'TCP://silo:1'" >Mill/manual/route.sql
+    run -0 ssbroute import Mill
+    [[ $output != *TCP://silo:1* ]]
+    run -0 ssbroute import Mill Mill/manual
+    contains TCP://silo:1
+}
+
+@test "an unrelated grid of any width is ignored between two views" {
+    for grid in 'Job,Owner,Runs' 'Job,Owner,Runs,Step' 'Job,Owner,Runs,Step,Size (MB)'; do
+        printf '%s\n' name,remote_service_name,broker_instance,address '' R,Flour,,TCP://silo:1 '' \
+            "$grid" Backup,sa,3 '' name,service_id Grain,65536 >grids.csv
+        run -0 ssbroute import --database Mill grids.csv
+        contains Flour Grain
+        [[ $output != *Backup* ]]
+    done
+}
+
+@test "a comment before a timeline is named as the problem" {
+    printf '%s\n' '/* draft */' '// of Monday' '{"start": "2026-01-01T00:00:00Z"}' >draft.json
+    refused "draft.json: line 1, column 1: JSON does not allow a comment" ssbroute simulate draft.json
+}

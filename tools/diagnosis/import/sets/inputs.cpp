@@ -172,12 +172,15 @@ private:
                 input.content = Skipped{"part of " + owner->second, owner->second};
     }
 
-    // In the folder of a project, the project alone decides which scripts count.
+    // In the folder of a project, the project decides which scripts count, unless the user names a subfolder.
     std::optional<Skipped> excluded_by_project(Source const& source) {
         if (source.folder.empty()) return std::nullopt;
         auto const path = paths::normalized(source.name);
         for (auto const& [folder, project] : project_folders_) {
             if (!paths::is_inside(path, folder)) continue;
+            if (!paths::is_inside(paths::normalized(project), paths::normalized(source.folder)) &&
+                !is_build_output(path, project))
+                continue;
             if (has_script_extension(path) && !is_build_output(path, project))
                 unpublished_[project].push_back(path);
             return Skipped{"not built by " + project, project};
