@@ -1,10 +1,13 @@
 #include "diagnosis/trace/trace_route.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <iterator>
 #include <set>
 #include <string_view>
 #include <utility>
+
+#include "diagnosis/estate/server.hpp"
 
 namespace ssbroute::delivery {
 namespace {
@@ -61,6 +64,21 @@ Leg leg_of(History const& history, std::string const& message, Part part) {
     return leg;
 }
 
+// Under identified-database-without-service=deliver, a database without the service can get the message.
+void check_target_service(Timeline const& probe, RouteTrace& trace) {
+    auto const& service = probe.conversations().front().to_service_name;
+    for (auto& hop : trace.message.hops)
+        for (InstanceNumber i = 0; i < probe.instances().size(); ++i) {
+            if (hop.kind != ObservationKind::deliver || hop.instance != probe.instances()[i].name) continue;
+            auto const* database =
+                probe.after(probe.events().size()).instance(i).instance.database(hop.object);
+            if (database == nullptr || diagnosis::has_service(*database, service)) continue;
+            hop.reason = fmt::format("database {} has no service '{}', so nothing replies", hop.object,
+                                     service.text());
+            trace.reply = {};
+        }
+}
+
 }  // namespace
 
 Expected<RouteTraces> trace_route(Timeline const& timeline, Conversation conversation, UtcTime at,
@@ -83,6 +101,7 @@ Expected<RouteTraces> trace_route(Timeline const& timeline, Conversation convers
         result.traces.push_back({leg_of(history, message_id, Part::message),
                                  leg_of(history, message_id, Part::acknowledgement),
                                  leg_of(history, reply_id, Part::message)});
+    for (auto& trace : result.traces) check_target_service(*probe, trace);
     return result;
 }
 

@@ -124,6 +124,18 @@ TEST(TraceRouteTest, InARingTheFirstReturnIsToBlame) {
                             "middle forward tcp://other.example:4022", "other discard forward count"));
 }
 
+TEST(TraceRouteTest, AMissingServiceDoesNotReply) {
+    auto parts = chain();
+    parts.instances = {instance("here", {shop({auto_created_local()}), target(guid_1)})};
+    parts.conversations.front().to_broker_instance.emplace(guid_3);
+    ProfileOverTime profile;
+    profile.decision.prefer(Reading::identified_database_without_service,
+                            static_cast<AnswerNumber>(IdentifiedDatabaseWithoutService::deliver));
+    auto const found = trace(parts, 0, profile);
+    EXPECT_THAT(found.message.hops.at(0).reason, testing::HasSubstr("Shop has no service 'OrderParts'"));
+    EXPECT_EQ(found.reply.arrival, Arrival::not_sent);
+}
+
 TEST(TraceRouteTest, WhatGoesRoundIsLoopingToo) {
     ProfileOverTime profile;
     profile.prefer(ReadingOverTime::forward_limit, static_cast<AnswerNumber>(ForwardLimit::only_lifetime));
