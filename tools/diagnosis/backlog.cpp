@@ -15,7 +15,9 @@ namespace ssbroute::diagnosis {
 
 std::optional<UtcTime> backlog_since(Estate const& estate, Conversation const& conversation) {
     auto const waiting = waiting_of(estate, conversation);
-    return waiting && waiting->state == Waiting::State::backlog ? waiting->since : std::nullopt;
+    return waiting && waiting->state == Waiting::State::backlog && can_be_released(waiting->symptom)
+               ? waiting->since
+               : std::nullopt;
 }
 
 Diagnostic backlog_warning(Estate const& estate, Conversation const& conversation, std::string message) {

@@ -9,7 +9,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// When the oldest message of the conversation was sent. Empty unless it is a backlog.
+/// When the oldest message of the conversation was sent. Empty unless it is a backlog that a fix releases.
 std::optional<UtcTime> backlog_since(Estate const& estate, Conversation const& conversation);
 
 /// The count, target service and age of a backlog.

@@ -40,6 +40,7 @@ public:
     // `given` is the estate before the fixes, which differs from the builder's own in a preview.
     void build(std::vector<Diagnostic> causes, std::vector<Diagnostic> move, Estate const& given,
                Estate const& fixed, QueueEvidence& evidence) {
+        answer_.waiting = waiting_of(estate_, conversation_);
         // A route that expired after the export is not why the messages were waiting, so it comes last.
         auto const later_causes = is_blocked_only_since_export(estate_, conversation_)
                                       ? std::exchange(causes, {})
@@ -52,11 +53,17 @@ public:
         auto others = check_dialog(later, conversation_, later_trip);
         for (auto const& one : others)
             if (one.severity == Severity::error) report(one);
-        if (conversation_.transmission_status) {
+        if (answer_.waiting) {
             auto status =
                 check_status({estate_, conversation_, trip_, answer_.outcomes, others, is_fixed(given)});
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));
+        }
+        // The message will not be routed again, so it has no path to diagnose.
+        if (answer_.waiting && answer_.waiting->symptom == Symptom::ended) {
+            report_backlog(given);
+            answer_.verdict = Verdict::blocked;
+            return;
         }
         for (auto& one : move) report(std::move(one));
         for (auto& one : cannot_tell_reasons(estate_, conversation_, trip_)) report(std::move(one));
@@ -66,13 +73,12 @@ public:
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
         answer_.verdict = verdict();
-        answer_.waiting = waiting_of(estate_, conversation_);
         if (answer_.verdict == Verdict::blocked && answer_.waiting &&
             answer_.waiting->state == Waiting::State::in_flight)
             answer_.waiting->state = Waiting::State::delayed;
         if (auto const* failure = answer_.verdict == Verdict::arrives ||
                                           (answer_.verdict == Verdict::cannot_tell && question_.message)
-                                      ? evidence.against(conversation_, trip_)
+                                      ? evidence.against(trip_)
                                       : nullptr) {
             report(failure->warning);
             if (!failure->is_explained) answer_.verdict = Verdict::cannot_tell;
@@ -94,7 +100,9 @@ private:
 
     // A backlog is a note on its cause, or else a warning of its own.
     void report_backlog(Estate const& given) {
-        if (!backlog_since(estate_, conversation_) || is_fixed(given)) return;
+        auto const waiting = answer_.waiting.value_or(Waiting());
+        if (waiting.state != Waiting::State::backlog || (can_be_released(waiting.symptom) && is_fixed(given)))
+            return;
         auto& all = answer_.diagnostics;
         auto const cause = std::find_if(
             all.begin(), all.end(), [](Diagnostic const& one) { return one.severity == Severity::error; });
@@ -151,8 +159,6 @@ private:
     std::map<std::string, std::size_t> positions_;
 };
 
-bool is_waiting(Conversation const& one) { return one.dialog.source == MessageSource::transmission_queue; }
-
 Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& conversations,
                        Question const& question) {
     PlanOptions const options{question.limits, question.progress};
@@ -161,14 +167,14 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
     note_backlogs(found.estate, plan, conversations);
     auto moves = diagnose_moves(found.estate, conversations, question.limits);
     QueueEvidence evidence(estate, found.estate);
-    bool const has_waiting = any_of(conversations, is_waiting);
+    bool const has_waiting = any_of(conversations, [](Conversation const& one) { return one.is_waiting(); });
     found.answers.reserve(conversations.size());
     for (auto const& one : conversations) {
         auto const index = found.answers.size();
         if (question.progress) question.progress(index, conversations.size());
         MessageAnswer answer{estate.server(one.server).name,
                              *Scenario::create(found.estate.targets(one.server), one.message, estate.now()),
-                             one.from_service, is_waiting(one) || !has_waiting ? one.dialog.count : 0};
+                             one.from_service, one.is_waiting() || !has_waiting ? one.dialog.count : 0};
         if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
             AnswerBuilder(found.estate, one, question, answer)

@@ -43,7 +43,7 @@ public:
     TestHost::Contents& parts =
         hosts["depot"].databases["Parts"] = {guid_2, {"Stock"}, {route_via("Orders", "shop")}};
     std::vector<diagnosis::Alias> aliases;
-    /// All conversations begin on shop.
+    /// Server 0 is shop. The others follow in alphabetical order.
     diagnosis::Conversation order = {
         0, {"Sales", SentBy::initiator, ServiceName("Stock")}, ServiceName("Orders")};
     std::vector<diagnosis::Conversation> other_conversations;

@@ -15,6 +15,7 @@
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/planner/change_keys.hpp"
 #include "diagnosis/planner/planner.hpp"
+#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/cannot_tell.hpp"
 
 namespace ssbroute::diagnosis {
@@ -69,7 +70,8 @@ std::vector<std::vector<Diagnostic>> diagnose_moves(Estate const& estate,
     bool const has_offline = has_offline_database(estate);
     for (std::size_t index = 0; index < conversations.size(); ++index) {
         auto const& one = conversations[index];
-        if (one.is_implied || (one.dialog.source != MessageSource::transmission_queue && !has_offline))
+        if (one.is_implied || (!one.is_waiting() && !has_offline) ||
+            symptom_of(estate, one) == Symptom::ended)
             continue;
         auto move = first_move(estate, one, limits);
         if (!move) continue;

@@ -64,8 +64,9 @@ TEST_F(Outage, ABacklogIsAWarningAfterFifteenMinutes) {
     EXPECT_EQ(findings(), "warning message-backlog shop");
     wait_for(day);
     EXPECT_EQ(findings(), "warning message-backlog shop");
-    EXPECT_EQ(result(), "cannot tell; message-backlog shop");
-    EXPECT_THAT(cause().message, AllOf(HasSubstr("700 messages"), HasSubstr("1 day,"), HasSubstr("--now")));
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop; message-backlog shop");
+    EXPECT_THAT(answered().diagnostics.back().message,
+                AllOf(HasSubstr("700 messages"), HasSubstr("1 day,"), HasSubstr("--now")));
 }
 
 TEST_F(Outage, ABacklogIsMeasuredByTheServersClock) {
@@ -94,6 +95,9 @@ TEST_F(Outage, AFailureOfWaitingMessagesCountsAgainstANewDialog) {
     other_conversations[0].transmission_status = "Connection attempt failed with error: '10060'.";
     EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
     other_conversations[0].message.to_broker_instance.emplace(guid_4);
+    // A stale identifier explains an unreachable broker, but not a failed connection.
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
+    other_conversations[0].transmission_status = "The target service broker is unreachable.";
     EXPECT_EQ(result(), "arrives; reported-by-the-server shop");
 }
 

@@ -43,6 +43,8 @@ constexpr std::string_view wait_for_the_retry =
     "This is usually temporary. SQL Server retries the message automatically.";
 constexpr std::string_view end_the_conversation =
     "Have the application receive the remaining messages and then run END CONVERSATION.";
+constexpr std::string_view read_the_error =
+    "Read the error message in the sending service's queue, and then run END CONVERSATION.";
 
 // The first match wins.
 constexpr std::array known_statuses = {
@@ -202,8 +204,14 @@ constexpr std::array known_statuses = {
     KnownStatus{9779, "received an end conversation message", GoesWith::any,
                 "the other side ended the conversation", end_the_conversation},
     KnownStatus{9784, "received an error message", GoesWith::any,
-                "the other side ended the conversation with an error", end_the_conversation},
+                "the other side ended the conversation with an error", read_the_error},
 };
+
+// In every language, the transport quotes an error of the operating system as `10060(text)`.
+bool quotes_system_error(std::string_view status) {
+    auto const ends_number = [](char last, char next) { return last >= '0' && last <= '9' && next == '('; };
+    return std::adjacent_find(status.begin(), status.end(), ends_number) != status.end();
+}
 
 }  // namespace
 
@@ -219,20 +227,17 @@ bool is_blank_status(std::string_view transmission_status) {
     return transmission_status.find_first_not_of(" \t\r\n") == std::string_view::npos;
 }
 
-bool is_temporary_status(std::string_view transmission_status) {
+StatusKind status_kind(std::string_view transmission_status) {
+    if (is_blank_status(transmission_status)) return StatusKind::blank;
     auto const* status = known_status(transmission_status);
-    return status != nullptr && status->advice == wait_for_the_retry;
-}
-
-bool is_ended_status(std::string_view transmission_status) {
-    auto const* status = known_status(transmission_status);
-    return status != nullptr && status->advice == end_the_conversation;
-}
-
-bool is_connection_status(std::string_view transmission_status) {
-    auto const* status = known_status(transmission_status);
-    return status != nullptr && status->goes_with == GoesWith::network &&
-           status->number != unreachable_broker_status;
+    if (status == nullptr)
+        return quotes_system_error(transmission_status) ? StatusKind::failed_connection : StatusKind::other;
+    if (status->advice == wait_for_the_retry) return StatusKind::temporary;
+    if (status->advice == end_the_conversation) return StatusKind::ended;
+    if (status->advice == read_the_error) return StatusKind::ended_with_error;
+    return status->goes_with == GoesWith::network && status->number != unreachable_broker_status
+               ? StatusKind::failed_connection
+               : StatusKind::other;
 }
 
 std::string summarize_status(std::string_view transmission_status) {

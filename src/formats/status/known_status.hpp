@@ -44,14 +44,16 @@ KnownStatus const* known_status(std::string_view transmission_status);
 /// SQL Server leaves the status blank until an attempt to send fails.
 bool is_blank_status(std::string_view transmission_status);
 
-/// Whether the condition normally passes by itself, as while the server starts.
-bool is_temporary_status(std::string_view transmission_status);
+enum class StatusKind : std::uint8_t {
+    blank,
+    temporary,          ///< normally passes by itself, as while the server starts
+    failed_connection,  ///< concerns the route's address, whatever the message's target is
+    ended,              ///< the other side ended the conversation, so the message will never be sent
+    ended_with_error,
+    other,
+};
 
-/// Whether the other side has ended the conversation, so that the message will never be sent.
-bool is_ended_status(std::string_view transmission_status);
-
-/// Whether no connection to the route's address could be used, whatever the message's target is.
-bool is_connection_status(std::string_view transmission_status);
+StatusKind status_kind(std::string_view transmission_status);
 
 /// The most specific known meaning, as a clause with its error numbers. Empty if the status is unknown.
 std::string summarize_status(std::string_view transmission_status);

@@ -157,8 +157,7 @@ MaybeCause route_for_another_identifier(TripHop const& at) {
 
 // Event notifications keep sending after their target database is dropped.
 MaybeCause orphaned_notification(TripHop const& at) {
-    if (at.is_incoming() || at.walk.is_return() ||
-        at.conversation.dialog.source != MessageSource::transmission_queue ||
+    if (at.is_incoming() || at.walk.is_return() || !at.conversation.is_waiting() ||
         at.conversation.from_service != ServiceName(std::string(built_in_services.front())) ||
         !belongs_to_no_database(at, at.identifier()) || !at.destinations().sites.empty())
         return std::nullopt;
@@ -180,11 +179,12 @@ MaybeCause orphaned_notification(TripHop const& at) {
 // SqlDependency drops its temporary service when the application stops, but the subscriptions remain. The
 // message does not name the service, so that all such services of a database form one finding.
 MaybeCause leftover_query_notification(TripHop const& at) {
-    if (at.is_incoming() || at.walk.is_return() ||
-        at.conversation.dialog.source != MessageSource::transmission_queue ||
+    if (at.is_incoming() || at.walk.is_return() || !at.conversation.is_waiting() ||
         at.conversation.from_service != ServiceName(std::string(query_notification_service)) ||
         !at.estate.sites_with(at.service()).empty() || !at.routes().named(at.service().text()).empty())
         return std::nullopt;
+    for (auto const misspelling : {look_alike_route, look_alike_service, misspelled_route})
+        if (auto found = misspelling(at)) return found;
     auto found = error_at(
         at, Kind::service_missing, nullptr,
         fmt::format("Query notifications from {} are for a service that no given database has, as after an "

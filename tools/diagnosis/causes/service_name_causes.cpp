@@ -19,6 +19,7 @@ bool stays_in_estate(TripHop const& at, Route const& route) {
 }
 
 std::string why_names_differ(std::string_view a, std::string_view b) {
+    if (is_bracketed(a)) return fmt::format(" {}", brackets_count);
     if (!only_look_alike(a, b)) return "";
     auto const differing = difference(a, b);
     return differing == "case" ? " Service names are case-sensitive."

@@ -11,6 +11,7 @@
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
@@ -207,6 +208,7 @@ public:
         std::set<Site> targets;
         for (auto const& hop : hops)
             if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
+        if (origin) check_brackets({conversation_.server, *origin});
         if (origin && conversation_.from_service) check_sending_service({conversation_.server, *origin});
         if (origin && (is_remote || !targets.empty()))
             check_sender({conversation_.server, *origin}, is_remote);
@@ -276,6 +278,12 @@ private:
         auto const& bound =
             facts_of({conversation_.server, *conversation_.message.origin_database}).bound_services;
         return bound && is_one_of(service_.text(), bound->value);
+    }
+
+    void check_brackets(Site const& sender) {
+        if (!is_bracketed(service_.text()) || !estate_.sites_with(service_).empty()) return;
+        report(Kind::similar_service_names, sender, conversation_.place,
+               fmt::format("The dialog is for '{}'. {}", service_.text(), brackets_count), std::nullopt);
     }
 
     void check_sending_service(Site const& sender) {
@@ -377,8 +385,7 @@ private:
         if (!found) return;
         found->severity = severity;
         found->possible_faults = {{found->kind, found->server, site.database, service.text()}};
-        if (conversation_.dialog.source == MessageSource::transmission_queue &&
-            !conversation_.message.origin_database)
+        if (conversation_.is_waiting() && !conversation_.message.origin_database)
             found->notes.emplace_back(
                 "The messages have reached this database, and wait in its transmission queue.");
         if (severity == Severity::error)
@@ -495,6 +502,7 @@ std::optional<Diagnostic> disabled_queue(Server const& server, std::string const
 
 std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& conversation,
                                      RoundTrip const& trip) {
+    if (symptom_of(estate, conversation) == Symptom::ended) return {};
     return DialogCheck(estate, conversation, trip).run();
 }
 

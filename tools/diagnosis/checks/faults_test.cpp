@@ -36,6 +36,23 @@ TEST_F(OneFindingPerFault, AMisspelledRouteIsNotAlsoAnUndeliveredRoute) {
     EXPECT_THAT(ids({Kind::similar_service_names}), Contains("no-delivery-elsewhere"));
 }
 
+TEST_F(OneFindingPerFault, TwoMisnamedRoutesAreErrorsUnlessTheLinkWorks) {
+    order.message.to_service_name = ServiceName("Orders");
+    parts.services.emplace_back("Prices");
+    auto const has_severity = [](Severity severity) {
+        return testing::Field(&diagnosis::Diagnostic::severity, severity);
+    };
+    for (auto const* name : {"Stokc", "[Stock]", "STOCK"}) {
+        sales.routes = {route("Out").to(name).at("TCP://depot:4022")};
+        parts.routes = {route_via("Billing", "shop")};
+        EXPECT_THAT(problems(), ElementsAre(has_severity(Severity::error), has_severity(Severity::error)))
+            << name;
+        sales.routes.push_back(route_via("Stock", "depot"));
+        parts.routes.push_back(route_via("Orders", "shop"));
+        EXPECT_THAT(problems(), testing::Each(has_severity(Severity::warning))) << name;
+    }
+}
+
 TEST_F(OneFindingPerFault, AMisspelledLocalRouteIsNotAlsoARouteToAnAbsentService) {
     sales.routes.push_back(route("Here").to("orders"));
     EXPECT_THAT(ids(), ElementsAre("similar-service-names"));

@@ -15,7 +15,8 @@ constexpr std::array name_kinds = {
         .kind = Kind::similar_service_names,
         .id = "similar-service-names",
         .severity = Severity::warning,
-        .sentence = "A route's service name differs from another only in case, width or surrounding spaces.",
+        .sentence = "A service name differs from another only in case, width or surrounding spaces, or has "
+                    "brackets inside its quotes (a note for a route).",
         .remedy = "Spell the name exactly as in CREATE SERVICE.",
         .rules = {"NAME-1"},
         .route_column = "remote_service_name",
@@ -76,6 +77,13 @@ void check_similar(Table const& table, KnownServices const& services, Findings& 
         auto const& service = service_of(name);
         if (services.has(service) || service.text() == dynamic_routing_service) continue;
         if (check_beside_service(table, name, services, findings)) continue;
+        if (is_bracketed(service.text())) {
+            auto const routes = pointers(name.all());
+            findings.add(Kind::similar_service_names, table, routes,
+                         fmt::format("{} for {}. {}", routes_with_verb(routes, "is", "are"),
+                                     in_quotes(service.text()), brackets_count),
+                         "Remove the brackets, unless the name in sys.services has them.", Severity::note);
+        }
         untold.push_back({service.text(), static_cast<std::uint32_t>(names.size())});
         names.push_back(&name);
     }

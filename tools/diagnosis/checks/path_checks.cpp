@@ -23,7 +23,6 @@
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
-#include "formats/status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -171,7 +170,7 @@ public:
             if (one.is_implied) continue;
             auto const problems = check_dialog(plan.fixed, one, round_trip(plan.fixed, one));
             for (auto const& problem : problems) report(index, problem);
-            if (plan.causes[index].empty()) report_status(index, problems);
+            report_status(index, !plan.causes[index].empty(), problems);
             count_waiting(index);
             if (found_.size() > first_finding && !moves[index].empty())
                 report_move(index, found_[first_finding].fault, moves[index]);
@@ -299,13 +298,15 @@ private:
                 {Kind::route_for_another_service, finding.server, finding.database, probe.routes.front()});
     }
 
-    void report_status(std::size_t index, std::vector<Diagnostic> const& problems) {
+    void report_status(std::size_t index, bool has_cause, std::vector<Diagnostic> const& problems) {
         auto const& one = conversations_[index];
-        if (!one.transmission_status || is_blank_status(*one.transmission_status)) return;
+        auto const symptom = symptom_of(estate_, one);
+        if (symptom == Symptom::none || symptom == Symptom::unknown || symptom == Symptom::backlog) return;
+        auto const trip = round_trip(estate_, one);
+        if (has_cause && is_explained_by(symptom, trip)) return;
         auto const outcomes =
             first_outcomes(*Scenario::create(estate_.targets(one.server), one.message, estate_.now()));
         if (!outcomes) return;
-        auto const trip = round_trip(estate_, one);
         auto const status =
             check_status({estate_, one, trip, *outcomes, problems, uses_previewed_fix(estate_, trip)});
         if (status.diagnostic) report(index, *status.diagnostic);
@@ -318,7 +319,8 @@ private:
         if (!waiting || waiting->state == Waiting::State::copy) return;
         bool const is_backlog = waiting->state == Waiting::State::backlog;
         if (is_backlog &&
-            (is_ignored(Kind::message_backlog) || uses_previewed_fix(estate_, round_trip(estate_, one))))
+            (is_ignored(Kind::message_backlog) ||
+             (can_be_released(waiting->symptom) && uses_previewed_fix(estate_, round_trip(estate_, one)))))
             return;
         if (auto const outage = outages_.find(index); outage != outages_.end()) {
             auto& blocked = blocked_.try_emplace(outage->second.fault, Blocked{index}).first->second;
@@ -353,7 +355,11 @@ private:
     // The move joins the conversation's first finding, and gives it a fix.
     void report_move(std::size_t index, Fault fault, std::vector<Diagnostic> const& move) {
         if (is_ignored(move.front().kind)) return;
-        found_.push_back({move.front(), std::move(fault)});
+        auto const& first = move.front();
+        found_.push_back({first, std::move(fault)});
+        // Only its message becomes a note, and the advice has the alternative to the fix: an alias.
+        if (first.kind == Kind::server_not_given && !first.advice.empty())
+            found_.back().diagnostic.message += " " + first.advice;
         for (auto const& problem : std::span(move).subspan(1)) report(index, problem);
     }
 

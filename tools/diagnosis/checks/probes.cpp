@@ -51,7 +51,8 @@ void add_probes(Estate const& estate, Site const& table, std::set<std::string> c
         auto const& identifier = implied.message.to_broker_instance;
         if (!seen.insert(service + '\0' + (identifier ? identifier->canonical() : "")).second) continue;
         auto const walk = walk_from(estate, table.server, {implied.message});
-        probes.push_back({implied, routes_to_given_servers(walk), walk.is_blocked(), Arrivals(walk).sites});
+        probes.push_back({implied, routes_to_given_servers(walk), walk.is_blocked(), Arrivals(walk).sites,
+                          walk.hops.back().server});
         if (!is_suspect || estate.index().services.contains(service)) continue;
         // The route was probably meant for the service whose name looks the same.
         for (auto const name : estate.service_names().look_alikes(service)) {
@@ -59,6 +60,26 @@ void add_probes(Estate const& estate, Site const& table, std::set<std::string> c
             if (!estate.sites_with(implied.message.to_service_name).empty()) probes.push_back({implied});
         }
     }
+}
+
+// The databases that a route for an unknown service was meant for. They are on the server that it leads to,
+// and have a service that the sender cannot reach: one with a similar name, or else the server's only one.
+std::vector<Site> meant_destinations(Estate const& estate, Probe const& probe,
+                                     std::vector<std::string_view> const& services_there) {
+    auto message = probe.conversation.message;
+    auto names = estate.service_names().look_alikes(message.to_service_name.text());
+    auto const& typos = estate.misspellings(message.to_service_name);
+    names.insert(names.end(), typos.begin(), typos.end());
+    if (services_there.size() == 1) names = services_there;
+    std::vector<Site> sites;
+    for (auto const name : names) {
+        message.to_service_name = ServiceName(std::string(name));
+        for (auto const& site : estate.sites_with(message.to_service_name))
+            if (site.server == probe.last_server &&
+                !Arrivals(walk_from(estate, probe.conversation.server, {message})).sites.contains(site))
+                sites.push_back(site);
+    }
+    return sites;
 }
 
 }  // namespace
@@ -79,6 +100,12 @@ std::vector<Probe> probes_for(Estate const& estate, std::vector<Diagnostic> cons
 }
 
 std::set<std::size_t> broken_both_ways(Estate const& estate, std::vector<Probe> const& probes) {
+    std::vector<std::vector<std::string_view>> services(estate.size());
+    for (ServerId id = 0; id < estate.size(); ++id)
+        for (auto const& database : estate.routing(id).databases())
+            if (database.name != "msdb")
+                for (auto const* service : user_services(database))
+                    services[id].emplace_back(service->text());
     std::map<std::pair<Site, Site>, std::vector<std::size_t>> broken;
     for (std::size_t index = 0; index < probes.size(); ++index) {
         auto const& message = probes[index].conversation.message;
@@ -87,6 +114,10 @@ std::set<std::size_t> broken_both_ways(Estate const& estate, std::vector<Probe> 
         auto const& service = message.to_service_name;
         auto const routes = matched_by_name(estate, from, service, message.to_broker_instance);
         auto const destinations = destinations_of(estate, {service, message.to_broker_instance});
+        if (destinations.sites.empty() && !service.text().empty())
+            for (auto const& to :
+                 meant_destinations(estate, probes[index], services[probes[index].last_server]))
+                if (to != from) broken[{from, to}].push_back(index);
         for (auto const& to : destinations.sites)
             if (to != from && (destinations.sites.size() == 1 || any_of(routes, [&](Route const& route) {
                                    return reach_of(estate, {from, to, service}, route) >= Reach::near_miss;

@@ -19,6 +19,8 @@ struct Probe {
     bool is_blocked = false;
     /// The databases that receive it.
     std::set<Site> targets = {};
+    /// The last server that it reaches.
+    ServerId last_server = 0;
 };
 
 /// Returns a probe for each service and identifier whose routes lead to a given server, need an endpoint that

@@ -25,8 +25,7 @@ std::string route_name_key(std::string_view database, std::string_view route) {
 // service that the database does not have.
 void recognize_held_message(Server const& server, Conversation& one) {
     auto& message = one.message;
-    bool const is_waiting = one.transmission_status || one.dialog.source == MessageSource::transmission_queue;
-    if (!is_waiting || !message.origin_database || !one.from_service || is_built_in(*one.from_service))
+    if (!one.is_waiting() || !message.origin_database || !one.from_service || is_built_in(*one.from_service))
         return;
     auto const& database = *server.instance.database(*message.origin_database);
     auto const own = database.service_broker_guid && !is_stand_in(*database.service_broker_guid)
@@ -56,6 +55,8 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
         if (!is_new) {
             auto& dialog = index.conversations[known->second].dialog;
             dialog.count += one.dialog.count;
+            auto& last = index.conversations[known->second].last_enqueue_time;
+            last = std::max({last, dialog.enqueue_time, one.dialog.enqueue_time});
             if (auto const& sent = one.dialog.enqueue_time)
                 dialog.enqueue_time = std::min(dialog.enqueue_time.value_or(*sent), *sent);
             continue;
@@ -199,8 +200,8 @@ std::vector<std::string> all_service_names(EstateIndex const& index) {
 
 std::string conversation_key(Conversation const& one) {
     auto const& message = one.message;
-    auto key = fmt::format("{} {} {} {}", one.server, message.sent_by == SentBy::target,
-                           static_cast<int>(one.dialog.source),
+    auto key = fmt::format("{} {} {} {} {}", one.server, one.dialog.is_after_export,
+                           message.sent_by == SentBy::target, static_cast<int>(one.dialog.source),
                            one.dialog.is_encrypted ? static_cast<int>(*one.dialog.is_encrypted) : -1);
     auto const append = [&](std::string_view text) { key.append(1, '\0').append(text); };
     append(message.origin_database.value_or(""));
@@ -277,7 +278,13 @@ Estate Estate::at(UtcTime time) const {
 
 std::vector<std::string_view> const& Estate::misspellings(ServiceName const& service) const {
     auto const [cached, is_new] = misspellings_->try_emplace(service.text());
-    if (is_new) cached->second = service_names_->misspellings(service.text());
+    if (!is_new) return cached->second;
+    auto const& name = service.text();
+    cached->second = service_names_->misspellings(name);
+    auto const other = is_bracketed(name) ? name.substr(1, name.size() - 2) : fmt::format("[{}]", name);
+    for (auto const* names : {&index_->services, &index_->tables})
+        if (auto const found = names->find(other); found != names->end())
+            add_once(cached->second, std::string_view(found->first));
     return cached->second;
 }
 

@@ -32,6 +32,12 @@ struct Conversation {
     Place place = {};
     /// No such message is known; only a route suggests that one may be sent.
     bool is_implied = false;
+    /// The latest enqueue_time among the rows that were merged into this one.
+    std::optional<UtcTime> last_enqueue_time = {};
+
+    [[nodiscard]] bool is_waiting() const {
+        return transmission_status || dialog.source == MessageSource::transmission_queue;
+    }
 };
 
 /// Conversations with the same key get the same answer.
@@ -99,7 +105,7 @@ public:
     /// The names of all services, and those that routes mention.
     [[nodiscard]] NameIndex const& service_names() const { return *service_names_; }
 
-    /// The service names within a typo or two of this one. The search is slow, so its results are cached.
+    /// The service names that differ by brackets or a typo or two. The search is slow, so it is cached.
     [[nodiscard]] std::vector<std::string_view> const& misspellings(ServiceName const& service) const;
 
     [[nodiscard]] Server const& server(ServerId id) const;

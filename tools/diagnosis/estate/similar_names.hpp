@@ -58,6 +58,10 @@ std::string difference(std::string_view a, std::string_view b);
 /// replaced or exchanged with its neighbour. Names of fewer than four characters never do.
 bool differ_by_typing(std::string_view a, std::string_view b);
 
+/// Whether a name is written like a delimited identifier, as in `SERVICE_NAME = '[Stock]'`.
+inline bool is_bracketed(std::string_view name) { return name.starts_with('[') && name.ends_with(']'); }
+inline constexpr std::string_view brackets_count = "In a string, brackets are part of the name.";
+
 /// Finds the names that a given name may have been meant to be, without comparing it with each of them.
 /// Results point into the index and never include the given name.
 class NameIndex {

@@ -195,9 +195,9 @@ std::optional<sql::Fix> follow_move(TripHop const& at) {
     auto const& conversation = at.conversation;
     auto const& address = at.hop.link->address;
     auto const destinations = at.destinations();
-    if (conversation.dialog.source != MessageSource::transmission_queue ||
-        !conversation.message.origin_database || destinations.sites.size() != 1 || destinations.is_guess ||
-        at.lookup.route->mirror_address || !at.estate.index().hosts.resolve(at.hop.server, address).empty())
+    if (!conversation.is_waiting() || !conversation.message.origin_database ||
+        destinations.sites.size() != 1 || destinations.is_guess || at.lookup.route->mirror_address ||
+        !at.estate.index().hosts.resolve(at.hop.server, address).empty())
         return std::nullopt;
     auto const& site = destinations.sites.front();
     CandidateLink const link(at.estate, conversation, origin_of(conversation), *likely_target(at));

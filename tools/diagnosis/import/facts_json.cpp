@@ -89,7 +89,8 @@ auto json_members(DialogFacts const&) {
                       json_member("contract", &DialogFacts::contract),
                       json_member("is_encrypted", &DialogFacts::is_encrypted),
                       json_member("notification", &DialogFacts::notification),
-                      json_member("enqueue_time", &DialogFacts::enqueue_time));
+                      json_member("enqueue_time", &DialogFacts::enqueue_time),
+                      json_member("is_after_export", &DialogFacts::is_after_export));
 }
 
 // The JSON names of enumerators, in declaration order.

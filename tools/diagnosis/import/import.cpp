@@ -22,6 +22,7 @@
 #include "diagnosis/import/sets/one_server.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
 #include "diagnosis/model/fix_script.hpp"
+#include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
@@ -64,9 +65,8 @@ private:
     // Null if the file was only included.
     [[nodiscard]] ImportedSource const* source_at(Place const& place) const;
     [[nodiscard]] std::string cleanup_advice(Place const& place) const;
-    // The remark on a dialog that is no longer begun, because a later statement removed its source.
-    std::optional<Reported> removal(ImportedMessage const& message,
-                                    std::vector<std::shared_ptr<Sender const>> const& senders);
+    // The remark on a message that a later statement discarded, or whose source it removed.
+    std::optional<Reported> removal(ImportedMessage const& message, std::size_t index);
     // Leaves out the messages whose database or sender was removed.
     void leave_out_lost_messages();
     // Names the statement that dropped the database of a message's sender or target.
@@ -89,6 +89,8 @@ private:
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
     // The senders of each message from a script, by its index in the result.
     std::map<std::size_t, std::vector<std::shared_ptr<Sender const>>> senders_;
+    // How many messages had been read at the last NEW_BROKER, by lowercase server name and database.
+    std::map<std::pair<std::string, std::string>, std::size_t> renewals_;
     bool is_group_idle_ = true;  // no file of the current group affects routing
     std::map<std::pair<std::string, Skipped::Kind>, std::vector<std::string>> skipped_;  // by folder and kind
     std::vector<UnrelatedFile> unrelated_;
@@ -286,7 +288,7 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
         if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
         report(std::move(reported));
         report(settle_enqueue_times(rows.servers[i].messages,
-                                    server.facts().exported_at.value_or(options_.now)));
+                                    rows.servers[i].properties.utc_time.value_or(options_.now)));
         if (result_.messages.empty()) result_.messages.reserve(rows.servers[i].messages.size());
         for (auto& one : rows.servers[i].messages)
             result_.messages.push_back({server.name(), std::move(one.message),
@@ -321,6 +323,9 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
     source.is_script = true;
     source.is_dispensable = !script.is_setup;
     source.servers = servers_.take_used();
+    for (auto const& used : source.servers)
+        for (auto const& database : servers_.named(used).take_renewed())
+            renewals_[{ascii::lower(used), database}] = result_.messages.size();
     source.is_by_default =
         source.is_by_default &&
         std::any_of(source.servers.begin(), source.servers.end(),
@@ -388,10 +393,19 @@ std::string Importer::cleanup_advice(Place const& place) const {
                : "; if it is cleanup code, comment it out";
 }
 
-std::optional<Reported> Importer::removal(ImportedMessage const& message,
-                                          std::vector<std::shared_ptr<Sender const>> const& senders) {
+std::optional<Reported> Importer::removal(ImportedMessage const& message, std::size_t index) {
+    auto const senders = senders_.find(index);
+    if (senders == senders_.end()) {
+        if (!message.transmission_status && message.dialog.source != MessageSource::transmission_queue)
+            return std::nullopt;
+        auto const origin = message.message.origin_database.value_or("");
+        auto const renewal = renewals_.find({ascii::lower(message.instance), origin});
+        if (renewal == renewals_.end() || index >= renewal->second) return std::nullopt;
+        return omission(message.place, Severity::note,
+                        fmt::format("NEW_BROKER discards the waiting messages of '{}'", origin));
+    }
     Sender last;
-    for (auto const& sender : senders) {
+    for (auto const& sender : senders->second) {
         last = sender ? *sender : Sender();
         // A script that begins a dialog itself has finished by the time that another file drops its service.
         if (!sender && message.from_service_name) {
@@ -422,9 +436,8 @@ void Importer::leave_out_lost_messages() {
         auto const& origin = message.message.origin_database;
         bool const is_here =
             instance != instances.end() && (!origin || instance->second->database(*origin) != nullptr);
-        auto const senders = senders_.find(static_cast<std::size_t>(&message - messages.data()));
         auto const removed =
-            is_here && senders != senders_.end() ? removal(message, senders->second) : std::nullopt;
+            is_here ? removal(message, static_cast<std::size_t>(&message - messages.data())) : std::nullopt;
         auto warning = removed ? removed : cleanup_warning(message, is_here);
         if (warning &&
             (!warning->is_omission || omissions.emplace(warning->place.file, warning->message).second))
@@ -432,6 +445,21 @@ void Importer::leave_out_lost_messages() {
         return !is_here || removed;
     };
     messages.erase(std::remove_if(messages.begin(), messages.end(), is_lost), messages.end());
+}
+
+// A file with a message that was sent after its server's export was saved later than that export.
+void mark_later_queues(Import& import) {
+    std::unordered_map<std::string, std::optional<UtcTime>> clocks;
+    for (auto const& one : import.instances) clocks[one.name] = one.background.facts.exported_at;
+    std::set<std::pair<std::string_view, std::string_view>> later;  // by server and file
+    for (auto const& one : import.messages) {
+        auto const& clock = clocks[one.instance];
+        auto const& sent = one.dialog.enqueue_time;
+        if (clock && sent && !one.dialog.is_after_export && !message_age(*sent, *clock))
+            later.emplace(one.instance, one.place.file);
+    }
+    for (auto& one : import.messages)
+        if (later.contains({one.instance, one.place.file})) one.dialog.is_after_export = true;
 }
 
 Expected<Import> Importer::take() {
@@ -454,6 +482,7 @@ Expected<Import> Importer::take() {
         result_.instances.push_back({server.name(), std::move(*instance), server.background()});
     }
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
+    mark_later_queues(result_);
     leave_out_lost_messages();
     return std::move(result_);
 }

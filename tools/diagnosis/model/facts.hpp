@@ -176,6 +176,8 @@ struct DialogFacts {
     std::string notification = {};
     /// When the oldest of the waiting messages was sent.
     std::optional<UtcTime> enqueue_time = {};
+    /// Its file has rows that are later than the server's `exported_at`, so that time does not apply.
+    bool is_after_export = false;
 
     friend bool operator==(DialogFacts const&, DialogFacts const&) = default;
 };

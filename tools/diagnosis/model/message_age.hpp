@@ -12,6 +12,8 @@ namespace ssbroute {
 inline constexpr std::int64_t in_flight_seconds = 120;
 /// A message of this age has outlasted a restart, a failover and many retries.
 inline constexpr std::int64_t backlog_seconds = 900;
+/// A conversation that got an error says nothing about new dialogs once its messages have this age.
+inline constexpr std::int64_t leftover_seconds = 86400;
 
 enum class MessageAge : std::uint8_t { in_flight, delayed, backlog };
 

@@ -15,6 +15,7 @@
 #include "diagnosis/planner/final_causes.hpp"
 #include "diagnosis/planner/trial.hpp"
 #include "diagnosis/planner/trip_check.hpp"
+#include "diagnosis/status/waiting.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -46,7 +47,8 @@ public:
         Batch known;
         Batch implied;
         for (std::size_t index = 0; index < conversation_count_; ++index)
-            (tasks_[index].conversation.is_implied ? implied : known).push_back(index);
+            if (symptom_of(given_, tasks_[index].conversation) != Symptom::ended)
+                (tasks_[index].conversation.is_implied ? implied : known).push_back(index);
         auto rejected = plan_with_load_balancing(known, {});
         if (!accepted_.empty()) trials_.record_given_causes(implied);
         if (!implied.empty()) plan_with_load_balancing(implied, std::move(rejected));

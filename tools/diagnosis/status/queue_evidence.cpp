@@ -5,7 +5,6 @@
 
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/fixes/preview.hpp"
-#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 #include "formats/status/known_status.hpp"
@@ -15,21 +14,6 @@ namespace {
 
 // In a key, this stands for every identifier. An empty one means that the message has none.
 constexpr auto every_identifier = "*";
-
-bool reports_failure(Conversation const& one) {
-    return one.transmission_status && !is_blank_status(*one.transmission_status);
-}
-
-bool is_evidence_of_failure(Estate const& estate, Conversation const& one) {
-    auto const waiting = waiting_of(estate, one);
-    auto const status = one.transmission_status.value_or("");
-    if (!waiting || !one.message.origin_database || waiting->state == Waiting::State::copy ||
-        is_ended_status(status))
-        return false;
-    return waiting->state == Waiting::State::backlog ||
-           (reports_failure(one) &&
-            (!is_temporary_status(status) || waiting->state == Waiting::State::unknown_age));
-}
 
 bool is_weaker_evidence(QueueEvidence::Failure const& a, QueueEvidence::Failure const& b) {
     auto const weight = [](QueueEvidence::Failure const& one) {
@@ -42,39 +26,40 @@ bool is_weaker_evidence(QueueEvidence::Failure const& a, QueueEvidence::Failure 
 
 QueueEvidence::QueueEvidence(Estate const& given, Estate const& current) : given_(given), current_(current) {
     for (auto const& one : given.index().conversations)
-        if (is_evidence_of_failure(given, one)) queues_[one.server].unexamined.push_back(&one);
+        if (one.message.origin_database && symptom_of(given, one) >= Symptom::backlog)
+            queues_[one.server].unexamined.push_back(&one);
 }
 
-QueueEvidence::Failure const* QueueEvidence::against(Conversation const& conversation,
-                                                     RoundTrip const& trip) {
-    auto const found = queues_.find(conversation.server);
-    if (!conversation.message.origin_database || found == queues_.end()) return nullptr;
-    auto& queues = found->second;
-    for (auto const* waiting : std::exchange(queues.unexamined, {})) examine(*waiting, queues);
+QueueEvidence::Failure const* QueueEvidence::against(RoundTrip const& trip) {
     Failure const* worst = nullptr;
-    for (auto const& [address, database, service, identifier] : destinations(conversation, trip))
-        for (auto const& key :
-             {Key{address, database, service, identifier.empty() ? every_identifier : identifier},
-              Key{address, database, service, ""}, Key{address, "", "", ""}})
-            if (auto const one = queues.failures.find(key);
-                one != queues.failures.end() && (worst == nullptr || is_weaker_evidence(*worst, one->second)))
-                worst = &one->second;
+    for (auto const& walk : trip.walks)
+        for (auto const& hop : walk.hops) {
+            auto& queues = queues_[hop.server];
+            for (auto const* waiting : std::exchange(queues.unexamined, {})) examine(*waiting, queues);
+            auto const consider = [&](Key const& key, bool needs_same_side) {
+                auto const one = queues.failures.find(key);
+                if (one == queues.failures.end() ||
+                    (needs_same_side && one->second.sent_by != walk.message.sent_by))
+                    return;
+                if (worst == nullptr || is_weaker_evidence(*worst, one->second)) worst = &one->second;
+            };
+            auto const [address, database, service, identifier] = destination(walk, hop);
+            // Dialogs that the target begins can fail for reasons that do not affect its replies.
+            consider({address, database, service, identifier.empty() ? every_identifier : identifier},
+                     walk.is_return());
+            consider({address, database, service, ""}, walk.is_return());
+            consider({address, "", "", ""}, false);
+        }
     return worst;
 }
 
-std::vector<QueueEvidence::Key> QueueEvidence::destinations(Conversation const& conversation,
-                                                            RoundTrip const& trip) const {
-    std::vector<Key> keys;
-    for (auto const& hop : trip.outward().hops) {
-        if (hop.previous) continue;
-        auto const identifier = hop.ending == Ending::delivered
-                                    ? current_.database({hop.server, hop.database}).service_broker_guid
-                                    : trip.outward().addressee(hop).identifier;
-        keys.emplace_back(hop.link ? std::optional(hop.link->address) : std::nullopt,
-                          *conversation.message.origin_database, conversation.message.to_service_name.text(),
-                          identifier ? identifier->canonical() : "");
-    }
-    return keys;
+QueueEvidence::Key QueueEvidence::destination(Walk const& walk, Hop const& hop) const {
+    auto const identifier = hop.ending == Ending::delivered
+                                ? current_.database({hop.server, hop.database}).service_broker_guid
+                                : walk.addressee(hop).identifier;
+    return {hop.link ? std::optional(hop.link->address) : std::nullopt,
+            walk.is_incoming(hop) ? "" : *walk.message.origin_database, walk.message.to_service_name.text(),
+            identifier ? identifier->canonical() : ""};
 }
 
 void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
@@ -84,34 +69,37 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
         (uses_previewed_fix(current_, trip) ||
          round_trip(estate_at_export(given_, waiting).value_or(given_), waiting).is_blocked());
     if (is_fixed) return;
-    auto const failure = failure_of(waiting, trip);
+    auto const symptom = symptom_of(given_, waiting);
+    Failure const failure{warning_about(waiting, symptom, trip), is_explained_by(symptom, trip),
+                          waiting.message.sent_by};
     auto const record = [&](Key const& key) {
         auto const [known, is_new] = queues.failures.try_emplace(key, failure);
         if (!is_new && is_weaker_evidence(known->second, failure)) known->second = failure;
     };
-    bool const cannot_connect =
-        !failure.is_explained && is_connection_status(waiting.transmission_status.value_or(""));
-    for (auto const& [address, database, service, identifier] : destinations(waiting, trip)) {
+    for (auto const& hop : trip.outward().hops) {
+        if (hop.previous) continue;
+        auto const [address, database, service, identifier] = destination(trip.outward(), hop);
         record({address, database, service, identifier});
         record({address, database, service, every_identifier});
-        if (address && cannot_connect) record({address, "", "", ""});
+        if (address && symptom == Symptom::failed_connection && !failure.is_explained)
+            record({address, "", "", ""});
     }
 }
 
-QueueEvidence::Failure QueueEvidence::failure_of(Conversation const& waiting, RoundTrip const& trip) const {
-    if (!reports_failure(waiting)) return {unexplained_backlog(given_, waiting), trip.is_blocked()};
+Diagnostic QueueEvidence::warning_about(Conversation const& waiting, Symptom symptom,
+                                        RoundTrip const& trip) const {
+    if (symptom == Symptom::backlog) return unexplained_backlog(given_, waiting);
     auto const meaning = explain_status(*waiting.transmission_status);
     auto const& origin = *waiting.message.origin_database;
-    return {{.kind = Kind::reported_by_the_server,
-             .severity = Severity::warning,
-             .server = given_.server(waiting.server).name,
-             .database = origin,
-             .message = fmt::format("Other messages from {} are waiting. {}{}", origin, meaning.sentence,
-                                    destination_sentence(trip)),
-             .advice = trip.is_blocked() ? "" : meaning.advice,
-             .place = waiting.place,
-             .notes = {describe(*waiting_of(given_, waiting), waiting.message.to_service_name.text())}},
-            trip.is_blocked()};
+    return {.kind = Kind::reported_by_the_server,
+            .severity = Severity::warning,
+            .server = given_.server(waiting.server).name,
+            .database = origin,
+            .message = fmt::format("Other messages from {} are waiting. {}{}", origin, meaning.sentence,
+                                   destination_sentence(trip)),
+            .advice = is_explained_by(symptom, trip) ? "" : meaning.advice,
+            .place = waiting.place,
+            .notes = {backlog_sentence(given_, waiting)}};
 }
 
 }  // namespace ssbroute::diagnosis

@@ -9,6 +9,7 @@
 
 #include "diagnosis/diagnostic.hpp"
 #include "diagnosis/estate/estate.hpp"
+#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/path.hpp"
 
 namespace ssbroute::diagnosis {
@@ -19,14 +20,15 @@ public:
         Diagnostic warning;
         /// The routes block the waiting messages, so a message with a working path does not share their fate.
         bool is_explained = false;
+        SentBy sent_by = SentBy::initiator;
     };
 
     /// `current` differs from `given` in a preview. Both must outlive this object.
     QueueEvidence(Estate const& given, Estate const& current);
 
-    /// A failure or backlog of messages from the same database to the same service, identifier and address,
-    /// or a failed connection to that address; nullptr if there is none.
-    Failure const* against(Conversation const& conversation, RoundTrip const& trip);
+    /// A failure or backlog of messages or replies with the same database, service, identifier and address,
+    /// or a failed connection at any hop of the trip; nullptr if there is none.
+    Failure const* against(RoundTrip const& trip);
 
 private:
     // The address, the sending database, the target service and the broker identifier. A failed connection
@@ -37,10 +39,10 @@ private:
         std::map<Key, Failure> failures = {};
     };
 
-    [[nodiscard]] std::vector<Key> destinations(Conversation const& conversation,
-                                                RoundTrip const& trip) const;
+    [[nodiscard]] Key destination(Walk const& walk, Hop const& hop) const;
     void examine(Conversation const& waiting, Queues& queues) const;
-    [[nodiscard]] Failure failure_of(Conversation const& waiting, RoundTrip const& trip) const;
+    [[nodiscard]] Diagnostic warning_about(Conversation const& waiting, Symptom symptom,
+                                           RoundTrip const& trip) const;
 
     Estate const& given_;
     Estate const& current_;

@@ -22,21 +22,17 @@ bool has_known_cause(WaitingMessage const& waiting) {
 }
 
 bool is_explained(WaitingMessage const& waiting, StatusComparison const& status) {
-    if (is_blank_status(*waiting.conversation.transmission_status)) return has_known_cause(waiting);
+    if (is_blank_status(waiting.status())) return has_known_cause(waiting);
     return status.agreement == Agreement::agrees &&
            (waiting.trip.outward().hops.front().ending == Ending::not_routed ||
             (status.number == unreachable_broker_status && has_known_cause(waiting)));
 }
 
-// The usual advice lists suspects, which only distracts from a fault that was found. A connection that fails
-// before the message reaches that fault is a problem of its own.
-std::string status_advice(WaitingMessage const& waiting, std::string usual) {
+// The usual advice lists suspects, which only distracts from a fault that was found.
+std::string status_advice(WaitingMessage const& waiting, Symptom symptom, std::string usual) {
     auto const& trip = waiting.trip;
-    if (!is_blank_status(*waiting.conversation.transmission_status)) {
-        bool const cannot_connect =
-            any_of(trip.outward().hops, [](Hop const& hop) { return !hop.previous && hop.is_blocked(); });
-        return cannot_connect ? std::string() : std::move(usual);
-    }
+    if (!is_blank_status(waiting.status()))
+        return can_be_released(symptom) && trip.is_blocked_at_sender() ? std::string() : std::move(usual);
     if (trip.walks.size() == 1 || !cannot_tell_reasons(waiting.estate, waiting.conversation, trip).empty())
         return usual;
     if (!waiting.problems.empty()) return "";
@@ -46,7 +42,7 @@ std::string status_advice(WaitingMessage const& waiting, std::string usual) {
 
 // Such messages have arrived, and were held back by a queue that has been enabled since.
 bool awaits_enabled_queue(WaitingMessage const& waiting, StatusComparison const& status) {
-    auto const* known = known_status(*waiting.conversation.transmission_status);
+    auto const* known = known_status(waiting.status());
     return !waiting.conversation.message.origin_database && known != nullptr &&
            known->goes_with == GoesWith::local && status.agreement == Agreement::agrees &&
            any_of(waiting.trip.outward().hops, [&](Hop const& hop) {
@@ -56,19 +52,21 @@ bool awaits_enabled_queue(WaitingMessage const& waiting, StatusComparison const&
            });
 }
 
-void report_meaning(WaitingMessage const& waiting, Waiting::State state, StatusComparison const& status,
+void report_meaning(WaitingMessage const& waiting, Waiting const& row, StatusComparison const& status,
                     Diagnostic& found) {
-    auto const& text = *waiting.conversation.transmission_status;
+    auto const text = waiting.status();
     auto meaning = explain_status(text);
     found.kind = Kind::reported_by_the_server;
     found.message = std::move(meaning.sentence);
-    found.advice = status_advice(waiting, std::move(meaning.advice));
-    if (is_blank_status(text) || (is_temporary_status(text) && state == Waiting::State::delayed)) return;
-    if (!is_ended_status(text)) found.message += destination_sentence(waiting.trip);
+    found.advice = status_advice(waiting, row.symptom, std::move(meaning.advice));
+    if (row.symptom == Symptom::unknown || row.symptom == Symptom::backlog) return;
+    found.severity = Severity::error;
+    if (!can_be_released(row.symptom)) return;
+    found.message += destination_sentence(waiting.trip);
     // The status was written before the fixes, so it may no longer apply.
-    found.severity = waiting.predates_fix ? Severity::warning : Severity::error;
-    if (is_temporary_status(text)) {
-        if (state == Waiting::State::backlog)
+    if (waiting.predates_fix) found.severity = Severity::warning;
+    if (status_kind(text) == StatusKind::temporary) {
+        if (row.state == Waiting::State::backlog)
             found.advice =
                 "This status should pass within minutes. If a new export still shows it, read the error log.";
     } else if (awaits_enabled_queue(waiting, status)) {
@@ -79,40 +77,41 @@ void report_meaning(WaitingMessage const& waiting, Waiting::State state, StatusC
     }
 }
 
-StatusCheck check_against_routes(WaitingMessage const& waiting, Waiting::State state) {
+StatusCheck check_against_routes(WaitingMessage const& waiting, Waiting const& row) {
     auto const& conversation = waiting.conversation;
-    auto const& text = *conversation.transmission_status;
+    auto const text = waiting.status();
     auto const status = compare_status(text, waiting.outcomes);
     bool const is_outdated = status.agreement == Agreement::disagrees &&
                              waiting.trip.outward().hops.front().ending != Ending::undecided;
     if (waiting.predates_fix && (is_outdated || is_blank_status(text))) return {};
     auto const& server = waiting.estate.server(conversation.server);
     auto const origin = conversation.message.origin_database.value_or("");
-    bool const is_normal = state == Waiting::State::in_flight || state == Waiting::State::copy ||
+    bool const is_normal = row.symptom == Symptom::none ||
                            (status.number == disabled_sender_status && server.is_standby(origin));
-    if (is_normal || is_explained(waiting, status)) return {status};
+    auto const comparison = conversation.transmission_status ? std::optional(status) : std::nullopt;
+    if (is_normal || is_explained(waiting, status)) return {comparison};
     Diagnostic found{.kind = Kind::status_disagrees,
                      .server = server.name,
                      .database = origin,
                      .message = status.sentence,
                      .place = conversation.place};
-    if (!is_outdated) report_meaning(waiting, state, status, found);
-    return {status, std::move(found)};
+    if (!is_outdated) report_meaning(waiting, row, status, found);
+    return {comparison, std::move(found)};
 }
 
 }  // namespace
 
 StatusCheck check_status(WaitingMessage const& waiting) {
     auto const& conversation = waiting.conversation;
-    auto const state = waiting_of(waiting.estate, conversation).value_or(Waiting()).state;
+    auto const row = waiting_of(waiting.estate, conversation).value_or(Waiting());
     auto const earlier = estate_at_export(waiting.estate, conversation);
-    if (!earlier) return check_against_routes(waiting, state);
+    if (!earlier) return check_against_routes(waiting, row);
     auto const outcomes = first_outcomes(
         *Scenario::create(earlier->targets(conversation.server), conversation.message, earlier->now()));
-    if (!outcomes) return check_against_routes(waiting, state);
+    if (!outcomes) return check_against_routes(waiting, row);
     return check_against_routes({*earlier, conversation, round_trip(*earlier, conversation), *outcomes,
                                  waiting.problems, waiting.predates_fix},
-                                state);
+                                row);
 }
 
 }  // namespace ssbroute::diagnosis

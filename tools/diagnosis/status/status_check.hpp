@@ -9,7 +9,7 @@
 
 namespace ssbroute::diagnosis {
 
-/// A message that has a transmission_status, and its diagnosis so far.
+/// A message from a transmission queue, and its diagnosis so far.
 struct WaitingMessage {
     Estate const& estate;
     Conversation const& conversation;
@@ -20,10 +20,12 @@ struct WaitingMessage {
     std::span<Diagnostic const> problems;
     /// A fix has changed the trip since SQL Server wrote the status.
     bool predates_fix = false;
+
+    [[nodiscard]] std::string status() const { return conversation.transmission_status.value_or(""); }
 };
 
 struct StatusCheck {
-    /// Empty if a fix has made the status obsolete.
+    /// Empty if the status was not given, or a fix has made it obsolete.
     std::optional<StatusComparison> comparison = {};
     std::optional<Diagnostic> diagnostic = {};
 };

@@ -8,6 +8,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/model/message_age.hpp"
+#include "diagnosis/walk/export_time.hpp"
 #include "formats/status/known_status.hpp"
 #include "text/phrases.hpp"
 
@@ -23,12 +24,26 @@ bool is_replicated_queue(Estate const& estate, Conversation const& conversation)
     return active != nullptr && is_same_database(estate, *active, site);
 }
 
-Waiting::State waiting_state(std::optional<MessageAge> age, std::string_view status) {
+Waiting::State waiting_state(std::optional<MessageAge> age, StatusKind status) {
     if (!age) return Waiting::State::unknown_age;
     if (age == MessageAge::backlog) return Waiting::State::backlog;
-    return age == MessageAge::in_flight && (is_blank_status(status) || is_temporary_status(status))
+    return age == MessageAge::in_flight && (status == StatusKind::blank || status == StatusKind::temporary)
                ? Waiting::State::in_flight
                : Waiting::State::delayed;
+}
+
+Symptom classify(Waiting::State state, StatusKind status, bool is_leftover) {
+    if (state == Waiting::State::copy || state == Waiting::State::in_flight) return Symptom::none;
+    switch (status) {
+        case StatusKind::blank: return state == Waiting::State::backlog ? Symptom::backlog : Symptom::unknown;
+        case StatusKind::temporary:
+            return state == Waiting::State::delayed ? Symptom::unknown : Symptom::other_failure;
+        case StatusKind::failed_connection: return Symptom::failed_connection;
+        case StatusKind::ended: return Symptom::ended;
+        case StatusKind::ended_with_error: return is_leftover ? Symptom::ended : Symptom::rejected;
+        case StatusKind::other: break;
+    }
+    return Symptom::other_failure;
 }
 
 std::string age_in_words(std::int64_t seconds) {
@@ -64,18 +79,30 @@ std::string_view id(Waiting::State state) {
 
 std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conversation) {
     auto const& dialog = conversation.dialog;
-    if (dialog.source != MessageSource::transmission_queue) return std::nullopt;
-    auto const& exported_at = estate.server(conversation.server).background.facts.exported_at;
+    if (!conversation.is_waiting()) return std::nullopt;
+    auto const exported_at = export_time(estate, conversation);
     auto const end = exported_at.value_or(estate.now());
     auto const age = dialog.enqueue_time ? message_age(*dialog.enqueue_time, end) : std::nullopt;
-    Waiting waiting{.state = is_replicated_queue(estate, conversation)
-                                 ? Waiting::State::copy
-                                 : waiting_state(age, conversation.transmission_status.value_or("")),
-                    .count = dialog.count,
-                    .since = dialog.enqueue_time,
-                    .has_export_time = exported_at.has_value()};
+    auto const status = status_kind(conversation.transmission_status.value_or(""));
+    auto const state =
+        is_replicated_queue(estate, conversation) ? Waiting::State::copy : waiting_state(age, status);
+    auto const latest = std::max(conversation.last_enqueue_time, dialog.enqueue_time).value_or(end);
+    Waiting waiting{
+        .state = state,
+        .symptom = classify(state, status, end.unix_seconds() - latest.unix_seconds() >= leftover_seconds),
+        .count = dialog.count,
+        .since = dialog.enqueue_time,
+        .has_export_time = exported_at.has_value()};
+    // Without these two columns, an export is only a list of dialogs.
+    if (!conversation.transmission_status && !dialog.enqueue_time) waiting.symptom = Symptom::none;
     if (age) waiting.seconds = std::max<std::int64_t>(end.unix_seconds() - waiting.since->unix_seconds(), 0);
     return waiting;
+}
+
+bool is_explained_by(Symptom symptom, RoundTrip const& trip) {
+    // A connection that fails before the message reaches the fault is a problem of its own.
+    if (symptom == Symptom::failed_connection) return trip.is_blocked_at_sender();
+    return can_be_released(symptom) && trip.is_blocked();
 }
 
 std::string describe(Waiting const& waiting, std::string_view service) {

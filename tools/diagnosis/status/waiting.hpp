@@ -1,4 +1,4 @@
-// The count, age and destination of the messages in a transmission queue.
+// What a row of a transmission queue shows. Every command and every fix takes that from here.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +9,17 @@
 #include "diagnosis/walk/path.hpp"
 
 namespace ssbroute::diagnosis {
+
+enum class Symptom : std::uint8_t {
+    none,     ///< in flight, a standby's copy, or exported without status and time
+    unknown,  ///< no failure is reported, but the messages are not known to be young
+    ended,    ///< left over from an ended conversation, and not routed again
+    // Evidence against other dialogs:
+    backlog,  ///< old, and without a status
+    failed_connection,
+    rejected,  ///< ended with an error, and not known to be old
+    other_failure,
+};
 
 struct Waiting {
     /// In ascending order of concern.
@@ -21,6 +32,7 @@ struct Waiting {
     };
 
     State state = State::unknown_age;
+    Symptom symptom = Symptom::none;
     std::uint64_t count = 0;
     /// When the oldest message was sent.
     std::optional<UtcTime> since = {};
@@ -37,6 +49,19 @@ std::string_view id(Waiting::State state);
 
 /// Empty unless the conversation comes from a transmission queue.
 std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conversation);
+
+/// `none` unless the conversation comes from a transmission queue.
+inline Symptom symptom_of(Estate const& estate, Conversation const& conversation) {
+    return waiting_of(estate, conversation).value_or(Waiting()).symptom;
+}
+
+/// Whether SQL Server would send the messages after a fix.
+inline bool can_be_released(Symptom symptom) {
+    return symptom != Symptom::ended && symptom != Symptom::rejected;
+}
+
+/// Whether a fault on the trip accounts for the symptom.
+bool is_explained_by(Symptom symptom, RoundTrip const& trip);
 
 /// The count and the age in words. `service` may be empty.
 std::string describe(Waiting const& waiting, std::string_view service = {});

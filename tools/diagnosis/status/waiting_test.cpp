@@ -131,6 +131,58 @@ TEST_F(WaitingMessages, AreNoEvidenceIfTheirConversationHasEnded) {
     EXPECT_EQ(result(), "arrives");
 }
 
+TEST_F(WaitingMessages, AreEvidenceIfAnyWasRejectedInTheLastDay) {
+    constexpr auto rejected = "Service Broker received an error message on this conversation.";
+    other_conversations = {queued(order, 24 * hour, rejected)};
+    EXPECT_EQ(result(), "arrives");
+    other_conversations.push_back(queued(order, 23 * hour, rejected));
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
+}
+
+TEST_F(WaitingMessages, GetNoRouteIfTheirConversationHasEnded) {
+    sales.routes.clear();
+    parts.routes.clear();
+    order = queued(order, hour, "Service Broker received an END CONVERSATION message on this conversation.");
+    EXPECT_EQ(result(), "blocked; reported-by-the-server shop");
+    EXPECT_EQ(fixes() + decisions(), "");
+    ASSERT_EQ(findings().size(), 1U);
+    EXPECT_THAT(findings().at(0).advice, HasSubstr("END CONVERSATION"));
+}
+
+TEST_F(WaitingMessages, AreEvidenceOnTheReturnRoute) {
+    diagnosis::Conversation back{1, {"Parts", SentBy::target, ServiceName("Orders")}, ServiceName("Stock")};
+    other_conversations = {queued(back, hour)};
+    EXPECT_EQ(result(), "cannot tell; message-backlog depot");
+    back.message.sent_by = SentBy::initiator;
+    other_conversations = {queued(back, hour, "Dialog security is not available for this conversation.")};
+    EXPECT_EQ(result(), "arrives");
+    for (auto const* status : {timed_out, "Error de DNS: '11001(Host desconocido.)'."}) {
+        other_conversations = {queued(back, hour, status)};
+        EXPECT_EQ(result(), "cannot tell; reported-by-the-server depot");
+    }
+}
+
+TEST_F(WaitingMessages, ReportAFailedConnectionBeforeALaterFault) {
+    order = queued(order, hour, timed_out);
+    parts.routes.clear();
+    EXPECT_EQ(result(), "blocked; route-missing depot; reported-by-the-server shop");
+    EXPECT_THAT(findings().back().message, HasSubstr("10060"));
+}
+
+TEST_F(WaitingMessages, ForAnUnknownHostGetTheAliasHintFromLint) {
+    order = queued(order, hour, "Connection handshake failed.");
+    sales.routes = {route_via("Stock", "warehouse")};
+    EXPECT_THAT(findings().at(0).notes, Contains(HasSubstr("--alias warehouse:4022=depot")));
+}
+
+TEST_F(WaitingMessages, FromQueryNotificationsAreCheckedForMisspellings) {
+    order = queued({0,
+                    {"Sales", SentBy::initiator, ServiceName("orders")},
+                    ServiceName(std::string(query_notification_service))},
+                   hour);
+    EXPECT_EQ(result(), "blocked; message-to-another-service shop");
+}
+
 TEST_F(WaitingMessages, GetOneFindingForEachUnreachableHost) {
     other_conversations = {queued(add_annex(), hour, timed_out)};
     order = queued(order, hour, timed_out);

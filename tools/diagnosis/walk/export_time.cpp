@@ -4,12 +4,14 @@
 
 namespace ssbroute::diagnosis {
 
+std::optional<UtcTime> export_time(Estate const& estate, Conversation const& conversation) {
+    if (!conversation.is_waiting() || conversation.dialog.is_after_export) return std::nullopt;
+    return estate.server(conversation.server).background.facts.exported_at;
+}
+
 std::optional<Estate> estate_at_export(Estate const& estate, Conversation const& conversation) {
-    auto const& exported_at = estate.server(conversation.server).background.facts.exported_at;
-    auto const& last_expiry = estate.index().last_expiry;
-    if (conversation.dialog.source != MessageSource::transmission_queue || !exported_at || !last_expiry ||
-        *last_expiry < *exported_at)
-        return std::nullopt;
+    auto const exported_at = export_time(estate, conversation);
+    if (!exported_at || estate.index().last_expiry < exported_at) return std::nullopt;
     return estate.at(*exported_at);
 }
 

@@ -7,6 +7,9 @@
 
 namespace ssbroute::diagnosis {
 
+/// When a waiting message was exported, by its server's clock. Empty if that is unknown.
+std::optional<UtcTime> export_time(Estate const& estate, Conversation const& conversation);
+
 /// The estate at the time when a waiting message was exported. Empty if no route has expired since.
 std::optional<Estate> estate_at_export(Estate const& estate, Conversation const& conversation);
 

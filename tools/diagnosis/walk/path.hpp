@@ -101,6 +101,9 @@ struct RoundTrip {
     [[nodiscard]] bool is_blocked() const {
         return any_of(walks, [](Walk const& walk) { return walk.is_blocked(); });
     }
+    [[nodiscard]] bool is_blocked_at_sender() const {
+        return any_of(outward().hops, [](Hop const& hop) { return !hop.previous && hop.is_blocked(); });
+    }
 };
 
 }  // namespace ssbroute::diagnosis

@@ -284,3 +284,15 @@ END
     run -0 ssbroute where --to Stock --from Sales saved.json
     contains "not used, at queue.csv:2."
 }
+
+@test "brackets inside a quoted service name are reported, unless the service has them" {
+    echo "USE Mill CREATE ROUTE R WITH SERVICE_NAME = '[Flour]', ADDRESS = 'TCP://silo:4022'" >mill.sql
+    run -0 ssbroute lint --fail-on warning mill.sql
+    contains "note similar-service-names" "brackets are part of the name"
+    echo "BEGIN DIALOG @h FROM SERVICE Grain TO SERVICE '[Flour]' WITH ENCRYPTION = OFF" >>mill.sql
+    run -0 ssbroute where mill.sql
+    contains "brackets are part of the name"
+    echo "CREATE SERVICE [[Flour]]] ON QUEUE Inbox ([DEFAULT])" >>mill.sql
+    run -0 ssbroute lint mill.sql
+    [[ $output != *"brackets are"* ]]
+}

@@ -95,7 +95,7 @@ std::string headline(MessageAnswer const& answer) {
     if (answer.verdict == diagnosis::Verdict::arrives || (is_blocked && is_always<Delay, Drop>(answer)))
         return outcomes_text(answer);
     std::string verdict = is_blocked ? "blocked" : "cannot tell";
-    if (is_in_doubt(answer) || !is_always<Send, Forward>(answer)) return verdict;
+    if (is_in_doubt(answer) || answer.path.empty() || !is_always<Send, Forward>(answer)) return verdict;
     bool const is_followed = std::any_of(answer.path.begin(), answer.path.end(), [](auto const& hop) {
         return !hop.next_server.empty() || hop.result == diagnosis::HopResult::blocked;
     });

@@ -287,6 +287,7 @@ Complaints Server::change_broker(std::string_view database, BrokerChange change)
             set_state(*entry, entry->service_broker_guid, Broker::disabled);
             return {};
         case BrokerChange::renew:
+            renewed_.insert(entry->name);
             set_state(*entry, std::nullopt, Broker::enabled);
             entry->facts.doubted_identifier.reset();
             return {};

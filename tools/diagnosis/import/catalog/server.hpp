@@ -181,6 +181,8 @@ public:
     Complaints drop_database(std::string_view database, Place const& place = {});
     /// The new identifier of NEW_BROKER is unknown; the broker is then enabled.
     Complaints change_broker(std::string_view database, BrokerChange change);
+    /// The databases that got NEW_BROKER since the last call.
+    std::set<std::string> take_renewed() { return std::exchange(renewed_, {}); }
 
     Complaints create_service(std::string_view database, std::string_view service,
                               Contracts contracts = Contracts::some);
@@ -312,6 +314,7 @@ private:
     std::unordered_map<std::string, DroppedDatabase> dropped_with_;       // by service
     std::set<std::pair<std::string, std::string>> contracts_;             // with their databases in lowercase
     std::map<std::string, std::shared_ptr<Sender>> senders_;
+    std::set<std::string> renewed_;
     std::optional<int> assumed_port_;
     bool knows_databases_ = false;
     bool shows_master_ = false;

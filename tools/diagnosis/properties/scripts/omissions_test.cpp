@@ -1,22 +1,16 @@
 // Whatever was given is used, or reported as unused.
 #include <algorithm>
-#include <cstdint>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 #include <optional>
 #include <rapidcheck.h>
 #include <string>
 #include <vector>
 
+#include "diagnosis/properties/scripts/grids.hpp"
 #include "diagnosis/properties/scripts/verdicts.hpp"
 
 namespace ssbroute::scripts::omissions {
 namespace {
-
-using Cells = std::vector<std::string>;
-// The header, then the rows.
-using Grid = std::vector<Cells>;
 
 constexpr auto own_guid = "0F0E0D0C-0B0A-0908-0706-050403020100";
 
@@ -34,34 +28,6 @@ std::vector<Grid> intact_export() {
           "transmission_status", "message_count", "enqueue_time"},
          {"Sales", "Stock", own_guid, "Orders", "Refused", "41", "2025-12-24T06:00:00"}},
     };
-}
-
-enum class Layout : std::uint8_t { csv, ruled, listed, json };
-
-std::string row_text(Cells const& header, Cells const& row, Layout layout) {
-    Cells parts;
-    for (std::size_t i = 0; i < row.size(); ++i) switch (layout) {
-            case Layout::csv: parts.push_back((i == 0 ? "" : ",") + row[i]); break;
-            case Layout::ruled: parts.push_back(fmt::format("{:<{}} ", row[i], 40 + i)); break;
-            case Layout::listed: parts.push_back(fmt::format("{} : {}\n", header[i], row[i])); break;
-            case Layout::json:
-                parts.push_back(fmt::format(R"({}"{}":"{}")", i == 0 ? "" : ",", header[i], row[i]));
-        }
-    return fmt::format("{}", fmt::join(parts, ""));
-}
-
-std::string table_text(Grid const& grid, Layout layout) {
-    auto const& header = grid.front();
-    Cells lines;
-    if (layout == Layout::csv || layout == Layout::ruled) lines.push_back(row_text(header, header, layout));
-    if (layout == Layout::ruled) {
-        Cells dashes;
-        for (std::size_t i = 0; i < header.size(); ++i) dashes.emplace_back(40 + i, '-');
-        lines.push_back(row_text(header, dashes, layout));
-    }
-    for (std::size_t i = 1; i < grid.size(); ++i) lines.push_back(row_text(header, grid[i], layout));
-    if (layout == Layout::json) return fmt::format("[{{{}}}]\n\n", fmt::join(lines, "},{"));
-    return fmt::format("{}\n\n", fmt::join(lines, "\n"));
 }
 
 // The tables as JSON, or nothing if the import fails or has a remark that `where` and `lint` print.
