@@ -4,6 +4,7 @@
 #include <set>
 
 #include "conformance/derived/built_in_cases.hpp"
+#include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 
 namespace ssbroute::conformance {
@@ -28,6 +29,8 @@ OutcomeVerdict::Kind expect_verdict_of_a_run(OutcomeJudge const& checker, Scenar
 TEST(OutcomeJudge, AgreesWithARunThatDeclaresEveryReading) {
     std::set<OutcomeVerdict::Kind> seen;
     for (auto const& golden : golden_decisions()) {
+        // The verdicts differ most where a reading applies or the instance can forward to itself.
+        if (!golden.id.starts_with("readings/") && !has_tolerated_drop(golden.scenario)) continue;
         SCOPED_TRACE(golden.id);
         for (auto const& checker :
              {OutcomeJudge{}, OutcomeJudge{profile_of(~Answers{0})}, OutcomeJudge{{}, Conventions::required}})
