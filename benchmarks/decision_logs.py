@@ -51,7 +51,7 @@ def lines(program: Path, measure: Measure, count: int = 100_000) -> Iterator[Res
             write_lines(log, records, count)
             write_lines(requests, [{"scenario": record["scenario"]} for record in records], count)
             runs = [[measure(command)[0] for command in (serve, check, [*check, "--json"])] for _ in range(RUNS)]
-            served, checked, as_json = map(statistics.median, zip(*runs))
+            served, checked, as_json = (statistics.median(seconds) for seconds in zip(*runs))
             if kind == "permitted":
                 yield "serve, thousands of requests per second", count / served / 1000, None
                 yield "check-decisions, thousands of records per second", count / checked / 1000, None
