@@ -58,10 +58,12 @@ delivery_tests = executable(
     files(
         'judge/judge_test.cpp',
         'judge/tests/acknowledgement_test.cpp',
+        'judge/tests/connection_test.cpp',
         'judge/tests/cumulative_acknowledgement_test.cpp',
         'judge/tests/deliveries_test.cpp',
         'judge/tests/ending_test.cpp',
         'judge/tests/forwarding_test.cpp',
+        'judge/tests/log_merge_test.cpp',
         'judge/tests/mirroring_test.cpp',
         'judge/tests/omitted_step_test.cpp',
         'judge/tests/order_test.cpp',

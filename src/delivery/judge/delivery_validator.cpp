@@ -268,7 +268,7 @@ private:
         if (since < own.never_dropped_from) return never();
         bool const may_arrive_early = last && begin < own.works_from;
         auto const sent = time_.time_of(key.event);
-        bool const may_be_lost = may_meet_failure(own, begin, since, sent);
+        bool const may_be_lost = may_meet_failure(own, key, last);
         if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early || may_be_lost))
             return never();
         if (begin < own.never_delayed_from && time_.has_dynamic_routing() &&
@@ -301,18 +301,25 @@ private:
             .after_seconds(wait);
     }
 
-    // Whether a message can leave on a connection that is dead or about to fail. Its conversation began in
-    // phase `begin`, and it cannot leave before phase `since`.
-    [[nodiscard]] bool may_meet_failure(Paths const& own, std::size_t begin, std::size_t since,
-                                        UtcTime sent) const {
+    // Whether a message after `last`, up to `key`, can leave on a connection that is dead or about to fail.
+    [[nodiscard]] bool may_meet_failure(Paths const& own, MessageKey key,
+                                        std::optional<MessageKey> last) const {
+        auto const& send = time_.send(key);
+        auto const& sends = time_.dialog(send.conversation).sends(send.sent_by);
+        auto const first =
+            *std::lower_bound(sends.begin(), sends.end(), last ? std::min(last->event + 1, key.event) : 0);
         auto const timeout = time_.network_timeout();
-        if (timeout > 0) since = std::min(since, phase_at(time_.earliest(sent).after_seconds(-timeout - 1)));
+        auto const dead_since = time_.earliest(time_.time_of(first)).after_seconds(-timeout);
+        auto const since = timeout == 0
+                               ? phase_of(first)
+                               : last_phase([&](Phase const& one) { return one.begin < dead_since; });
         auto const failure = own.connection_failures.upper_bound(since);
         if (failure == own.connection_failures.end()) return false;
         // The first attempt and the flight can each take the tolerance.
-        if (time_.earliest(time_.phases()[*failure].begin) <= time_.latest(sent)) return true;
+        if (time_.earliest(time_.phases()[*failure].begin) <= time_.latest(time_.time_of(key.event)))
+            return true;
         // A retry can leave at any time.
-        auto const blocked = own.blocked.lower_bound(std::min(begin, since));
+        auto const blocked = own.blocked.lower_bound(std::min(first_phase(send.conversation), since));
         return blocked != own.blocked.end() && *blocked < *own.connection_failures.rbegin();
     }
 

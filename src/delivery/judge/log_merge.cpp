@@ -28,6 +28,18 @@ std::set<InstanceNumber> destinations_of(Chronology const& time, Observation con
     return result;
 }
 
+// If both partners are the principal, the one at which a message did not arrive may respond to it.
+std::set<InstanceNumber> other_principals(Chronology const& time, Observation const& arrival) {
+    auto const here = time.instance(arrival.instance);
+    if (!here || arrival.part != Part::message || entry(arrival.kind).object != "database") return {};
+    auto const view = time.view_at(time.earliest(arrival.at));
+    auto const database = time.network(view).database({*here, arrival.object});
+    if (!database) return {};
+    auto hosts = time.hosts(*database, view);
+    if (hosts.erase(*here) == 0) return {};
+    return hosts;
+}
+
 bool keeps_copy(ObservationKind kind) {
     return is_connection_failure(kind) || kind == ObservationKind::claims ||
            kind == ObservationKind::denies || kind == ObservationKind::delay ||
@@ -125,6 +137,10 @@ private:
             result.push_back(&copies_[{to, *message, step.part}]);
             result.push_back(&conversations_[{to, time_.send(*message).conversation, step.part}]);
             if (step.part == Part::message) result.push_back(&responses_[{to, *message}]);
+        }
+        for (auto const to : other_principals(time_, step)) {
+            result.push_back(&responses_[{to, *message}]);
+            result.push_back(&conversations_[{to, time_.send(*message).conversation, step.part}]);
         }
         return result;
     }

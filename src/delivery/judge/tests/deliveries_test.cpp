@@ -86,5 +86,21 @@ TEST_F(ValidatorTest, DeliveriesCannotBeLostAtAMirrorThatWasNeverThePrincipal) {
     EXPECT_EQ(deliveries({}), "missing ACK-1");
 }
 
+TEST_F(ValidatorTest, DeliveriesAllowARoundOfResendsAfterThePredecessor) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {cut(0), send(0, "m"), send(5, "n"), repair(100), end(299)});
+    EXPECT_EQ(deliveries({delivery(150)}), "permitted");
+    EXPECT_EQ(deliveries({delivery(149)}), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesExcuseALossInFlightOnlyWithoutResends) {
+    set_up({route_to("store")}, {send(0, "m"), cut(5), repair(10), end(300)});
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+    set_up({route_to("store")}, {send(0, "m"), cut(1), repair(10), end(300)});
+    EXPECT_EQ(deliveries({}), "permitted");
+    parts.parameters.resend_after = {60};
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

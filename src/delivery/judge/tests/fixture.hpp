@@ -35,6 +35,13 @@ inline Event down(Seconds when, InstanceNumber instance) {
 inline Event up(Seconds when, InstanceNumber instance) {
     return event(when, InstanceReach{instance, Reach::up});
 }
+inline Event cut(Seconds when, InstanceNumber from = at_shop) {
+    return event(when, LinkReach{from, at_store, Reach::down});
+}
+inline Event repair(Seconds when, InstanceNumber from = at_shop) {
+    return event(when, LinkReach{from, at_store, Reach::up});
+}
+inline Event fail_over(Seconds when) { return event(when, RoleChanged{at_spare, MirrorRole::principal}); }
 inline Event restore(Seconds when) {
     return event(when, IdentifierChanged{{at_store, "Parts"}, BrokerIdentifier(guid_2)});
 }
@@ -107,14 +114,14 @@ public:
 
     // "permitted", or the verdict with the wrong step's index and the first rule.
     [[nodiscard]] std::string verdict(History const& history, Level level = Level::steps) const {
-        auto const found = check(Timeline::create(parts).value(), profile, history, {.level = level});
+        auto const found = check(Timeline::create(parts).value(), profile, history, {timing, level});
         if (found.verdict == Check::Verdict::permitted) return "permitted";
         auto const place =
             found.verdict == Check::Verdict::incomplete ? "missing" : std::to_string(found.place);
         return place + " " + std::string(found.rules.at(0));
     }
     [[nodiscard]] Check judged(History const& history) const {
-        return check(Timeline::create(parts).value(), profile, history);
+        return check(Timeline::create(parts).value(), profile, history, {timing});
     }
     // The steps that the report suggests, each with its rules over time: "deliver ORDER-1".
     [[nodiscard]] std::vector<std::string> suggestions(History const& history) const {
@@ -136,6 +143,7 @@ public:
                         {},
                         {{"c", {at_shop, "Shop"}, ServiceName("Orders"), ServiceName("OrderParts")}}};
     ProfileOverTime profile;
+    Timing timing;
 };
 
 }  // namespace ssbroute::validator_test

@@ -131,5 +131,30 @@ TEST_F(ValidatorTest, AcceptsAQueryToTheMirrorOnlyIfThePrincipalWasUnavailableSi
     EXPECT_EQ(with(down(70, at_store), up(80, at_store)), "3 MIRROR-3");
 }
 
+TEST_F(ValidatorTest, OneFailedQueryServesEveryWaitingMessage) {
+    set_up({mirrored_route()}, {down(0, at_store), send(5, "m"), send(8, "n"), up(20, at_store), end(300)});
+    History const failed = {step(5, "shop", "m", Kind::no_answer, "store"),
+                            step(5, "shop", "m", Kind::denies, "spare")};
+    auto const retry = joined({{step(65, "shop", "m", Kind::claims, "store")}, direct(65)});
+    EXPECT_EQ(verdict(joined({failed, retry, direct(65, "n")})), "permitted");
+    EXPECT_EQ(verdict(joined({failed, retry})), "missing MIRROR-6");
+    EXPECT_EQ(verdict(joined({retry, direct(65, "n")})), "0 SEND-1");
+}
+
+TEST_F(ValidatorTest, ADenialExcusesNoMessageWhileThePrincipalIsAvailable) {
+    set_up({mirrored_route()}, {send(5, "m"), send(5, "n"), end(300)});
+    History const query = {step(5, "shop", "m", Kind::denies, "spare"),
+                           step(5, "shop", "m", Kind::claims, "store")};
+    EXPECT_EQ(verdict(joined({query, direct(5), direct(9, "n")})), "4 SEND-1");
+}
+
+TEST_F(ValidatorTest, ReportsThatTheSendersCopyHasFailedOver) {
+    SendMessage reply{"r"};
+    reply.sent_by = SentBy::target;
+    set_up({route_to("store")}, {send(0, "m"), fail_over(10), event(10, reply)});
+    EXPECT_THAT(judged(joined({direct(0), {step(10, "store", "r", Kind::send, "shop")}})).reason,
+                HasSubstr("at another instance"));
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test
