@@ -371,7 +371,9 @@ private:
         if (state_.parameters().acknowledgements != Acknowledgements::at_once) return;
 
         auto const end = state_.end_of_receiver(message_, database);
-        bool const may_be_answered = logged_ == Logged::no && step_.at <= message_.acknowledgement_left;
+        // An omitted arrival has its time from the sender's clock.
+        bool const may_be_answered =
+            logged_ == Logged::no && state_.chronology.earliest(step_.at) <= message_.acknowledgement_left;
         create_response(state_, message_, Part::acknowledgement, database, candidate_.at, views(),
                         is_certain && !may_be_answered && state_.chronology.latest(step_.at) < end);
     }

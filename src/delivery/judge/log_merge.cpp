@@ -219,12 +219,23 @@ private:
         }
     }
 
+    // A response shows that the copy which left at that time has arrived, even without a step.
+    void record_omitted_arrival(InstanceNumber log, MessageKey message, UtcTime left) {
+        auto const copies = copies_.find({log, message, Part::message});
+        if (copies == copies_.end()) return;
+        auto& unused = copies->second.unused;
+        if (unused.count(left) > responses_.at({log, message}).unused.count(left))
+            unused.erase(unused.find(left));
+    }
+
     void record(InstanceNumber log, Observation const& step) {
         auto const message = time_.message(step.message);
         if (auto* own = message ? inflow_of(log, *message, step) : nullptr) {
             if (auto const copy = own->unused.lower_bound(time_.earliest(step.at));
                 copy != own->unused.end()) {
+                auto const left = *copy;
                 own->unused.erase(copy);
+                if (step.kind == ObservationKind::send) record_omitted_arrival(log, *message, left);
                 ++own->waiting;
             }
             if (own->waiting > 0 && !keeps_copy(step.kind)) --own->waiting;

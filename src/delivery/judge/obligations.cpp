@@ -99,11 +99,15 @@ private:
                            [](CandidateStep const& one) { return is_connection_failure(one.step.kind); });
     }
 
-    // Whether the timeline ends, or the instance goes down, before the first attempt has timed out.
-    [[nodiscard]] bool may_be_interrupted(UtcTime arrival) const {
-        auto const until = arrival.after_seconds(time_.network_timeout());
-        return ((!now_ && time_.timeline().end() < until) || time_.may_be_down(copies_.at, arrival, until)) &&
-               may_hang(arrival);
+    // Whether the timeline ends, the instance goes down or the database leaves it before an attempt times
+    // out.
+    [[nodiscard]] bool may_be_interrupted(UtcTime begun) const {
+        if (!may_hang(begun)) return false;
+        auto const until = begun.after_seconds(time_.network_timeout());
+        auto const input = state_.decision_input(message_, copies_);
+        auto const host = state_.decisions.location(input, time_.view_at(begun));
+        return (!now_ && time_.timeline().end() < until) || time_.may_be_down(host, begun, until) ||
+               state_.decisions.location(input, time_.view_at(until)) != host;
     }
 
     // Part of MIRROR-2 and MIRROR-6. One failed query serves every copy that waits for the route.

@@ -55,6 +55,15 @@ TEST_F(LogMergeTest, PutsAnAcknowledgementAfterTheSendIfTheArrivalIsOmitted) {
                 ElementsAre(1, 0));
 }
 
+TEST_F(LogMergeTest, DoesNotUseTheCopyOfAnOmittedArrivalAgain) {
+    set_up({route_to("hub")}, {send(0, "m")});
+    auto const out = step(5, "hub", "m", Kind::forward, "store");
+    auto const back = answer(5, "store", Kind::send, "hub");
+    EXPECT_THAT(order({back, step(5, "store", "m", Kind::duplicate, "Parts"), back, out,
+                       answer(5, "hub", Kind::forward, "shop"), out}),
+                ElementsAre(3, 0, 4, 5, 1, 2));
+}
+
 TEST_F(LogMergeTest, PutsTheFormerPrincipalFirst) {
     set_up({mirrored_route()}, {send(5, "m"), fail_over(5), send(5, "n")});
     EXPECT_THAT(order({step(4, "spare", "n", Kind::deliver, "Parts"), delivery(5)}), ElementsAre(1, 0));
