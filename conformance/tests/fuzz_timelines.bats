@@ -32,6 +32,11 @@ exits() {
     shows '200 timelines asked, 0 answers wrong'
 }
 
+@test "the deliveries level accepts the same combinations" {
+    exits 0 fuzz --timelines --strict --seed 5 --cases 200 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary-randomly --deliveries-only"
+    shows '200 timelines asked, 0 answers wrong'
+}
+
 @test "the judge accepts the deliveries of both implementations" {
     exits 0 fuzz --timelines --strict --seed 3 --cases 100 --impl "$(edited deliveries none)"
     shows '^level: deliveries'
@@ -69,6 +74,39 @@ exits() {
         exits 1 fuzz --timelines --first --seed 1 --cases 20 --impl "$(edited deliveries "$edit")"
         shows '^violates '
     done
+}
+
+@test "conform and fuzz judge with the given timing, and every report states it" {
+    local slow=(--timelines --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary latency")
+    local stated='tolerance 0 s, network timeout 7 s'
+    exits 0 conform "${slow[@]}" --filter '*/restarts/held-*' --report json=default.json
+    exits 1 conform "${slow[@]}" --filter '*/restarts/held-*' --tolerance 0 --network-timeout 7 \
+        --report json=r.json --report junit=r.xml --report tap=r.tap --report html=r.html
+    shows "^timing: $stated"
+    grep -q 'name="network_timeout" value="7"' r.xml
+    grep -q "$stated" r.tap
+    grep -q "$stated" r.html
+    grep -q -- '--tolerance 0 --network-timeout 7' r.json
+    check_report report r.json
+    exits 1 report merge r.json
+    shows "^timing: $stated"
+    exits 2 report merge default.json r.json
+    [[ $stderr == *'--network-timeout differs'* ]]
+    exits 1 fuzz "${slow[@]}" --first --seed 1 --cases 5 --tolerance 0 --network-timeout 7
+    shows "^timing: $stated"
+    shows 'reproduce with: .* --tolerance 0 --network-timeout 7'
+    exits 2 conform --impl "$router" --network-timeout 7
+    [[ $stderr == *--timelines* ]]
+}
+
+@test "a list of edition 6 gets a note for a case that loses a copy in flight" {
+    local lossy="python3 ${root@Q}/conformance/implementations/python/broker.py --vary lossy-network"
+    local id=timelines/failover/initiator-fails-over
+    printf 'complete timelines edition 6\nviolates %s\n' $id >known.txt
+    exits 0 conform --timelines --filter $id --impl "$lossy" --known known.txt
+    shows "^note: .*$id"
+    printf 'complete timelines edition 7\nviolates %s\n' $id >known.txt
+    exits 1 conform --timelines --filter $id --impl "$lossy" --known known.txt
 }
 
 @test "every report states the level" {

@@ -105,6 +105,40 @@ class PermittedBrokers(unittest.TestCase):
         self.assertEqual(steps, [("two", "send"), ("shop", "pin"), ("one", "send"), ("shop", "refuse")])
 
 
+class RecordedHistories(unittest.TestCase):
+    """After an outage, the retries of a backlog come in reverse order. The first message is in flight when the link fails."""
+
+    @classmethod
+    def setUpClass(cls):
+        def event(second, kind, **members):
+            return {"at": f"2026-01-01T00:{second // 60:02}:{second % 60:02}Z", "event": kind, **members}
+
+        link = {"from": "here", "to": "one"}
+        sends = [event(62 * number, "send", message=f"m{number}", conversation="c1") for number in range(6)]
+        events = [sends[0], event(0, "link-down", **link), *sends[1:], event(400, "link-up", **link), event(600, "advance")]
+        group = Path(__file__).resolve().parents[3] / "golden/timelines/restarts.json"
+        cls.timeline = json.loads(group.read_text())["timeline"] | {"events": events}
+        request = json.dumps({"id": 1, "timeline": cls.timeline})
+        cls.histories = {name: json.loads(subprocess.check_output([*BROKER, "--vary", name], input=request, text=True))["history"]
+                         for name in VARIATIONS}
+
+    def assert_permitted(self, history, *options):
+        recording = json.dumps({"timeline": self.timeline, "history": history})
+        done = subprocess.run([PROGRAM, "check-history", "-", *options], input=recording, capture_output=True, text=True, timeout=60)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_deliveries_permits_what_steps_permits(self):
+        for name, history in self.histories.items():
+            with self.subTest(name):
+                self.assert_permitted(history)
+                self.assert_permitted(history, "--level", "deliveries")
+
+    def test_concatenated_logs_are_permitted_after_a_merge(self):
+        for name, history in self.histories.items():
+            with self.subTest(name):
+                self.assert_permitted(sorted(history, key=lambda step: step["instance"], reverse=True), "--merge-logs")
+
+
 class PlantedBugs(unittest.TestCase):
     def violations(self, count, *options):
         status, report = conform(list(options), "--max-failures", str(count))

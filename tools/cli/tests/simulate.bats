@@ -327,6 +327,19 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     contains "not permitted at /history/1" m1 one "delivered" "permitted there:" m1 two "delivered"
 }
 
+@test "a step before its send suggests --merge-logs, which reports positions in the file" {
+    recorded "$delivers, $sends" >recorded.json
+    run -1 ssbroute check-history recorded.json
+    contains "not permitted at /history/0" "use --merge-logs"
+    prints permitted ssbroute check-history --merge-logs recorded.json
+    recorded "${delivers/two/one}, $sends" >recorded.json
+    run -1 ssbroute check-history recorded.json
+    [[ $output != *--merge-logs* ]]
+    recorded "$delivers, $delivers, $sends" >recorded.json
+    run -1 ssbroute check-history --merge-logs --network-timeout 9 recorded.json
+    contains "not permitted at /history/1" "network timeout 9 s"
+}
+
 @test "a recording has real times, and how late is too late can be said" {
     recorded "$sends, ${delivers/00Z/03Z}" >recorded.json
     prints permitted ssbroute check-history --tolerance 5 recorded.json
