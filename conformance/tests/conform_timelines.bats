@@ -12,7 +12,7 @@ over_time() {
     [ "$status" -eq "$expected" ]
 }
 # answering WHAT: to the first case of picked-identifier.
-answering() { printf "%s '%s' %s" "$here/test_implementations/timelines.py" "$golden/timelines/picked-identifier.json" "$1"; }
+answering() { printf "%q '%s' %s" "$here/test_implementations/timelines.py" "$golden/timelines/picked-identifier.json" "$1"; }
 one_timeline() {
     local expected=$1 what=$2
     shift 2
@@ -105,7 +105,7 @@ PYTHON
     shows '^    never +0 of 3 +\['
 }
 
-broker="python3 $BATS_TEST_DIRNAME/../implementations/python/broker.py"
+broker="python3 ${BATS_TEST_DIRNAME@Q}/../implementations/python/broker.py"
 
 @test "timelines: keeping an expired route is a reading, which a profile can exclude" {
     local filter=(--filter timelines/dynamic-routing/created-route-expires)

@@ -23,12 +23,12 @@ exits() {
 }
 
 @test "the judge accepts the Python broker's histories of random timelines" {
-    exits 0 fuzz --timelines --strict --seed 2 --cases 300 --impl "python3 $root/conformance/implementations/python/broker.py"
+    exits 0 fuzz --timelines --strict --seed 2 --cases 300 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py"
     shows '300 timelines asked, 0 answers wrong'
 }
 
 @test "the judge accepts combinations of the permitted variations" {
-    exits 0 fuzz --timelines --strict --seed 5 --cases 200 --impl "python3 $root/conformance/implementations/python/broker.py --vary-randomly"
+    exits 0 fuzz --timelines --strict --seed 5 --cases 200 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary-randomly"
     shows '200 timelines asked, 0 answers wrong'
 }
 
@@ -40,7 +40,7 @@ exits() {
 @test "the judge accepts the deliveries of both implementations" {
     exits 0 fuzz --timelines --strict --seed 3 --cases 100 --impl "$(edited deliveries none)"
     shows '^level: deliveries'
-    exits 0 fuzz --timelines --strict --seed 4 --cases 100 --impl "python3 $root/conformance/implementations/python/broker.py --deliveries-only"
+    exits 0 fuzz --timelines --strict --seed 4 --cases 100 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --deliveries-only"
     shows '^level: deliveries'
 }
 
@@ -61,7 +61,7 @@ exits() {
 }
 
 @test "both implementations pass the cases that are saved for bugs around mirrored databases" {
-    local broker="python3 $root/conformance/implementations/python/broker.py" bug
+    local broker="python3 ${root@Q}/conformance/implementations/python/broker.py" bug
     for bug in sequence-lost-at-failover replies-ignore-the-mirror-address; do
         exits 1 fuzz --timelines --first --seed 1 --impl "$broker --deviate $bug"
         exits 0 conform --timelines --strict --cases found --impl "$broker"
