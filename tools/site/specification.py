@@ -128,7 +128,8 @@ class Specification:
     def _write_overview(self):
         page = "specification/index.md"
         procedure = self._sections[0]
-        parts = [self._documents.rewrite(f"{self._introduction}\n\n## {procedure.title}\n\n{procedure.preamble}\n", "spec/routing.md", page)]
+        opening = f"{self._introduction}\n\n## {procedure.title}\n\n{procedure.preamble}\n"
+        parts = [self._documents.rewrite(opening, "spec/routing.md", page)]
         for section in self._sections:
             sentences = [self._documents.rewrite(entry.sentence, "spec/routing.md", page) for entry in section.entries]
             rows = [[f'<span id="{entry.id}">{entry.id}</span>', self._titles[entry.id], sentence]

@@ -83,7 +83,8 @@ swapped("expiry", "pick", "EXPIRY-1", "An identifier is picked before its routes
 merged_before_expiry("-first-row", "The first identical route represents the others, even if it has expired.", lambda group: group[0])
 merged_before_expiry("-last-row", "The last identical route represents the others, even if it has expired.", lambda group: group[-1])
 merged_before_expiry("-loses-replacement", "A mirrored route represents its identical routes, even if it has expired.",
-                     lambda group: preferring_mirrors(sorted(group, key=lambda route: (route.lifetime is None, route.lifetime), reverse=True)))
+                     lambda group: preferring_mirrors(
+                         sorted(group, key=lambda route: (route.lifetime is None, route.lifetime), reverse=True)))
 merged_before_expiry("-retired-mirror", "Identical routes are merged into one with a mirror and the longest lifetime.",
                      lambda group: with_longest_lifetime(preferring_mirrors(group), group))
 swapped("expiry", "choice", "EXPIRY-1", "Expired routes outrank live ones, and are removed afterward.",
@@ -93,7 +94,8 @@ swapped("expiry", "forwarding", "EXPIRY-1", "With forwarding off, an expired net
 swapped("matching", "pick", "MATCH-3", "An identifier is picked among the routes of all services.",
         match_3=lambda self, rule, table: rule(self.of_one_identifier([route for route in table if route.broker_instance is not None])))
 swapped("matching", "choice", "MIRROR-1", "Routes are ranked before the matching steps run.",
-        match=lambda self, rule, table: rule(best_ranked(self, could_match(self, table)) + list(filter(self.is_to_dynamic_routing_service, table))))
+        match=lambda self, rule, table: rule(
+            best_ranked(self, could_match(self, table)) + list(filter(self.is_to_dynamic_routing_service, table))))
 swapped("matching", "forwarding", "FORWARD-1", "With forwarding off, network routes do not match.",
         match=lambda self, rule, table: rule(usable(self, table)))
 swapped("pick", "choice", "MATCH-3", "Only the identifiers of the best-ranked routes are picked.",

@@ -109,7 +109,8 @@ Read<std::optional<bool>> RowValues::bit(Column column) const {
 
 Read<std::optional<std::uint32_t>> RowValues::count(Column column) const {
     return parsed<std::uint32_t>(column, "a whole number", [](std::string_view word) {
-        return parse_whole_number<std::uint32_t>(without_number_format(word));
+        auto const digits = without_number_format(word);
+        return parse_whole_number<std::uint32_t>(digits);
     });
 }
 
