@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the commands in the tables of docs/evidence.md and records each result as soon as it is known.
 
-Each command's output is printed. A result is its last line that contains a number.
+Each command's output is printed. A result is its last line that contains a number, apart from the timing options of a run of timelines.
 A failure is recorded as such, and the remaining commands still run.
 """
 import argparse
@@ -20,7 +20,7 @@ def run(command: str) -> tuple[bool, str]:
     """Whether the command passed, and the text for its row."""
     done = subprocess.run(["bash", "-c", command], cwd=ROOT, text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, check=False)
     print(done.stdout, end="")
-    lines = [line.strip("# ") for line in done.stdout.splitlines() if re.search(r"\d", line)]
+    lines = [line.strip("# ") for line in done.stdout.splitlines() if re.search(r"\d", line) and not line.startswith("timing: ")]
     result = lines[-1].replace("|", r"\|") if lines else "no result"
     if done.returncode == 0 and lines:
         return True, result
