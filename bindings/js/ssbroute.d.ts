@@ -177,7 +177,7 @@ export interface Way extends Explanation {
     choices: Choice[];
 }
 
-/** Follows one path under the preferred readings. A pick that is out of range is an error. */
+/** Follows one path under the preferred answers to the readings. A pick that is out of range is an error. */
 export function follow(scenario: Scenario | string, options?: WayOptions): Way;
 
 /** SVG, Mermaid or Graphviz. */

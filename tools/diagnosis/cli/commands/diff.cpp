@@ -30,9 +30,8 @@ Diff::Diff(CLI::App& program)
         ->required();
     command_->add_option("B", second_, "The new configuration")->required();
     command_->add_flag("--json", json_, "Print JSON, with one entry per broker identifier");
-    command_->add_flag(
-        "--contested", contested_,
-        "Also compare contested outcomes, which only another reading of the documentation permits");
+    command_->add_flag("--contested", contested_,
+                       "Also compare contested outcomes, which need the other answer to a reading");
     options_.add_reading_to(*command_);
 }
 
