@@ -35,6 +35,7 @@ IMPORT_RUNS = 11
 FEW_CASES, MANY_CASES = 100_000, 1_000_000
 FEW_MESSAGES, MANY_MESSAGES = 100_000, 1_000_000
 FEW_FORWARDERS, MANY_FORWARDERS = 1, 10
+CHAIN_RUNS = 3
 
 
 def decision_times(build):
@@ -195,13 +196,14 @@ def states_of_two_targets(build, messages):
 
 
 def delivery_lines(build):
-    many = chain_seconds(build, MANY_MESSAGES, MANY_FORWARDERS)
+    sizes = [(MANY_MESSAGES, MANY_FORWARDERS), (FEW_MESSAGES, MANY_FORWARDERS), (MANY_MESSAGES, FEW_FORWARDERS)]
+    runs = [[chain_seconds(build, *size) for size in sizes] for _ in range(CHAIN_RUNS)]
     memory = [peak_memory(chain(build, messages, MANY_FORWARDERS)) for messages in (MANY_MESSAGES, FEW_MESSAGES)]
     return [
         (f"sample over {MANY_FORWARDERS} forwarders, {MANY_MESSAGES:,} messages / {FEW_MESSAGES:,}",
-         many / chain_seconds(build, FEW_MESSAGES, MANY_FORWARDERS), 13),
+         statistics.median(many / few_messages for many, few_messages, _ in runs), 13),
         (f"sample of {MANY_MESSAGES:,} messages, {MANY_FORWARDERS} forwarders / {FEW_FORWARDERS}",
-         many / chain_seconds(build, MANY_MESSAGES, FEW_FORWARDERS), 13),
+         statistics.median(many / few_forwarders for many, _, few_forwarders in runs), 13),
         (f"memory of a sample, {MANY_MESSAGES:,} messages / {FEW_MESSAGES:,}", memory[0] / memory[1], 1.1),
         ("states of two targets, 20 messages / 10", states_of_two_targets(build, 20) / states_of_two_targets(build, 10), 2.5),
     ]
