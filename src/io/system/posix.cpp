@@ -145,6 +145,23 @@ private:
     posix_spawn_file_actions_t value_{};
 };
 
+// Defers SIGINT in the calling thread. Another thread can still handle it.
+class DeferredInterrupt {
+public:
+    DeferredInterrupt() {
+        sigset_t signals;
+        sigemptyset(&signals);
+        sigaddset(&signals, SIGINT);
+        pthread_sigmask(SIG_BLOCK, &signals, &previous_);
+    }
+    DeferredInterrupt(DeferredInterrupt const&) = delete;
+    DeferredInterrupt& operator=(DeferredInterrupt const&) = delete;
+    ~DeferredInterrupt() { pthread_sigmask(SIG_SETMASK, &previous_, nullptr); }
+
+private:
+    sigset_t previous_{};
+};
+
 std::string exit_description(int status) {
     if (WIFEXITED(status)) return fmt::format("ended with status {}", WEXITSTATUS(status));
     int const number = WTERMSIG(status);
@@ -240,6 +257,8 @@ Expected<Child> Child::start(std::string const& program, std::vector<std::string
     std::vector<char*> pointers(arguments.size() + 1);
     std::transform(arguments.begin(), arguments.end(), pointers.begin(),
                    [](std::string& one) { return one.data(); });
+    // kill_children would miss a child that is running but not yet registered.
+    DeferredInterrupt const until_registered;
     pid_t id = 0;
     int const failed =
         posix_spawnp(&id, program.c_str(), actions.get(), attributes.get(), pointers.data(), environ);
