@@ -35,7 +35,7 @@ foreach file : conformance_command_tests
         bats,
         args: ['--filter-tags', bats_tags, file],
         env: conformance_environment,
-        depends: [program, cpp_adapter, sample_tests, print_verdicts],
+        depends: file in quick_files ? program : [program, cpp_adapter, sample_tests, print_verdicts],
         protocol: 'tap',
         suite: file in quick_files ? 'commands' : ['commands', 'long'],
         # These take longest, so they start first.

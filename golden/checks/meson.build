@@ -18,8 +18,7 @@ picture_test = executable(
     dependencies: [formats_dep, picture_dep, dependency('pugixml'), gtest_without_main],
     override_options: 'optimization=0',
 )
-# Thousands of pictures: too many for the sanitizers.
-test('golden pictures', picture_test, args: golden_directory, protocol: 'gtest', suite: 'pictures')
+test('golden pictures', picture_test, args: golden_directory, protocol: 'gtest', suite: ['pictures', 'long'])
 
 test(
     'traceability',

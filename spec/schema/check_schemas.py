@@ -286,9 +286,11 @@ def check_program(tap, program, has_diagnosis, golden, validator_of):
         command = ["decide", "--json", *options]
         check(f"{' '.join(command)} prints answers", [*command, golden], "answer.schema.json")
 
+    exported = map(json.loads, subprocess.check_output([program, "cases", "--timelines"]).splitlines())
+    timelines = {case["id"]: case["timeline"] for case in exported}
     for path, group in files.items():
         if "timeline" in group:
-            check_simulation(tap, program, path, validator_of)
+            check_simulation(tap, program, path, timelines[f"{group['group']}/{group['cases'][0]['id']}"], validator_of)
 
     questions = [
         {"id": i, "scenario": {"now": "2026-01-01T00:00:00Z", "instance": group["instance"], "message": case["message"]}}
@@ -327,7 +329,7 @@ def check_reviews(tap, program, instances, validator_of):
         tap.check("diff prints differences", faults)
 
 
-def check_simulation(tap, program, path, validator_of):
+def check_simulation(tap, program, path, first_timeline, validator_of):
     """What simulate prints of the cases of a group, with and without --all, are histories; of one timeline, happenings."""
     happening, history = map(validator_of, ("timeline.schema.json#/$defs/happening", "timeline.schema.json#/$defs/history"))
 
@@ -342,9 +344,7 @@ def check_simulation(tap, program, path, validator_of):
         for line in lines:
             faults += faults_of(history, line["history"])
         tap.check(f"simulate --json {' '.join(options)} prints histories of {path.name}", faults)
-    group = load(path)
-    first = [program, "cases", "--timelines", "--filter", f"{group['group']}/{group['cases'][0]['id']}"]
-    lines, faults = simulated([], "-", json.dumps(json.loads(subprocess.check_output(first))["timeline"]))
+    lines, faults = simulated([], "-", json.dumps(first_timeline))
     for line in lines:
         faults += faults_of(happening, line)
     tap.check(f"simulate --json prints happenings of the first case of {path.name}", faults)

@@ -55,7 +55,7 @@ def main(program: Path) -> None:
     os.environ["PATH"] = f"{program.resolve().parent}{os.pathsep}{os.environ['PATH']}"
     show_examples()
     show_steps()
-    show("Conformance", "ssbroute conform --impl 'python3 conformance/implementations/python/router.py'", " cases, ")
+    show("Conformance", "ssbroute conform --no-derived --impl 'python3 conformance/implementations/python/router.py'", " cases, ")
     has_diagnosis = "For DBAs" in run("ssbroute help")
     if has_diagnosis:
         show("Diagnosis", "ssbroute where docs/guide/two-servers.sql")

@@ -471,8 +471,9 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
 }
 
 @test "--case without a file asks a built-in golden or derived case" {
-    local id
-    for id in $(ssbroute conform --list | sed -n '1p;$p'); do
+    local id derived golden=examples/1-default-configuration/outgoing-service-here
+    derived=$(ssbroute conform --list --filter "derived/$golden/*" | tail -n 1)
+    for id in "$golden" "${derived:?}"; do
         ssbroute cases --filter "$id" >case.jsonl
         prints "$(ssbroute decide --json case.jsonl)" ssbroute decide --json --case "$id"
     done

@@ -5,14 +5,16 @@ estate_properties = executable(
     dependencies: [api_dep, formats_dep, rapidcheck, gtest],
     override_options: 'optimization=0',
 )
-test(
-    'estate-properties',
-    estate_properties,
-    protocol: 'gtest',
-    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
-    suite: 'property-tests',
-    timeout: 900,
-)
+foreach name, estates : {'estate-properties': 50, 'estate-properties (long)': 200}
+    test(
+        name,
+        estate_properties,
+        protocol: 'gtest',
+        env: {'RC_PARAMS': 'max_success=@0@ seed=20260101'.format(estates)},
+        suite: name.endswith('(long)') ? ['property-tests', 'long'] : 'property-tests',
+        timeout: 900,
+    )
+endforeach
 
 # Doubt and unused input, from the files to the verdict.
 script_properties = executable(

@@ -16,4 +16,4 @@ suite_script_test = executable(
     dependencies: [sql_server_dep, import_dep, gtest, gmock],
     override_options: 'optimization=0',
 )
-test('sql server scripts', suite_script_test, env: {'GOLDEN': golden_directory}, protocol: 'gtest', suite: ['units', 'sql_server'], timeout: 600)
+test('sql server scripts', suite_script_test, env: {'GOLDEN': golden_directory}, protocol: 'gtest', suite: ['sql_server', 'long'], timeout: 600)

@@ -111,6 +111,7 @@ migrations() {
     [[ $stderr == *"limit of 4,096 columns"* ]]
 }
 
+# bats test_tags=long
 @test "JSON with too many values is refused with its limit" {
     { printf '['; yes 0, | head -n 10000000; echo '0]'; } >values.json
     refused "values.json: the JSON has more than the limit of 10,000,000 values" ssbroute decide values.json
