@@ -1,7 +1,6 @@
 #include "conformance/verdicts/known_list.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <iterator>
 #include <sstream>
@@ -11,6 +10,7 @@
 #include "io/files.hpp"
 #include "io/text_encoding.hpp"
 #include "text/utf_8.hpp"
+#include "text/whole_number.hpp"
 #include "text/wildcard.hpp"
 
 namespace ssbroute::conformance {
@@ -35,9 +35,8 @@ struct SectionHeader {
 std::optional<SectionHeader> section_begun_by(std::vector<std::string> const& words) {
     std::size_t edition = 1;
     if (words.size() == 4 && words[2] == "edition") {
-        auto const* const end = words[3].data() + words[3].size();
-        auto const [rest, fault] = std::from_chars(words[3].data(), end, edition);
-        if (fault != std::errc() || rest != end || edition == 0) return std::nullopt;
+        edition = parse_whole_number<std::size_t>(words[3]).value_or(0);
+        if (edition == 0) return std::nullopt;
     } else if (words.size() != 2) {
         return std::nullopt;
     }
