@@ -67,12 +67,16 @@ require_debian_12() {
     exit 2
 }
 
-# Names the programs of these Debian packages that are missing, and fails if a build needs one. Meson reports the libraries.
+# Names the programs of these Debian packages that are missing, and fails if a build needs one. A library may be installed without apt, so Meson decides on those.
 report_missing() {
     local -rA required=([meson]=meson [ninja-build]=ninja [cmake]=cmake [pkg-config]=pkg-config [python3]=python3 [coq]=coqc [ocaml]=ocaml
         [debhelper]=dh [debootstrap]=debootstrap)
     local -rA optional=([bats]=bats [gringo]=clingo [spin]=spin [nodejs]=node [graphviz]=dot)
     local package needed=() useful=()
+    if has apt-get; then
+        say './dev cannot install packages without root or sudo. To install the missing ones, run this as root:'
+        say "  apt-get install --no-install-recommends $*"
+    fi
     for package in "$@"; do
         [ -z "${required[$package]:-}" ] || has "${required[$package]}" || needed+=("${required[$package]}")
         [ -z "${optional[$package]:-}" ] || has "${optional[$package]}" || useful+=("${optional[$package]}")

@@ -72,10 +72,12 @@ jobs_with() { in_dev "available_megabytes() { echo $1; }; choose_jobs; echo \$SS
     grep -q 'install .*cmake' apt.log
 }
 
-@test "a sudo that refuses is treated like a system without apt" {
+@test "if sudo refuses, the command that installs the missing packages is printed" {
     mock id 'echo 1000'
     mock sudo 'echo asked >>sudo.log; exit 1'
-    in_dev 'install_optional ccache; install libfmt-dev'
+    mock dpkg-query 'case "$*" in *libcli11-dev) echo install ok installed ;; esac'
+    run -0 in_dev 'install_optional ccache; install libfmt-dev libcli11-dev libexpected-dev'
+    [ "${lines[-1]}" = '  apt-get install --no-install-recommends libfmt-dev libexpected-dev' ]
     [ "$(cat sudo.log)" = asked ]
     [ ! -e apt.log ]
 }

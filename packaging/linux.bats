@@ -12,6 +12,8 @@ load packages
     conforms ./ssbroute
     has_manual ssbroute.1
     grep -q utf8proc THIRD-PARTY-LICENSES
+    grep -q '^Debian source package: glibc [0-9]' THIRD-PARTY-LICENSES
+    [[ $(<THIRD-PARTY-LICENSES) == *"$(</usr/share/common-licenses/LGPL-2.1)"* ]]
 
     # shellcheck source=/dev/null
     source completion.bash

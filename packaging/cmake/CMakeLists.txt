@@ -25,11 +25,13 @@ foreach(file IN LISTS headers ITEMS "${source}/meson.build")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
 endforeach()
 
+# Ninja deletes byproducts on a clean or an interruption. ssbroute_abi.hpp is not listed, because only `meson setup` writes it.
 add_custom_target(
     ssbroute-libraries
     COMMAND "${CMAKE_COMMAND}" "-Dwork=${work}" -P "${CMAKE_CURRENT_SOURCE_DIR}/build_libraries.cmake"
-    BYPRODUCTS "${prefix}/lib/libssbroute.a" "${prefix}/lib/libssbroute-testing.a" "${generated}/ssbroute_abi.hpp"
+    BYPRODUCTS "${prefix}/lib/libssbroute.a" "${prefix}/lib/libssbroute-testing.a"
     COMMENT "Building the ssbroute libraries"
+    USES_TERMINAL
     VERBATIM
 )
 
@@ -55,7 +57,7 @@ set(configuration "$<UPPER_CASE:$<CONFIG>>")
 string(TOUPPER "${CMAKE_BUILD_TYPE};${CMAKE_CONFIGURATION_TYPES}" configuration_flags)
 list(TRANSFORM configuration_flags PREPEND CMAKE_CXX_FLAGS_)
 set(settings "")
-foreach(name source digest compiler definitions options configuration ${configuration_flags}
+foreach(name source generated digest compiler definitions options configuration ${configuration_flags}
         CMAKE_CXX_FLAGS CMAKE_SYSROOT CMAKE_PREFIX_PATH SSBROUTE_MESON SSBROUTE_MESON_OPTIONS)
     string(APPEND settings "set(${name} [==[${${name}}]==])\n")
 endforeach()

@@ -34,7 +34,7 @@ endfunction()
 # Meson reads the compiler and its flags only once, so other settings need a new build.
 file(SHA1 "${work}/settings.cmake" settings_digest)
 set(stamp "${work}/meson/configured-${settings_digest}")
-if(NOT EXISTS "${stamp}")
+if(NOT EXISTS "${stamp}" OR NOT EXISTS "${generated}/ssbroute_abi.hpp")
     file(REMOVE_RECURSE "${work}/meson" "${work}/prefix")
     get_compiler_flags(flags)
     set(ENV{CXX} "${compiler}")

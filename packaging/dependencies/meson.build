@@ -61,8 +61,14 @@ endif
 
 # Without tests nothing is looked for that only tests need, and every target that depends on it is left out.
 tests = get_option('tests')
-with_tests = tests.enabled()
 gtest = dependency('gtest', version: '>=1.12', main: true, required: tests, disabler: true)
 gtest_without_main = dependency('gtest', version: '>=1.12', required: tests, disabler: true)
 rapidcheck = dependency('rapidcheck', method: 'cmake', modules: ['rapidcheck'], required: tests, disabler: true)
 gmock = dependency('gmock', required: tests, disabler: true)
+with_tests = gtest.found() and gmock.found() and rapidcheck.found()
+if tests.auto() and not with_tests
+    warning('Building without the tests, which need GoogleTest, GoogleMock and RapidCheck')
+    # Otherwise the unit tests alone could pass for the whole suite.
+    gtest = disabler()
+    gtest_without_main = disabler()
+endif

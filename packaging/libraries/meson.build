@@ -38,10 +38,16 @@ pkgconfig.generate(
     libraries: ['-L${libdir}', '-lssbroute-testing'],
     subdirs: ['.', 'ssbroute'],
 )
+is_static = get_option('default_library') == 'static'
 cmake = import('cmake')
 cmake.write_basic_package_version_file(name: 'ssbroute', version: meson.project_version(), compatibility: 'SameMajorVersion')
 cmake.configure_package_config_file(
     name: 'ssbroute',
     input: 'ssbroute-config.cmake.in',
-    configuration: {'LIBDIR': get_option('libdir'), 'INCLUDEDIR': get_option('includedir')},
+    configuration: {
+        'LIBDIR': get_option('libdir'),
+        'INCLUDEDIR': get_option('includedir'),
+        'LIBRARY_TYPE': is_static ? 'STATIC' : 'SHARED',
+        'LIBRARY_SUFFIX': is_static ? 'a' : 'so',
+    },
 )

@@ -39,13 +39,14 @@ MESON
     printf '%s\n' '#include <cstdio>' '#include <mock.hpp>' 'int main() { std::printf("%s %s", RELEASE, settings()); }' >main.cpp
 }
 
-@test "FetchContent builds only the libraries, although the project has another standard and stricter warnings" {
+@test "FetchContent builds only the libraries and survives a clean, although the project has another standard and stricter warnings" {
     cp "$root/docs/library/decide_one.cpp" main.cpp
     fetching_project 'add_compile_options(-Werror=padded)'
     printf '%s\n' 'target_compile_options(main PRIVATE -w)' 'add_compile_options(-w)' 'add_subdirectory(example)' >>CMakeLists.txt
     sed -i '/find_package(ssbroute/d' example/CMakeLists.txt
     cmake -G Ninja -B build -DFETCHCONTENT_SOURCE_DIR_SSBROUTE="$root" -DSSBROUTE_MESON_OPTIONS=-Doptimization=0 -DCMAKE_CXX_FLAGS=-std=c++17
-    cmake --build build
+    cmake --build build --target main
+    cmake --build build --clean-first
     [ "$(build/main)" = 'send to TCP://host2.Adventure-Works.com:4022/' ]
     passes build/example/router-test
     [ -z "$(find build -name ssbroute -type f -o -name '*cli*.a')" ]
@@ -81,7 +82,28 @@ MESON
     [[ $output != *'CXX object'* && $output != *Linking* ]]
 }
 
-@test "the libraries install without the program, and link although the project has another fmt" {
+@test "FetchContent repairs a build folder that has lost its generated header" {
+    mock_libraries
+    fetching_project 'add_compile_definitions(EXTRA=)'
+    cmake -G Ninja -B build -DFETCHCONTENT_SOURCE_DIR_SSBROUTE="$PWD/my source"
+    cmake --build build
+    rm "$(find build -name ssbroute_abi.hpp)"
+    cmake --build build --clean-first
+    [ "$(build/main)" = 'old old' ]
+}
+
+@test "-Dtests=auto configures all tests, or none if a test library is missing" {
+    meson setup all "$root" -Dtests=auto
+    run -0 meson introspect all --tests
+    [[ $output == *'"ssbroute:golden"'* && $output == *'"decision-properties"'* ]]
+    mkdir -p other/lib/cmake/rapidcheck
+    echo 'set(rapidcheck_FOUND FALSE)' >other/lib/cmake/rapidcheck/rapidcheckConfig.cmake
+    run -0 meson setup none "$root" -Dtests=auto -Dcmake_prefix_path="$PWD/other"
+    [[ $output == *'Building without the tests'* ]]
+    [ "$(meson introspect none --tests)" = '[]' ]
+}
+
+@test "the libraries install without the program, shared or static, and link although the project has another fmt" {
     meson setup libraries "$root" -Dlibraries_only=true -Doptimization=0 --prefix "$PWD/prefix" --libdir lib
     meson install -C libraries
     [ ! -e prefix/bin ]
@@ -94,6 +116,16 @@ MESON
     cmake -G Ninja -S example -B build -DCMAKE_PREFIX_PATH="$PWD/other;$PWD/prefix"
     cmake --build build
     passes build/router-test
+
+    meson configure libraries -Ddefault_library=static --prefix "$PWD/static"
+    meson install -C libraries
+    [ ! -e static/lib/libssbroute.so ]
+    cp "$root/docs/library/decide_one.cpp" main.cpp
+    printf '%s\n' 'cmake_minimum_required(VERSION 3.24)' 'project(user CXX)' 'find_package(ssbroute REQUIRED)' \
+        'add_executable(main main.cpp)' 'target_link_libraries(main ssbroute::ssbroute)' >CMakeLists.txt
+    cmake -G Ninja -B build-static -DCMAKE_PREFIX_PATH="$PWD/static"
+    cmake --build build-static
+    [ "$(build-static/main)" = 'send to TCP://host2.Adventure-Works.com:4022/' ]
 }
 
 @test "a Meson subproject keeps its unity build" {

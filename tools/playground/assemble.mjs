@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { startingPoints } from './corpus.mjs';
+import { asComment, licenses } from './licenses.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 /** The other pages of the site decide and link with these. */
@@ -48,11 +49,12 @@ async function bundled() {
         'titles.json': packed(JSON.stringify(titles)),
         'ssbroute.wasm': packed(await readFile(join(source, 'ssbroute.wasm'))),
     };
-    const { outputFiles } = await build({
+    const { outputFiles, metafile } = await build({
         entryPoints: [join(here, 'main.mjs')],
         bundle: true,
         minify: true,
         write: false,
+        metafile: true,
         format: 'esm',
         target: 'es2022',
         charset: 'utf8',
@@ -64,7 +66,7 @@ async function bundled() {
         define: { fetch: 'fetchInlined', 'import.meta.url': '"inlined:/"' },
         plugins: [inlining(files)],
     });
-    return outputFiles[0].text;
+    return { script: outputFiles[0].text, inputs: Object.keys(metafile.inputs) };
 }
 
 /** A policy that lets the page's own script run, and asks nothing of anyone. */
@@ -83,10 +85,10 @@ function policyFor(script) {
 async function assemble() {
     await rm(output, { recursive: true, force: true });
     await mkdir(join(output, 'ssbroute'), { recursive: true });
-    const script = await bundled();
+    const { script, inputs } = await bundled();
     const parts = { POLICY: policyFor(script), STYLE: await readFile(join(here, 'playground.css'), 'utf8'), SCRIPT: script };
     const template = await readFile(join(here, 'index.html'), 'utf8');
-    await writeFile(join(output, 'index.html'), template.replaceAll(/POLICY|STYLE|SCRIPT/gu, (name) => parts[name]));
+    await writeFile(join(output, 'index.html'), template.replaceAll(/POLICY|STYLE|SCRIPT/gu, (name) => parts[name]) + asComment(licenses(inputs)));
     await Promise.all([
         ...shared.map((name) => cp(join(here, name), join(output, name))),
         ...['ssbroute.mjs', 'ssbroute.wasm'].map((name) => cp(join(source, name), join(output, 'ssbroute', name))),
