@@ -31,10 +31,12 @@ public:
     using Number = std::size_t;
     using Draw = std::function<Case(std::uint64_t seed)>;
 
-    Search(Draw draw, FuzzOptions const& options, Stop const& stop, FuzzWatcher const& watcher)
+    Search(Draw draw, Implementation& searched, FuzzOptions const& options, Stop const& stop,
+           FuzzWatcher const& watcher)
         : draw_(std::move(draw)),
           options_(options),
           watcher_(watcher),
+          searched_(searched),
           shrinker_(options.command, options.limits, stop, options.subject),
           more_seeds_(options.seed) {
         if (options.time) deadline_ = Clock::now() + *options.time;
@@ -110,6 +112,8 @@ private:
 
     // Takes the first simpler case at which the implementation is wrong in the same way, again and again.
     void shrink(Failure& failure) {
+        // Only one process may run at a time.
+        searched_.end();
         std::size_t tried = 0;
         for (bool smaller = true; smaller && tried < most_shrinks;) {
             smaller = false;
@@ -119,6 +123,7 @@ private:
                 if (smaller) break;
             }
         }
+        shrinker_.end();
     }
 
     bool replace_if_wrong_too(Case candidate, Failure& failure) {
@@ -138,6 +143,7 @@ private:
     Draw draw_;
     FuzzOptions const& options_;
     FuzzWatcher const& watcher_;
+    Implementation& searched_;
     Implementation shrinker_;
     std::optional<Clock::time_point> deadline_;
     generation::SeededDice more_seeds_;
@@ -154,7 +160,7 @@ private:
 template <typename Case>
 FuzzResult search_with(typename Search<Case>::Draw draw, Implementation& implementation,
                        FuzzOptions const& options, Stop const& stop, FuzzWatcher const& watcher) {
-    Search<Case> search(std::move(draw), options, stop, watcher);
+    Search<Case> search(std::move(draw), implementation, options, stop, watcher);
     ask_all(search, implementation);
     return std::move(search).result();
 }

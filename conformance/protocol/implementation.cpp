@@ -19,6 +19,7 @@ constexpr std::size_t most_failed_starts = 3;
 // For what comes after a fault: a late answer, the rest of a line, words at the end.
 constexpr milliseconds short_wait{1000};
 constexpr milliseconds next_line_wait{200};
+constexpr milliseconds no_wait{0};
 // An answer that is spread over more lines than that is not recognized as one.
 constexpr int most_lines_of_an_answer = 200;
 
@@ -30,6 +31,7 @@ double seconds(milliseconds time) { return static_cast<double>(time.count()) / 1
 
 OrFault<std::optional<Identity>> Implementation::start() {
     if (process_) return identity_;
+    if (stop_.requested()) return std::nullopt;
     auto started = start_and_greet();
     if (started)
         failed_starts_in_a_row_ = 0;
@@ -51,9 +53,13 @@ OrFault<std::optional<Identity>> Implementation::start_and_greet() {
     if (waited == Waited::stopped) return std::nullopt;
     if (waited != Waited::line) return tl::unexpected(fail(waited, "answering the handshake"));
     auto greeting = read_greeting(line_);
-    if (!greeting)
-        return tl::unexpected(
-            fail(Lost::garbage, "did not answer the handshake, but " + mistake_in_line(greeting.error())));
+    if (!greeting) {
+        auto const expected =
+            fmt::format(R"({{"protocol": {}, "implementation": "NAME", "version": "VERSION"}})",
+                        formats::protocol_version);
+        return tl::unexpected(fail(Lost::garbage, fmt::format("did not answer the handshake with {}, but {}",
+                                                              expected, mistake_in_line(greeting.error()))));
+    }
     identity_ = std::move(*greeting);
     return identity_;
 }
@@ -61,6 +67,7 @@ OrFault<std::optional<Identity>> Implementation::start_and_greet() {
 std::optional<Fault> Implementation::try_unknown_request() {
     auto const started = start();
     if (!started) return started.error();
+    if (!*started) return std::nullopt;
     process_->write(fmt::format("{}\n", unknown_request));
     auto const waited = read(limits_.timeout);
     if (waited == Waited::stopped) return std::nullopt;
@@ -98,18 +105,39 @@ OrFault<std::optional<Response>> Implementation::ask(std::string_view question, 
     return std::move(*response);
 }
 
-std::optional<Fault> Implementation::finish() {
-    if (!process_ || stop_.requested()) {
-        process_.reset();
-        return std::nullopt;
-    }
-    process_->finish_input();
-    auto const waited = read(std::min(short_wait, limits_.timeout));
-    if (waited == Waited::line || waited == Waited::too_long)
-        return fail(Lost::garbage, fmt::format("wrote more than it was asked for: {}", shortened(line_)));
-    process_->end();
+void Implementation::end() {
+    if (!process_) return;
+    auto const ended = await_exit();
+    if (ended.kind == ProcessExit::Kind::failure && !stop_.requested())
+        limits_.exits->record(command_,
+                              {ended.description + " after its input was closed", process_->error_tail()});
     process_.reset();
+}
+
+std::optional<Fault> Implementation::finish() {
+    if (process_ && !stop_.requested()) {
+        process_->finish_input();
+        auto const waited = read(std::min(short_wait, limits_.timeout));
+        if (waited == Waited::line || waited == Waited::too_long)
+            return fail(Lost::garbage, fmt::format("wrote more than it was asked for: {}", shortened(line_)));
+    }
+    end();
     return std::nullopt;
+}
+
+ProcessExit Implementation::await_exit() {
+    auto const patience = limits_.exits->ignores_end_of_input(command_) ? no_wait : limits_.timeout;
+    auto ended = process_->end(patience, stop_);
+    if (ended.kind == ProcessExit::Kind::killed && !stop_.requested()) {
+        auto description = fmt::format(
+            "was still running {} s after its input was closed, and was killed; exit at the end of the "
+            "input, or increase --timeout",
+            seconds(limits_.timeout));
+        limits_.exits->record(command_, {.description = std::move(description),
+                                         .error_tail = process_->error_tail(),
+                                         .was_killed = true});
+    }
+    return ended;
 }
 
 Waited Implementation::read(milliseconds patience) {
@@ -158,8 +186,8 @@ std::string Implementation::mistake_in_line(Error const& error) {
 
 // Ends the process, and says why.
 Fault Implementation::fail(Lost kind, std::string why) {
-    auto const end = process_->end();
-    if (kind == Lost::crash) why += ": the process " + end;
+    auto const ended = kind == Lost::timeout ? process_->end(no_wait, stop_) : await_exit();
+    if (kind == Lost::crash) why += ": the process " + ended.description;
     Fault fault{kind, std::move(why), process_->error_tail()};
     process_.reset();
     if (was_one_too_many(kind)) given_up_after_ = fault;

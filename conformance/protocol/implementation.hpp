@@ -4,12 +4,14 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "conformance/protocol/exit_log.hpp"
 #include "conformance/protocol/fault.hpp"
 #include "conformance/protocol/process.hpp"
 #include "conformance/protocol/reply.hpp"
@@ -20,16 +22,21 @@ namespace ssbroute::conformance {
 class Implementation {
 public:
     struct Limits {
-        /// How long it may write nothing while a question is open.
+        /// How long it may write nothing while a question is open, and how long it may take to exit.
         std::chrono::milliseconds timeout{10'000};
         /// How many crashes and protocol mistakes are tolerated before the first valid answer.
         std::size_t faults_at_first = 20;
+        /// Copies share this log, so that a whole run waits only once for a command that never exits.
+        std::shared_ptr<ExitLog> exits = std::make_shared<ExitLog>();
     };
     enum class IdForm : std::uint8_t { integer, string };
 
     /// `stop` must live as long as this. All questions are about `subject`.
     Implementation(std::string command, Limits limits, Stop const& stop, Subject subject = Subject::scenario)
-        : command_(std::move(command)), limits_(limits), stop_(stop), subject_(subject) {}
+        : command_(std::move(command)), limits_(std::move(limits)), stop_(stop), subject_(subject) {}
+    Implementation(Implementation const&) = delete;
+    Implementation& operator=(Implementation const&) = delete;
+    ~Implementation() { end(); }
 
     /// Starts a process and greets it, unless one is running. Nothing: the run was stopped.
     OrFault<std::optional<Identity>> start();
@@ -40,13 +47,16 @@ public:
     /// cannot be started again, crashes or breaks the protocol at every question, or runs out of time again
     /// and again is given up: it is not asked any more.
     OrFault<std::optional<Response>> ask(std::string_view question, IdForm form = IdForm::integer);
-    /// Ends its input and the process. What it still writes is a fault of the last question.
+    /// Ends the running process, if any, and logs an unclean exit. The next request starts a new process.
+    void end();
+    /// Like `end`, but prompt extra output is a fault of the last request.
     std::optional<Fault> finish();
 
 private:
     using Id = std::int64_t;
 
     OrFault<std::optional<Identity>> start_and_greet();
+    ProcessExit await_exit();
     Waited read(std::chrono::milliseconds patience);
     OrFault<Response> check_id(Reply reply, IdForm form);
     std::string mistake_in_line(Error const& error);

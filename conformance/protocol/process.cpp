@@ -11,8 +11,10 @@ using system::Child;
 
 // How often a waiter looks whether the run is to end.
 constexpr milliseconds longest_nap{100};
-// What a process that has closed its output gets to end by itself, so that its status can be told.
+// Even without patience, a process gets this long to notice the end of its input.
 constexpr milliseconds grace{200};
+// The time between SIGTERM and SIGKILL.
+constexpr milliseconds termination_grace{500};
 
 }  // namespace
 
@@ -21,7 +23,7 @@ Expected<Process> Process::start(std::string const& command) {
 }
 
 void Process::finish_input() {
-    input_ends_ = true;
+    if (!input_finished_at_) input_finished_at_ = Clock::now();
     if (written_ == unwritten_.size()) child_.close_input();
 }
 
@@ -67,7 +69,7 @@ void Process::write_some() {
     if (written_ < unwritten_.size()) return;
     unwritten_.clear();
     written_ = 0;
-    if (input_ends_) child_.close_input();
+    if (input_finished_at_) child_.close_input();
 }
 
 void Process::read_errors() {
@@ -76,26 +78,38 @@ void Process::read_errors() {
     if (error_tail_.size() > longest_tail) error_tail_.erase(0, error_tail_.size() - longest_tail);
 }
 
-std::string Process::end() {
-    child_.close_input();
-    auto const until = Clock::now() + grace;
-    // A process that has ended may have left words behind, which are read first.
-    bool ended = child_.has_ended();
-    while (!ended && Clock::now() < until) {
-        if (child_.is_open(Child::Stream::output) || child_.is_open(Child::Stream::errors))
+bool Process::has_open_stream() const {
+    return child_.is_open(Child::Stream::output) || child_.is_open(Child::Stream::errors);
+}
+
+// Keeps reading, so that a full pipe cannot block the process.
+void Process::drain_until(Clock::time_point deadline, std::function<bool()> const& is_done) {
+    while (!is_done() && Clock::now() < deadline) {
+        if (has_open_stream())
             exchange(milliseconds(5));
         else
             std::this_thread::sleep_for(milliseconds(1));
-        if (unread_.size() > longest_line) break;
-        ended = child_.has_ended();
+        unread_.clear();
+        taken_ = searched_ = 0;
     }
-    for (auto before = std::string::npos;
-         child_.is_open(Child::Stream::errors) && error_tail_.size() != before;) {
-        before = error_tail_.size();
-        read_errors();
-    }
-    auto const how = child_.end();
-    return ended ? how : "did not exit and was killed";
+}
+
+ProcessExit Process::end(milliseconds patience, Stop const& stop) {
+    child_.close_input();
+    auto const deadline = input_finished_at_.value_or(Clock::now()) + patience;
+    drain_until(Clock::now() + grace, [&] { return child_.has_ended(); });
+    drain_until(deadline, [&] { return child_.has_ended() || stop.requested(); });
+    bool const has_exited = child_.has_ended();
+    bool const has_succeeded = child_.has_succeeded();
+
+    child_.request_termination();
+    drain_until(Clock::now() + termination_grace, [&] { return !child_.is_terminating(); });
+    auto description = child_.end();
+    // This reads the rest of standard error. The pipes close when the last killed process is gone.
+    drain_until(Clock::now() + grace, [&] { return !has_open_stream(); });
+
+    if (!has_exited) return {ProcessExit::Kind::killed, "did not exit and was killed"};
+    return {has_succeeded ? ProcessExit::Kind::success : ProcessExit::Kind::failure, std::move(description)};
 }
 
 }  // namespace ssbroute::conformance

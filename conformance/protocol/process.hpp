@@ -4,6 +4,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,6 +26,14 @@ enum class Waited : std::uint8_t {
     timed_out,
     /// The run is to end.
     stopped,
+};
+
+struct ProcessExit {
+    enum class Kind : std::uint8_t { success, failure, killed };
+
+    Kind kind;
+    /// Completes the sentence "the process ...".
+    std::string description;
 };
 
 /// A command of the system's shell that never blocks its owner: what it does not read waits in memory, what
@@ -49,8 +59,10 @@ public:
     /// The end of what it has said on standard error, so far as it has been read.
     [[nodiscard]] std::string const& error_tail() const { return error_tail_; }
 
-    /// Gives the process a moment to end by itself, kills what is left of its group, and says how it ended.
-    std::string end();
+    /// Closes the input and waits for the process to exit, discarding its output. The wait lasts at least a
+    /// moment, and ends `patience` after the end of the input or when `stop` is requested. Any processes that
+    /// remain in the group then get SIGTERM, and shortly afterward SIGKILL.
+    ProcessExit end(std::chrono::milliseconds patience, Stop const& stop);
 
 private:
     explicit Process(system::Child child) : child_(std::move(child)) {}
@@ -59,9 +71,11 @@ private:
     void exchange(std::chrono::milliseconds longest);
     void write_some();
     void read_errors();
+    void drain_until(Clock::time_point deadline, std::function<bool()> const& is_done);
+    [[nodiscard]] bool has_open_stream() const;
 
     system::Child child_;
-    bool input_ends_ = false;
+    std::optional<Clock::time_point> input_finished_at_;
     std::string unwritten_;
     std::size_t written_ = 0;  // of unwritten_
     std::string unread_;

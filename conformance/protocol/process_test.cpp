@@ -20,6 +20,7 @@ protected:
     Waited read(Process& process, milliseconds timeout = milliseconds(10'000)) {
         return process.read_line(line, Process::Clock::now() + timeout, stop);
     }
+    std::string end(Process& process) const { return process.end(milliseconds(60'000), stop).description; }
 
     Stop stop;
     std::string line;
@@ -34,7 +35,7 @@ TEST_F(ProcessTest, EchoesLines) {
     EXPECT_EQ(line, "two");
     process.finish_input();
     EXPECT_EQ(read(process), Waited::closed);
-    EXPECT_EQ(process.end(), "ended with status 0");
+    EXPECT_EQ(end(process), "ended with status 0");
 }
 
 TEST_F(ProcessTest, LinesArriveInPieces) {
@@ -63,7 +64,7 @@ TEST_F(ProcessTest, ALineCanBeTooLong) {
 TEST_F(ProcessTest, TimesOut) {
     auto process = Process::start("sleep 100").value();
     EXPECT_EQ(read(process, milliseconds(30)), Waited::timed_out);
-    EXPECT_EQ(process.end(), "did not exit and was killed");
+    EXPECT_EQ(process.end(milliseconds(0), stop).description, "did not exit and was killed");
 }
 
 TEST_F(ProcessTest, StopsWhenAsked) {
@@ -79,17 +80,17 @@ TEST_F(ProcessTest, StopsWhenAsked) {
 TEST_F(ProcessTest, SaysHowItEnded) {
     auto status = Process::start("exit 3").value();
     EXPECT_EQ(read(status), Waited::closed);
-    EXPECT_EQ(status.end(), "ended with status 3");
+    EXPECT_EQ(end(status), "ended with status 3");
     auto signal = Process::start("kill -SEGV $$").value();
     EXPECT_EQ(read(signal), Waited::closed);
-    EXPECT_THAT(signal.end(), HasSubstr("signal 11"));
+    EXPECT_THAT(end(signal), HasSubstr("signal 11"));
 }
 
 TEST_F(ProcessTest, KeepsTheEndOfStandardError) {
     auto process =
         Process::start("i=0; while [ $i -lt 5000 ]; do echo line $i >&2; i=$((i+1)); done; exit 1").value();
     EXPECT_EQ(read(process), Waited::closed);
-    process.end();
+    end(process);
     EXPECT_LE(process.error_tail().size(), Process::longest_tail);
     EXPECT_THAT(process.error_tail(), EndsWith("line 4999\n"));
 }
@@ -99,6 +100,32 @@ TEST_F(ProcessTest, WritingToOneThatReadsNoMoreIsNoHarm) {
     for (int i = 0; i < 100; ++i) process.write(std::string(10'000, 'x') + "\n");
     EXPECT_EQ(read(process), Waited::line);
     EXPECT_EQ(line, "still here");
+}
+
+TEST_F(ProcessTest, WaitsForASlowExitAndDiscardsTheOutput) {
+    auto process = Process::start("cat; sleep 0.3; head -c 20000000 /dev/zero; exit 7").value();
+    EXPECT_EQ(end(process), "ended with status 7");
+}
+
+TEST_F(ProcessTest, DoesNotWaitForTheExitAfterAStop) {
+    auto process = Process::start("exec sleep 30").value();
+    stop.request();
+    EXPECT_EQ(end(process), "did not exit and was killed");
+}
+
+TEST_F(ProcessTest, LetsADescendantHandleSigtermAfterTheShellHasExited) {
+    auto process =
+        Process::start("(trap 'echo cleaned up >&2; exit' TERM; sleep 100 & echo ready; wait) & cat").value();
+    ASSERT_EQ(read(process), Waited::line);
+    EXPECT_EQ(end(process), "ended with status 0");
+    EXPECT_THAT(process.error_tail(), HasSubstr("cleaned up"));
+}
+
+TEST_F(ProcessTest, KillsAProcessThatIgnoresSigterm) {
+    auto process = Process::start("trap '' TERM; echo ready; sleep 30; echo survived >&2").value();
+    ASSERT_EQ(read(process), Waited::line);
+    EXPECT_EQ(process.end(milliseconds(0), stop).kind, ProcessExit::Kind::killed);
+    EXPECT_EQ(process.error_tail(), "");
 }
 
 TEST_F(ProcessTest, TheWholeGroupIsEnded) {

@@ -54,7 +54,7 @@ class ImplementationTest : public ::testing::Test {
 protected:
     ImplementationTest() { std::signal(SIGPIPE, SIG_IGN); }
 
-    Told asked(std::string const& command, std::size_t count, Implementation::Limits limits = {}) {
+    Told asked(std::string const& command, std::size_t count, Implementation::Limits const& limits = {}) {
         NumberedQuestions questions(count);
         Implementation implementation(command, limits, stop);
         ask_all(questions, implementation);
@@ -178,6 +178,33 @@ TEST_F(ImplementationTest, ABufferIsToldFromASlowAnswer) {
                 HasSubstr("its output is buffered"));
     EXPECT_THAT(fault_of(speaking("sleep 0.6; " + drop), milliseconds(400)),
                 HasSubstr("spent more than 0.4 s"));
+}
+
+TEST_F(ImplementationTest, ShowsTheExpectedHandshake) {
+    EXPECT_THAT(fault_of("cat"), HasSubstr(R"({"protocol": 1, "implementation": "NAME", "version": )"));
+}
+
+TEST_F(ImplementationTest, LogsAFailureAtExitButNotACrash) {
+    Implementation::Limits const limits;
+    asked(speaking("exit 3"), 1, limits);
+    EXPECT_THAT(limits.exits->first_by_command(), IsEmpty());
+    auto const leaks = speaking(drop) + "; echo leak >&2; exit 23";
+    EXPECT_THAT(asked(leaks, 1, limits).faults, IsEmpty());
+    EXPECT_EQ(limits.exits->first_by_command().at(leaks).error_tail, "leak\n");
+    EXPECT_FALSE(limits.exits->ignores_end_of_input(leaks));
+}
+
+TEST_F(ImplementationTest, DoesNotWaitAgainForACommandThatIgnoredTheEndOfItsInput) {
+    Implementation::Limits const limits{milliseconds(60'000)};
+    std::string const command = "exec sleep 30 >&-";
+    limits.exits->record(command, {.was_killed = true});
+    EXPECT_THAT(asked(command, 1, limits).faults.at(0).why, HasSubstr("was killed"));
+}
+
+TEST_F(ImplementationTest, DoesNotAwaitTheExitAfterATimeout) {
+    Implementation::Limits const limits{milliseconds(20)};
+    EXPECT_EQ(asked("exec sleep 30", 1, limits).faults.at(0).kind, Lost::timeout);
+    EXPECT_THAT(limits.exits->first_by_command(), IsEmpty());
 }
 
 TEST_F(ImplementationTest, SingleQuestionsGoOnAfterAFault) {

@@ -43,16 +43,19 @@ public:
     Experiments(RunOptions const& options, PartialProfile followed, Stop const& stop)
         : options_(options), followed_(followed), stop_(stop) {}
 
-    [[nodiscard]] Implementation new_process() const {
-        return {options_.command, {options_.limits.timeout, std::numeric_limits<std::size_t>::max()}, stop_};
+    // Ends the previous process first. Call this before `ask`.
+    void use_new_process() {
+        auto limits = options_.limits;
+        limits.faults_at_first = std::numeric_limits<std::size_t>::max();
+        process_.emplace(options_.command, std::move(limits), stop_);
     }
 
     // Returns nullopt if the scenario is invalid or the run was stopped.
-    [[nodiscard]] std::optional<Observed> ask(Implementation& process, OrderedJson const& request) const {
+    [[nodiscard]] std::optional<Observed> ask(OrderedJson const& request) {
         if (stop_.requested()) return std::nullopt;
         auto const scenario = formats::read_scenario(formats::Json(request));
         if (!scenario) return std::nullopt;
-        auto const answer = process.ask(formats::to_line(request));
+        auto const answer = process_->ask(formats::to_line(request));
         auto const expected = generated_case(*scenario);
         if (!answer)
             return Observed{judge(expected, options_.declared, answer.error()), true, expected.rules, {}};
@@ -68,12 +71,12 @@ public:
 
     // The result in each of several new processes, optionally after an earlier request.
     [[nodiscard]] std::vector<Observed> repeat(OrderedJson const& request,
-                                               OrderedJson const* earlier = nullptr) const {
+                                               OrderedJson const* earlier = nullptr) {
         std::vector<Observed> results;
         for (int i = 0; i < confirmations; ++i) {
-            auto process = new_process();
-            if (earlier != nullptr && !ask(process, *earlier)) break;
-            if (auto seen = ask(process, request)) results.push_back(std::move(*seen));
+            use_new_process();
+            if (earlier != nullptr && !ask(*earlier)) break;
+            if (auto seen = ask(request)) results.push_back(std::move(*seen));
         }
         return results;
     }
@@ -82,17 +85,18 @@ private:
     RunOptions const& options_;
     PartialProfile followed_;
     Stop const& stop_;
+    std::optional<Implementation> process_;
 };
 
 std::ptrdiff_t count_wrong(std::vector<Observed> const& results) {
     return std::count_if(results.begin(), results.end(), [](Observed const& one) { return one.is_wrong; });
 }
 
-void reduce(SmallestFailure& example, Observed const& failure, Experiments const& experiments) {
-    auto process = experiments.new_process();
+void reduce(SmallestFailure& example, Observed const& failure, Experiments& experiments) {
+    experiments.use_new_process();
     auto const deadline = steady_clock::now() + time_per_search;
     auto const still_fails = [&](OrderedJson const& candidate) {
-        auto const seen = experiments.ask(process, candidate);
+        auto const seen = experiments.ask(candidate);
         return seen && seen->fails_like(failure);
     };
     auto smallest = reduced(example.scenario, still_fails, deadline);
@@ -120,9 +124,9 @@ bool note_long_lists(SmallestFailure& example) {
     return example.notes.size() > before;
 }
 
-void note_values(SmallestFailure& example, Experiments const& experiments) {
-    auto process = experiments.new_process();
-    auto const failure = experiments.ask(process, example.scenario);
+void note_values(SmallestFailure& example, Experiments& experiments) {
+    experiments.use_new_process();
+    auto const failure = experiments.ask(example.scenario);
     if (!failure) return;
     auto const deadline = steady_clock::now() + time_per_search;
     for (auto const& substitution : substitutions(example.scenario)) {
@@ -132,7 +136,7 @@ void note_values(SmallestFailure& example, Experiments const& experiments) {
             return seen.judgement.verdict <= Verdict::contested && !seen.is_wrong &&
                    seen.rules == failure->rules;
         };
-        auto const first = experiments.ask(process, substitution.scenario);
+        auto const first = experiments.ask(substitution.scenario);
         if (!first || !passes(*first)) continue;
         auto const alone = experiments.repeat(substitution.scenario);
         if (std::count_if(alone.begin(), alone.end(), passes) == confirmations)
@@ -149,7 +153,7 @@ void investigate(Summary& summary, Report const& report, RunOptions const& optio
                                       [&](CaseReport const& one) { return one.id == example.case_id; });
     // Each experiment could take as long again.
     if (failing->verdict == Verdict::timeout) return;
-    Experiments const experiments(options, summary.profile.followed(options.declared), stop);
+    Experiments experiments(options, summary.profile.followed(options.declared), stop);
     auto const alone = experiments.repeat(example.scenario);
     if (std::ssize(alone) < confirmations) return;
 

@@ -21,12 +21,12 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     tells '    no such table'
     not_started './no-such-program'
     tells 'not found'
-    not_started 'exec 1>&-; sleep 100'
+    timeout=1 not_started 'exec 1>&-; sleep 100'
 }
 
 @test "one that only echoes, one that babbles, another protocol" {
     not_started 'cat'
-    not_started 'yes'
+    timeout=1 not_started 'yes'
     not_started "$misbehaving bad-handshake"
     tells '/protocol: expected 1, found 2'
 }

@@ -50,6 +50,7 @@ if not for_browsers
         'options/timeline_input.cpp',
         'options/timing_options.cpp',
         'text/decision_log_report.cpp',
+        'text/exit_warnings.cpp',
         'text/history_text.cpp',
         'text/impact_text.cpp',
         'text/message_summary.cpp',

@@ -38,8 +38,12 @@ public:
     [[nodiscard]] bool is_open(Stream stream) const;
 
     [[nodiscard]] bool has_ended();
-    /// Whether it has exited with status 0. Call this before `end`.
+    /// Whether it has exited with status 0. Call this before `request_termination` or `end`.
     [[nodiscard]] bool has_succeeded();
+    /// Sends SIGTERM to the group. Does nothing on Windows.
+    void request_termination();
+    /// After `request_termination`, whether a process of the group has yet to exit. Always false on Windows.
+    [[nodiscard]] bool is_terminating();
     /// Kills any remaining processes of the group, and describes how the child ended.
     std::string end();
 

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <mutex>
+#include <optional>
 #include <poll.h>
 #include <spawn.h>
 #include <sys/ioctl.h>
@@ -200,28 +201,43 @@ void kill_children() {
 
 struct Child::Parts {
     pid_t id;
-    std::atomic<pid_t>& registered;
+    std::atomic<pid_t>* registered;
     Pipe input;
     Pipe output;
     Pipe errors;
+    std::optional<int> status;  // set once the child is reaped
 
     Pipe& of(Stream stream) { return stream == Stream::output ? output : errors; }
 
-    // The child is reaped only here, so its process group id cannot be reused before the signal is sent.
-    int kill() {
-        if (id < 0) return 0;
-        ::kill(-id, SIGKILL);
-        registered = RunningChild::none;
-        int status = 0;
-        while (waitpid(id, &status, 0) < 0 && errno == EINTR) {
+    void reap(int options) {
+        while (!status) {
+            int result = 0;
+            pid_t const found = waitpid(id, &result, options);
+            if (found == 0) return;
+            if (found == id || errno != EINTR) status = result;
         }
-        id = -1;
-        return status;
+    }
+
+    // Returns false if the group is empty. Its id can then be reused, so it is never signaled again.
+    bool signal_group(int number) {
+        if (registered != nullptr && ::kill(-id, number) != 0) unregister();
+        return registered != nullptr;
+    }
+
+    void unregister() {
+        if (registered != nullptr) *std::exchange(registered, nullptr) = RunningChild::none;
+    }
+
+    int kill() {
+        signal_group(SIGKILL);
+        unregister();
+        reap(0);
+        return *status;
     }
 
     Parts(pid_t child, Pipe to_input, Pipe from_output, Pipe from_errors)
         : id(child),
-          registered(register_child(child)),
+          registered(&register_child(child)),
           input(std::move(to_input)),
           output(std::move(from_output)),
           errors(std::move(from_errors)) {}
@@ -311,6 +327,14 @@ bool Child::has_succeeded() {
     siginfo_t info{};
     int const found = waitid(P_PID, static_cast<id_t>(parts_->id), &info, WEXITED | WNOHANG | WNOWAIT);
     return found == 0 && info.si_code == CLD_EXITED && info.si_status == 0;
+}
+
+void Child::request_termination() { parts_->signal_group(SIGTERM); }
+
+bool Child::is_terminating() {
+    // The child remains a member of its group until it is reaped.
+    parts_->reap(WNOHANG);
+    return parts_->signal_group(0);
 }
 
 std::string Child::end() { return exit_description(parts_->kill()); }

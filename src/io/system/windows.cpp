@@ -221,6 +221,11 @@ bool Child::has_ended() {
 
 bool Child::has_succeeded() { return has_ended() && parts_->child.exit_code() == 0; }
 
+// Windows has no SIGTERM.
+void Child::request_termination() {}
+
+bool Child::is_terminating() { return false; }
+
 std::string Child::end() {
     parts_->kill();
     return fmt::format("ended with status {}", parts_->child.exit_code());

@@ -14,8 +14,10 @@
 #include "cli/commands/conform_laws.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/case_input.hpp"
+#include "cli/options/profile_options.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
+#include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
@@ -160,7 +162,8 @@ Conform::Conform(CLI::App& program)
     command_->add_option("--jobs", jobs_, "Number of processes to run in parallel (default: 1)")
         ->type_name("N")
         ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
-    command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
+    command_
+        ->add_option("--timeout", timeout_, "Seconds to wait for each answer, and for the exit (default: 10)")
         ->check(seconds_up_to(a_day));
     command_->add_option("--repeat", repeat_, "Ask each case N times and count the permitted outcomes")
         ->type_name("N")
@@ -182,10 +185,7 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
     command_->add_flag("--optional", optional_,
                        "Also require the optional cases, and fail on tolerated replies");
-    command_
-        ->add_option("--profile", profile_,
-                     "Require the readings (answers to open questions) in this JSON file")
-        ->type_name("FILE");
+    command_->add_option("--profile", profile_, profile_help("other answers fail"))->type_name("FILE");
     command_
         ->add_option("--results", results_,
                      "Judge the output of the `cases --format tsql` script on SQL Server")
@@ -195,6 +195,12 @@ Conform::Conform(CLI::App& program)
 }
 
 ExitStatus Conform::run() const {
+    auto const status = run_chosen_mode();
+    warn_of_unclean_exits(*exits_);
+    return status;
+}
+
+ExitStatus Conform::run_chosen_mode() const {
     if (auto const sound = reports_.check(); !sound) return complain(sound.error());
     if (auto const error = contradiction()) return complain(*error);
     if (exhaustive_) return run_exhaustive();
@@ -405,6 +411,7 @@ Expected<conformance::RunOptions> Conform::options() const {
     conformance::RunOptions options;
     options.suite = suite();
     options.limits.timeout = std::chrono::milliseconds(static_cast<std::int64_t>(timeout_ * 1000));
+    options.limits.exits = exits_;
     options.jobs = jobs_;
     options.requires_optional = optional_;
     options.timing = timing_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,6 +22,7 @@ public:
     [[nodiscard]] ExitStatus run() const;
 
 private:
+    [[nodiscard]] ExitStatus run_chosen_mode() const;
     [[nodiscard]] std::optional<Error> contradiction() const;
     /// The positions of the ids that --filter and --shard select.
     [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
@@ -65,6 +67,7 @@ private:
     std::string profile_;
     std::string results_;
     ReportOptions reports_;
+    std::shared_ptr<conformance::ExitLog> exits_ = std::make_shared<conformance::ExitLog>();
 };
 
 }  // namespace ssbroute::cli

@@ -9,8 +9,10 @@
 
 #include "cli/interrupts.hpp"
 #include "cli/options/numbers.hpp"
+#include "cli/options/profile_options.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
+#include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
@@ -89,12 +91,10 @@ Fuzz::Fuzz(CLI::App& program)
     command_->add_flag("--strict", strict_, "Fail if any case is unsupported");
     command_->add_flag("--optional", optional_, "Also draw optional scenarios, and fail on tolerated replies")
         ->excludes("--timelines");
-    command_->add_option("--timeout", timeout_, "Seconds to wait for each answer (default: 10)")
-        ->check(seconds_up_to(a_day));
     command_
-        ->add_option("--profile", profile_,
-                     "Require the readings (answers to open questions) in this JSON file")
-        ->type_name("FILE");
+        ->add_option("--timeout", timeout_, "Seconds to wait for each answer, and for the exit (default: 10)")
+        ->check(seconds_up_to(a_day));
+    command_->add_option("--profile", profile_, profile_help("other answers fail"))->type_name("FILE");
     command_->add_option("--output", directory_, "Save each disagreement in DIRECTORY/found (default: .)")
         ->type_name("DIRECTORY");
 }
@@ -139,6 +139,7 @@ ExitStatus Fuzz::run() const {
     auto& interrupt = stop_on_interrupt();
     auto const result = conformance::fuzz(options, interrupt, {show, tell});
     if (is_terminal) std::fputs("\r\x1b[K", stderr);
+    warn_of_unclean_exits(*options.limits.exits);
     if (!result) return complain_of(implementation_, result.error());
 
     output.write(readings_text(timelines_ ? conformance::all_readings : conformance::decision_readings,

@@ -33,6 +33,10 @@ Expected<conformance::PartialProfile> parse_reading_options(std::vector<std::str
 
 }  // namespace
 
+std::string profile_help(std::string const& effect) {
+    return "JSON file of answers to readings (open questions); " + effect;
+}
+
 void ProfileOptions::add_to(CLI::App& command) {
     command
         .add_option("--reading", fixed_readings,
@@ -44,7 +48,7 @@ void ProfileOptions::add_to(CLI::App& command) {
     command
         .add_option_function<std::string>(
             "--profile", [this](std::string const& path) { profile_file = path; },
-            "Take the answers to readings from a JSON file; --reading overrides it")
+            profile_help("--reading overrides it"))
         ->type_name("FILE");
 }
 

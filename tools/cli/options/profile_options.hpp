@@ -11,6 +11,9 @@
 
 namespace ssbroute::cli {
 
+/// The help of `--profile`: the definition that all commands share, and then its effect in one command.
+std::string profile_help(std::string const& effect);
+
 /// `--profile` and `--reading`. Every command accepts every reading, even one that cannot affect it.
 struct ProfileOptions {
     std::optional<std::string> profile_file;

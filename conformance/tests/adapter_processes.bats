@@ -1,0 +1,83 @@
+#!/usr/bin/env bats
+# Every kind of run lets an adapter exit before it starts the next process, and warns of an unclean exit.
+load conform
+
+# locked STATUS ROUTER ARGUMENTS...: runs ssbroute on a router that holds a lock until its input ends.
+locked() {
+    run "-$1" --separate-stderr "$SSBROUTE" "${@:3}" --impl "mkdir data || { touch collision; exit 1; }; $2; rmdir data"
+    [ ! -e collision ]
+    [ ! -e data ]
+    [[ $stderr != *'input was closed'* ]]
+}
+
+right_and_wrong() {
+    locked 0 "$router" "$@"
+    locked 1 "$drops" "$@"
+}
+
+# warns_once TEXT
+warns_once() {
+    [ "$(grep -c 'warning: the implementation' <<<"$stderr")" -eq 1 ]
+    [[ $stderr == *"$1"* ]]
+}
+
+@test "a lock is released after the self-checks, the cases and the reduction of a failure" {
+    right_and_wrong conform --no-derived --filter 'examples/1-*'
+    shows 'reduced'
+}
+
+@test "a lock is released between repeated rounds" {
+    two_outcomes
+    right_and_wrong conform --cases corpus --repeat 2
+    locked 0 "$router" conform --cases corpus --update-known known.txt
+    locked 0 "$drops" conform --cases corpus --update-known known.txt
+    locked 0 "$drops" conform --cases corpus --known known.txt
+    locked 1 "$router" conform --cases corpus --known known.txt
+}
+
+@test "a lock is released with --errors" { right_and_wrong conform --errors; }
+
+@test "a lock is released with --laws" { right_and_wrong conform --laws; }
+
+@test "a lock is released with --deduplication" { right_and_wrong conform --deduplication; }
+
+@test "a lock is released with --exhaustive" { right_and_wrong conform --exhaustive --every 20000; }
+
+@test "a lock is released before and after shrinking" { right_and_wrong fuzz --cases 10 --seed 1; }
+
+@test "a lock is released with --timelines" {
+    local router="${SSBROUTE@Q} serve --sample 1" drops
+    drops=$(always '{"error": "no timelines"}')
+    right_and_wrong conform --timelines --filter '*/example-3-mirroring/*'
+    right_and_wrong fuzz --timelines --cases 2 --seed 1
+}
+
+@test "a lock is released between implementations" {
+    absent
+    locked 0 "$router" conform --cases corpus --impl "mkdir data || exit 1; $drops; rmdir data"
+}
+
+@test "a lock is released after a protocol mistake" {
+    absent
+    locked 1 "$misbehaving never-asked 1; sleep 0.3" conform --cases corpus
+    shows '^garbage '
+}
+
+@test "a slow shutdown is awaited, and its late output is no fault" {
+    absent
+    locked 0 "$router; sleep 3; echo goodbye" conform --cases corpus
+}
+
+@test "a failure at exit gets one warning with standard error, and the run passes" {
+    local leaks="$router; echo 24 bytes leaked >&2; exit 23"
+    judged 0 "$leaks" --jobs 2
+    warns_once $'ended with status 23 after its input was closed\n    24 bytes leaked'
+    run -0 --separate-stderr "$SSBROUTE" fuzz --cases 5 --seed 1 --impl "$leaks"
+    warns_once $'\n    24 bytes leaked'
+}
+
+@test "an adapter that ignores the end of its input is awaited once, gets SIGTERM, and passes" {
+    timeout=5 judged 0 "trap 'echo terminated >>log; exit' TERM; $router; sleep 3; echo awaited >>log; sleep 100"
+    warns_once 'was still running 5 s after its input was closed'
+    [ "$(xargs <log)" = 'awaited terminated terminated' ]
+}
