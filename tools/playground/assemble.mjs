@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { startingPoints } from './corpus.mjs';
-import { asComment, licenses } from './licenses.mjs';
+import { licenses } from './licenses.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 /** The other pages of the site decide and link with these. */
@@ -88,7 +88,8 @@ async function assemble() {
     const { script, inputs } = await bundled();
     const parts = { POLICY: policyFor(script), STYLE: await readFile(join(here, 'playground.css'), 'utf8'), SCRIPT: script };
     const template = await readFile(join(here, 'index.html'), 'utf8');
-    await writeFile(join(output, 'index.html'), template.replaceAll(/POLICY|STYLE|SCRIPT/gu, (name) => parts[name]) + asComment(licenses(inputs)));
+    await writeFile(join(output, 'index.html'), template.replaceAll(/POLICY|STYLE|SCRIPT/gu, (name) => parts[name]));
+    await writeFile(join(output, 'THIRD-PARTY-LICENSES.txt'), licenses(inputs));
     await Promise.all([
         ...shared.map((name) => cp(join(here, name), join(output, name))),
         ...['ssbroute.mjs', 'ssbroute.wasm'].map((name) => cp(join(source, name), join(output, 'ssbroute', name))),

@@ -15,6 +15,3 @@ export function licenses(files) {
     const folders = new Set(files.flatMap((file) => file.match(/^.*node_modules\/(?:@[^/]+\/)?[^/]+/u) ?? []));
     return [execFileSync(debianLicenses, ['emscripten'], { encoding: 'utf8' }), ...[...folders].sort().map(npmLicense)].join('\n');
 }
-
-/** An HTML comment that the text cannot end early. */
-export const asComment = (text) => `<!--\n${text.replaceAll(/--(?=!?>)/gu, '-- ')}\n-->\n`;
