@@ -20,6 +20,8 @@ using Clock = std::chrono::steady_clock;
 constexpr std::size_t most_shrinks = 3000;
 // Different pieces of evidence that are kept; more would only confirm them.
 constexpr std::size_t most_evidence = 300;
+// Shrinking ends the search's process. It first gets this many requests, to reveal bugs that need state.
+constexpr std::size_t min_requests_per_process = 100;
 constexpr std::size_t progress_every = 64;
 // Short enough to be typed again.
 constexpr std::size_t largest_seed = 1'000'000'000'000;
@@ -35,6 +37,7 @@ public:
            FuzzWatcher const& watcher)
         : draw_(std::move(draw)),
           options_(options),
+          stop_(stop),
           watcher_(watcher),
           searched_(searched),
           shrinker_(options.command, options.limits, stop, options.subject),
@@ -65,9 +68,13 @@ public:
         if (evidence) note_evidence(number, std::move(*evidence));
         if (is_failure(judgement.verdict))
             disagree({std::move(drawn), std::move(judgement), answer ? "" : answer.error().error_tail});
+        // After a fault, the process has already ended.
+        if (!answer || stops_at_first() || drawn_ >= restarted_at_ + min_requests_per_process)
+            report_pending();
     }
 
     FuzzResult result() && {
+        report_pending();
         result_.profile = derive_profile(evidence_);
         return std::move(result_);
     }
@@ -83,22 +90,37 @@ private:
     };
 
     std::uint64_t seed_of(Number number) const { return seeds_.at(number % seeds_.size()); }
-    bool is_over() const {
-        return result_.abandoned || has_found_enough() || (deadline_ && Clock::now() >= *deadline_);
+    bool is_over() const { return result_.abandoned || has_found_enough() || is_past_deadline(); }
+    bool is_past_deadline() const { return deadline_ && Clock::now() >= *deadline_; }
+    bool stops_at_first() const {
+        return options_.after_disagreement == FuzzOptions::AfterDisagreement::stop;
     }
-    bool has_found_enough() const {
-        return options_.after_disagreement == FuzzOptions::AfterDisagreement::stop &&
-               !result_.disagreements.empty();
-    }
+    bool has_found_enough() const { return stops_at_first() && !result_.disagreements.empty(); }
 
     void note_evidence(Number number, Evidence shown) {
         if (evidence_.size() < most_evidence && seen_.insert(shown).second)
             evidence_.push_back({fmt::format("seed {}", seed_of(number)), std::move(shown)});
     }
 
-    // One example is kept for each set of rules, of the case as found and as shrunk.
     void disagree(Failure failure) {
         ++result_.wrong;
+        if (!kinds_.contains(failure.kind())) pending_.push_back(std::move(failure));
+    }
+
+    // The search and the shrinker take turns, because an implementation may hold a lock.
+    void report_pending() {
+        if (pending_.empty()) return;
+        searched_.end();
+        restarted_at_ = drawn_;
+        for (auto& failure : std::exchange(pending_, {})) {
+            shrink_and_report(std::move(failure));
+            if (is_past_deadline() || stop_.requested()) break;
+        }
+        shrinker_.end();
+    }
+
+    // One example is kept for each set of rules, of the case as found and as shrunk.
+    void shrink_and_report(Failure failure) {
         if (has_found_enough() || !kinds_.insert(failure.kind()).second) return;
         // Each attempt to shrink a silence would cost as long a silence.
         if (failure.judgement.verdict != Verdict::timeout) shrink(failure);
@@ -112,8 +134,6 @@ private:
 
     // Takes the first simpler case at which the implementation is wrong in the same way, again and again.
     void shrink(Failure& failure) {
-        // Only one process may run at a time.
-        searched_.end();
         std::size_t tried = 0;
         for (bool smaller = true; smaller && tried < most_shrinks;) {
             smaller = false;
@@ -123,7 +143,6 @@ private:
                 if (smaller) break;
             }
         }
-        shrinker_.end();
     }
 
     bool replace_if_wrong_too(Case candidate, Failure& failure) {
@@ -142,12 +161,15 @@ private:
 
     Draw draw_;
     FuzzOptions const& options_;
+    Stop const& stop_;
     FuzzWatcher const& watcher_;
     Implementation& searched_;
     Implementation shrinker_;
     std::optional<Clock::time_point> deadline_;
     generation::SeededDice more_seeds_;
     Number drawn_ = 0;
+    Number restarted_at_ = 0;
+    std::vector<Failure> pending_;
     // Of the open question and of the one before it, which may be answered a second time.
     std::array<std::uint64_t, 2> seeds_{};
     std::set<Kind> kinds_;

@@ -37,18 +37,21 @@ warns_once() {
 
 @test "a lock is released with --errors" { right_and_wrong conform --errors; }
 
-@test "a lock is released with --laws" { right_and_wrong conform --laws; }
+@test "a lock is released with --laws" {
+    locked 0 "${SSBROUTE@Q} serve" conform --laws
+    locked 1 "$(always '{"permitted": [{"outcome": "drop"}]}')" conform --laws
+}
 
 @test "a lock is released with --deduplication" { right_and_wrong conform --deduplication; }
 
 @test "a lock is released with --exhaustive" { right_and_wrong conform --exhaustive --every 20000; }
 
-@test "a lock is released before and after shrinking" { right_and_wrong fuzz --cases 10 --seed 1; }
+@test "a lock is released before and after shrinking" { right_and_wrong fuzz --cases 120 --seed 1; }
 
 @test "a lock is released with --timelines" {
     local router="${SSBROUTE@Q} serve --sample 1" drops
     drops=$(always '{"error": "no timelines"}')
-    right_and_wrong conform --timelines --filter '*/example-3-mirroring/*'
+    right_and_wrong conform --timelines --optional --filter '*/example-3-mirroring/*'
     right_and_wrong fuzz --timelines --cases 2 --seed 1
 }
 
