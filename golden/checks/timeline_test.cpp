@@ -60,8 +60,7 @@ public:
         ASSERT_EQ(found.end, Histories::End::complete);
         EXPECT_EQ(texts_of(golden_.permitted), texts_of(found.histories));
         EXPECT_EQ(rules_named(), rules_of(found.histories));
-        for (auto const& history : golden_.permitted)
-            EXPECT_EQ(verdict(history, {}), Check::Verdict::permitted);
+        for (auto const& history : golden_.permitted) expect_permitted_and_long_enough(history, {});
         for (auto const& otherwise : golden_.otherwise) look_at(otherwise);
     }
 
@@ -75,6 +74,18 @@ private:
         EXPECT_EQ(golden_.timeline_json.at("events").back().at("event"), "advance");
     }
 
+    void expect_permitted_and_long_enough(History const& history, ProfileOverTime const& profile) const {
+        using ssbroute::delivery::Level;
+        for (auto const level : {Level::steps, Level::deliveries}) {
+            ssbroute::delivery::Judge judge(golden_.timeline, profile, {.level = level});
+            for (auto const& step : history) judge.accept_step(step);
+            auto const coverage = judge.coverage();
+            ASSERT_TRUE(coverage) << judge.finish().reason;
+            EXPECT_FALSE(coverage->early_end)
+                << "too short until " << coverage->early_end->record_until.text();
+        }
+    }
+
     void look_at(ssbroute::formats::OtherwisePermitted const& otherwise) {
         auto const found = explore(golden_.timeline, otherwise.profile);
         EXPECT_EQ(texts_of(otherwise.permitted), texts_of(found.histories));
@@ -85,7 +96,7 @@ private:
             if (also) {
                 EXPECT_EQ(verdict(history, {}), Check::Verdict::permitted);
             }
-            EXPECT_EQ(verdict(history, otherwise.profile), Check::Verdict::permitted);
+            expect_permitted_and_long_enough(history, otherwise.profile);
         }
     }
 

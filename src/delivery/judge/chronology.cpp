@@ -23,6 +23,14 @@ std::size_t count_before(std::span<std::size_t const> events, std::size_t versio
 
 }  // namespace
 
+UtcTime start_of_quiet_period(Timeline const& timeline) {
+    auto const& events = timeline.events();
+    auto const last = std::find_if(events.rbegin(), events.rend(), [](Event const& one) {
+        return !std::holds_alternative<Advance>(one.kind);
+    });
+    return last == events.rend() ? timeline.start() : last->at;
+}
+
 Chronology::Chronology(Timeline const& timeline, Timing timing)
     : timeline_(timeline),
       timing_(timing),

@@ -21,6 +21,9 @@ namespace ssbroute::delivery::judge {
 /// How long after its due time a retry may come. The documented maximum wait is "approximately one minute".
 inline constexpr Seconds grace = 90;
 
+/// The time of the last event other than `advance`.
+UtcTime start_of_quiet_period(Timeline const& timeline);
+
 /// The network after `version` events, with routes expired as of `now`.
 struct NetworkView {
     std::size_t version;
@@ -74,6 +77,7 @@ public:
     [[nodiscard]] std::optional<InstanceNumber> instance(std::string const& name) const;
 
     // Time.
+    [[nodiscard]] Timing timing() const { return timing_; }
     [[nodiscard]] UtcTime earliest(UtcTime at) const { return at.after_seconds(-timing_.tolerance); }
     [[nodiscard]] UtcTime latest(UtcTime at) const { return at.after_seconds(timing_.tolerance); }
     [[nodiscard]] Seconds network_timeout() const { return timing_.network_timeout; }

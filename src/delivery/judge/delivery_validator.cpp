@@ -15,8 +15,11 @@ namespace {
 // "Deliveries only" in spec/histories.md.
 class DeliveryValidator final : public Validator {
 public:
-    DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing)
-        : profile_(profile), time_(timeline, timing), decisions_(time_, profile_) {}
+    DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing,
+                      std::vector<Delivery> const& known)
+        : profile_(profile), time_(timeline, timing), decisions_(time_, profile_) {
+        for (auto const& one : known) record(one.message, {one.database}, one.at);
+    }
 
     std::optional<Violation> accept(Observation const& step) override {
         if (step.kind != ObservationKind::deliver || step.part != Part::message) return std::nullopt;
@@ -53,6 +56,27 @@ public:
                 if (auto violation = missing_delivery(i, side)) return violation;
         }
         return std::nullopt;
+    }
+
+    [[nodiscard]] Chronology const& chronology() const override { return time_; }
+
+    [[nodiscard]] std::vector<Delivery> deliveries() const override {
+        std::vector<Delivery> result;
+        for (auto const& [key, at] : delivered_) result.push_back({key.first, key.second, at});
+        return result;
+    }
+
+    bool is_reply_sent(std::size_t event) override {
+        MessageKey const reply{event, 1};
+        auto const next = delivered_.lower_bound({reply, Incarnation{}});
+        if (next != delivered_.end() && next->first.first.event == event) return true;
+        auto const all = senders(reply);
+        return std::any_of(all.begin(), all.end(), [&](Target one) { return follows_delivery(reply, one); });
+    }
+
+    UtcTime delivery_deadline(MessageKey key) override {
+        auto const required = next_required(time_.send(key).conversation, time_.send(key).sent_by);
+        return required && required->first == key ? required->second : never();
     }
 
 private:
@@ -153,8 +177,13 @@ private:
         auto const& send = time_.send(key);
         if (send.sent_by == SentBy::initiator) return true;
         auto const target = only_target(send.conversation);
-        if (!target || !is_named(key, *target)) return false;
-        auto const first = first_deliveries_.find({send.conversation, target->side});
+        return target && is_named(key, *target) && follows_delivery(key, *target);
+    }
+
+    // Whether the reply's `send` event comes after the first delivery in the target.
+    [[nodiscard]] bool follows_delivery(MessageKey key, Target target) const {
+        auto const& send = time_.send(key);
+        auto const first = first_deliveries_.find({send.conversation, target.side});
         if (first == first_deliveries_.end()) return false;
         auto const& dialog = time_.dialog(send.conversation);
         auto const at = time_.time_of(key.event);
@@ -217,7 +246,7 @@ private:
     // A delivery at the time of a restore may have gone to either incarnation, so it can be repeated in both.
     void record(MessageKey key, std::set<Incarnation> const& receivers, UtcTime at) {
         auto const& send = time_.send(key);
-        delivered_.emplace(key, *receivers.begin());
+        delivered_.try_emplace({key, *receivers.begin()}, at);
         auto& latest = last_delivery_times_.try_emplace({send.conversation, send.sent_by}, at).first->second;
         latest = std::max(latest, at);
         for (auto const database : receivers) {
@@ -230,7 +259,8 @@ private:
     // ---- required deliveries
 
     // Only the first undelivered message of a side can be required, because the others wait for it.
-    std::optional<Violation> missing_delivery(std::size_t conversation, SentBy side) {
+    // Returns that message and its deadline, which can be after the timeline's end.
+    std::optional<std::pair<MessageKey, UtcTime>> next_required(std::size_t conversation, SentBy side) {
         std::optional<MessageKey> last;
         for (auto one = last_delivered_.lower_bound({conversation, side, Incarnation{}});
              one != last_delivered_.end() && std::get<0>(one->first) == conversation &&
@@ -241,17 +271,23 @@ private:
         auto const all = key ? targets(conversation) : std::vector<Target>();
         if (all.empty()) return std::nullopt;
         auto const due = deadline(*key, last, all);
-        auto const& dialog = time_.dialog(conversation);
-        if (time_.timeline().end() < due || may_have_ended(conversation, all, due)) return std::nullopt;
+        if (due == never() || may_have_ended(conversation, all, due)) return std::nullopt;
+        return std::pair(*key, due);
+    }
 
-        auto receiver = all.front();
+    std::optional<Violation> missing_delivery(std::size_t conversation, SentBy side) {
+        auto const required = next_required(conversation, side);
+        if (!required || time_.timeline().end() < required->second) return std::nullopt;
+        auto const [key, due] = *required;
+        auto const& dialog = time_.dialog(conversation);
+        auto receiver = targets(conversation).front();
         if (side == SentBy::target)
             receiver = {dialog.initiator, time_.timeline().conversations()[conversation].initiator.instance};
         auto const& place =
             time_.network(time_.view_at(due)).place(receiver.side.database, receiver.instance);
         return Violation{{id(RuleOverTime::ack_1)},
                          fmt::format("the path works, so the delivery was due by {}", due.text()),
-                         {{due, time_.timeline().instances()[place.instance].name, time_.id_of(*key),
+                         {{due, time_.timeline().instances()[place.instance].name, time_.id_of(key),
                            Part::message, ObservationKind::deliver, place.database}}};
     }
 
@@ -296,7 +332,8 @@ private:
                    time_.noticed(time_.phases()[works_from].begin) <= sent) {
             return sent;
         }
-        if (works_from >= time_.phases().size()) return never();
+        // A route can expire after the timeline's end, but no path is known to work in such a phase.
+        if (works_from > phase_at(time_.timeline().end())) return never();
         return std::max({sent, in_order_from, time_.noticed(time_.phases()[works_from].begin)})
             .after_seconds(wait);
     }
@@ -340,7 +377,7 @@ private:
     Chronology time_;
     Decisions decisions_;
     std::map<std::tuple<DecisionInput, Incarnation, std::optional<DatabaseNumber>>, Paths> paths_;
-    std::set<std::pair<MessageKey, Incarnation>> delivered_;
+    std::map<std::pair<MessageKey, Incarnation>, UtcTime> delivered_;
     // By conversation, side and receiving database.
     std::map<std::tuple<std::size_t, SentBy, Incarnation>, MessageKey> last_delivered_;
     // By conversation and side.
@@ -352,8 +389,8 @@ private:
 }  // namespace
 
 std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                              Timing timing) {
-    return std::make_unique<DeliveryValidator>(timeline, profile, timing);
+                                              Timing timing, std::vector<Delivery> const& known) {
+    return std::make_unique<DeliveryValidator>(timeline, profile, timing, known);
 }
 
 }  // namespace ssbroute::delivery::judge

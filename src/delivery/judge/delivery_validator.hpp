@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <vector>
 
 #include "delivery/judge/validator.hpp"
 #include "delivery/rules/reading_over_time.hpp"
@@ -9,7 +10,8 @@
 
 namespace ssbroute::delivery::judge {
 
+/// The `known` deliveries, sorted by message, are recorded without being checked.
 std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                              Timing timing);
+                                              Timing timing, std::vector<Delivery> const& known = {});
 
 }  // namespace ssbroute::delivery::judge

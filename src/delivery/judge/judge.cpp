@@ -41,6 +41,11 @@ Check Judge::finish() {
     return *check_;
 }
 
+std::optional<Coverage> Judge::coverage() {
+    if (finish().verdict != Check::Verdict::permitted) return std::nullopt;
+    return judge::coverage_of(*validator_);
+}
+
 Check check(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
             JudgeOptions options) {
     Judge judge(timeline, profile, options);

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "delivery/judge/check.hpp"
+#include "delivery/judge/coverage.hpp"
 #include "delivery/rules/reading_over_time.hpp"
 #include "delivery/timeline/observation.hpp"
 #include "delivery/timeline/timeline.hpp"
@@ -28,6 +29,8 @@ public:
     /// Validates the next step. Returns false once the history is known to be wrong.
     bool accept_step(Observation const& step);
     [[nodiscard]] Check finish();
+    /// Finishes the history. Returns nothing unless it is permitted.
+    [[nodiscard]] std::optional<Coverage> coverage();
 
 private:
     std::unique_ptr<judge::Validator> validator_;

@@ -53,6 +53,11 @@ public:
         return check_waiting();
     }
 
+    UtcTime missed_retry_at() {
+        auto const deadline = copies_.waiting > 0 && copies_.retry ? missed_retry() : std::nullopt;
+        return deadline ? deadline->at : never();
+    }
+
 private:
     [[nodiscard]] bool has_passed(UtcTime deadline) const {
         return now_ ? deadline < *now_ : deadline <= time_.timeline().end();
@@ -424,6 +429,14 @@ Observation step_for(HistoryState const& state, MessageRecord const& message, In
 std::optional<Violation> check_deadlines(HistoryState& state, MessageRecord& message, Copies& copies,
                                          std::optional<UtcTime> now) {
     return DeadlineCheck(state, message, copies, now).check_deadlines();
+}
+
+UtcTime next_retry_deadline(HistoryState& state, MessageRecord& message) {
+    auto first = never();
+    for (auto& copies : message.copies)
+        if (copies.part == Part::message)
+            first = std::min(first, DeadlineCheck(state, message, copies, never()).missed_retry_at());
+    return first;
 }
 
 void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,

@@ -15,6 +15,9 @@ namespace ssbroute::delivery::judge {
 std::optional<Violation> check_deadlines(HistoryState& state, MessageRecord& message, Copies& copies,
                                          std::optional<UtcTime> now);
 
+/// When a retry of the message would be overdue if the timeline went on without events, or `never`.
+UtcTime next_retry_deadline(HistoryState& state, MessageRecord& message);
+
 /// Records an arrival that the history omitted, because a later step at `instance` depends on it. The
 /// database must be at that instance, but a mirrored one may have received the message at its other partner.
 void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,

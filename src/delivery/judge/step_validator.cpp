@@ -9,6 +9,7 @@
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/connections.hpp"
 #include "delivery/judge/covered_messages.hpp"
+#include "delivery/judge/delivery_validator.hpp"
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/history_state.hpp"
 #include "delivery/judge/obligations.hpp"
@@ -374,6 +375,35 @@ public:
         return std::nullopt;
     }
 
+    [[nodiscard]] Chronology const& chronology() const override { return state_.chronology; }
+
+    [[nodiscard]] std::vector<Delivery> deliveries() const override {
+        std::vector<Delivery> result;
+        for (auto const& [key, message] : state_.messages)
+            for (auto const& receipt : message.receipts)
+                if (receipt.delivered) result.push_back({key, receipt.database, *receipt.delivered});
+        return result;
+    }
+
+    bool is_reply_sent(std::size_t event) override {
+        auto const next = state_.messages.lower_bound({event, 1});
+        return next != state_.messages.end() && next->first.event == event;
+    }
+
+    // This level sees a loss as a missing retry, which can be due later than the delivery. Retries alone set
+    // no deadline, because they never end on a path that does not work.
+    UtcTime delivery_deadline(MessageKey key) override {
+        auto const& time = state_.chronology;
+        if (!delivery_level_)
+            delivery_level_ =
+                delivery_validator(time.timeline(), state_.profile, time.timing(), deliveries());
+        auto const due = delivery_level_->delivery_deadline(key);
+        auto const found = state_.messages.find(key);
+        auto const retry =
+            found == state_.messages.end() ? never() : next_retry_deadline(state_, found->second);
+        return retry == never() ? due : std::max(due, retry);
+    }
+
 private:
     MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, UtcTime at) {
         if (auto const found = state_.messages.find(key); found != state_.messages.end())
@@ -453,6 +483,8 @@ private:
     }
 
     HistoryState state_;
+    // Created only if a message is undelivered.
+    std::unique_ptr<Validator> delivery_level_;
 };
 
 }  // namespace

@@ -24,6 +24,12 @@ std::optional<Violation> check_names(Chronology const& chronology, Observation c
                                      std::optional<MessageKey> message,
                                      std::optional<InstanceNumber> instance);
 
+struct Delivery {
+    MessageKey message;
+    Incarnation database;
+    UtcTime at;
+};
+
 class Validator {
 public:
     Validator() = default;
@@ -35,6 +41,15 @@ public:
     virtual std::optional<Violation> accept(Observation const& step) = 0;
     /// Finds a required step that the history lacks.
     virtual std::optional<Violation> finish() = 0;
+
+    // These queries describe a history that has finished without a violation.
+    [[nodiscard]] virtual Chronology const& chronology() const = 0;
+    /// Sorted by message.
+    [[nodiscard]] virtual std::vector<Delivery> deliveries() const = 0;
+    /// Whether the history shows that a target's `send` event took effect.
+    virtual bool is_reply_sent(std::size_t event) = 0;
+    /// When the loss of a side's first undelivered message becomes a violation, or `never`.
+    virtual UtcTime delivery_deadline(MessageKey key) = 0;
 };
 
 }  // namespace ssbroute::delivery::judge

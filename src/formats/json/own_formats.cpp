@@ -31,6 +31,11 @@ constexpr std::array format_signatures = {
         OwnFormat::server_export, {"server_properties"}, "an export of a server", diagnosis_commands},
     FormatSignature{OwnFormat::server_export, {"sys"}, "an export of a server", diagnosis_commands},
     FormatSignature{OwnFormat::command_result, {"verdict", "message"}, "the output of `ssbroute where`"},
+    FormatSignature{OwnFormat::step_log,
+                    {"at", "what"},
+                    "a broker's log without its timeline",
+                    "`jq -s '{timeline:.[0],history:.[1:]}' timeline.json *.jsonl` to make a recording for "
+                    "`ssbroute check-history`"},
     FormatSignature{OwnFormat::scenario, {"instance", "message"}, "a scenario", "`ssbroute decide`"},
     FormatSignature{OwnFormat::timeline_group,
                     {"group", "timeline"},

@@ -22,6 +22,7 @@ enum class OwnFormat : std::uint8_t {
     timeline_group,
     timeline_lines,
     recording,
+    step_log,
     profile,
     report,
     known_failures,

@@ -4,9 +4,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <fstream>
+#include <functional>
 #include <iostream>
 #include <optional>
 #include <system_error>
+#include <vector>
 
 #include "cli/options/case_input.hpp"
 #include "cli/options/numbers.hpp"
@@ -21,6 +23,7 @@
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/recording_json.hpp"
 #include "io/files.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -39,21 +42,21 @@ std::string_view word(Check::Verdict verdict) {
     return "";
 }
 
-ExitStatus status_of(Check::Verdict verdict) {
-    return verdict == Check::Verdict::permitted ? ExitStatus::done : ExitStatus::failure;
-}
-
-// What the recording was judged to be, and the thing in it that is not permitted.
-struct Judged {
-    Check check;
+struct JudgedRecording {
+    delivery::Check check;
+    /// Set if the history is permitted.
+    std::optional<delivery::Coverage> coverage = std::nullopt;
+    /// The step that is not permitted.
     std::optional<delivery::Observation> wrong = std::nullopt;
     /// The fewest other answers to readings under which a rejected history is permitted, if there are any.
     conformance::PartialProfile permitted_under = {};
+    /// Longer times, each of which permits a history that has a wrong step.
+    std::vector<delivery::Timing> permitted_with = {};
     /// The position of a later step that may have sent the copy that the wrong step lacks.
     std::optional<std::size_t> later_cause = std::nullopt;
 };
 
-// Longer histories are only streamed, so no readings are named for them.
+// Longer histories are only streamed, so no readings or times are named for them.
 constexpr std::size_t most_kept_steps = 20'000;
 
 conformance::PartialProfile permitting_readings(delivery::Timeline const& timeline,
@@ -69,12 +72,40 @@ conformance::PartialProfile permitting_readings(delivery::Timeline const& timeli
         .value_or(conformance::PartialProfile());
 }
 
-Expected<Judged> judge_in_file_order(std::istream& stream, delivery::ProfileOverTime const& profile,
-                                     delivery::JudgeOptions const& options) {
+// Raises each time alone, and both only if neither is enough.
+std::vector<delivery::Timing> permitting_timings(delivery::Timing given,
+                                                 std::function<bool(delivery::Timing)> const& permits) {
+    constexpr delivery::Timing generous{.tolerance = 10, .network_timeout = 60};
+    std::vector<delivery::Timing> timings;
+    if (given.tolerance < generous.tolerance) timings.push_back({generous.tolerance, given.network_timeout});
+    if (given.network_timeout < generous.network_timeout)
+        timings.push_back({given.tolerance, generous.network_timeout});
+    bool const can_raise_both = timings.size() == 2;
+    std::erase_if(timings, std::not_fn(permits));
+    if (timings.empty() && can_raise_both && permits(generous)) timings.push_back(generous);
+    return timings;
+}
+
+// Adds the readings and the times that would permit a rejected history.
+void add_alternatives(JudgedRecording& judged, delivery::Timeline const& timeline,
+                      std::function<delivery::History(delivery::Timing)> const& history_for,
+                      delivery::ProfileOverTime const& profile, delivery::JudgeOptions const& options) {
+    if (judged.check.verdict == Check::Verdict::permitted) return;
+    judged.permitted_under = permitting_readings(timeline, history_for(options.timing), profile, options);
+    // For a missing step, longer times would only move its deadline past the end of the recording.
+    if (judged.check.verdict == Check::Verdict::incomplete) return;
+    judged.permitted_with = permitting_timings(options.timing, [&](delivery::Timing timing) {
+        return check(timeline, profile, history_for(timing), {timing, options.level}).verdict ==
+               Check::Verdict::permitted;
+    });
+}
+
+Expected<JudgedRecording> judge_in_file_order(std::istream& stream, delivery::ProfileOverTime const& profile,
+                                              delivery::JudgeOptions const& options) {
     std::optional<delivery::Timeline> timeline;
     std::optional<delivery::Judge> checker;
     std::optional<delivery::judge::Chronology> chronology;
-    Judged judged;
+    JudgedRecording judged;
     std::size_t position = 0;
     delivery::History kept;
     bool is_too_long = false;
@@ -97,13 +128,14 @@ Expected<Judged> judge_in_file_order(std::istream& stream, delivery::ProfileOver
     auto const read = formats::read_recording(stream, {start, accept_step});
     if (!read && !judged.wrong) return tl::unexpected(read.error());
     judged.check = checker->finish();
-    if (read && !is_too_long && judged.check.verdict != Check::Verdict::permitted)
-        judged.permitted_under = permitting_readings(*timeline, kept, profile, options);
+    judged.coverage = checker->coverage();
+    auto const unmerged = [&](delivery::Timing /*timing*/) { return kept; };
+    if (read && !is_too_long) add_alternatives(judged, *timeline, unmerged, profile, options);
     return judged;
 }
 
-Expected<Judged> judge_merged(std::istream& stream, delivery::ProfileOverTime const& profile,
-                              delivery::JudgeOptions const& options) {
+Expected<JudgedRecording> judge_merged(std::istream& stream, delivery::ProfileOverTime const& profile,
+                                       delivery::JudgeOptions const& options) {
     std::optional<delivery::Timeline> timeline;
     delivery::History logs;
     auto const start = [&](delivery::Timeline one) { timeline = std::move(one); };
@@ -114,16 +146,22 @@ Expected<Judged> judge_merged(std::istream& stream, delivery::ProfileOverTime co
     if (auto const read = formats::read_recording(stream, {start, keep}); !read)
         return tl::unexpected(read.error());
     auto const order = delivery::judge::causal_order({*timeline, options.timing}, logs);
-    delivery::History history;
-    history.reserve(order.size());
-    for (auto const position : order) history.push_back(std::move(logs[position]));
-    Judged judged{check(*timeline, profile, history, options)};
+    delivery::Judge checker(*timeline, profile, options);
+    for (auto const position : order)
+        if (!checker.accept_step(logs[position])) break;
+    JudgedRecording judged{checker.finish(), checker.coverage()};
     if (judged.check.verdict == Check::Verdict::not_permitted) {
-        judged.wrong = history[judged.check.place];
         judged.check.place = order[judged.check.place];
+        judged.wrong = logs[judged.check.place];
     }
-    if (history.size() <= most_kept_steps && judged.check.verdict != Check::Verdict::permitted)
-        judged.permitted_under = permitting_readings(*timeline, history, profile, options);
+    // The order of the merged logs depends on the times.
+    auto const merged = [&](delivery::Timing timing) {
+        delivery::History history;
+        for (auto const position : delivery::judge::causal_order({*timeline, timing}, logs))
+            history.push_back(logs[position]);
+        return history;
+    };
+    if (logs.size() <= most_kept_steps) add_alternatives(judged, *timeline, merged, profile, options);
     return judged;
 }
 
@@ -133,20 +171,57 @@ std::string merge_hint(std::size_t cause) {
         cause);
 }
 
-OrderedJson to_json(Judged const& judged, delivery::JudgeOptions const& options) {
+// Longer times also hide real bugs, so the hint states when they are justified.
+std::string timing_hint(delivery::Timing longer, delivery::Timing given) {
+    std::string options;
+    std::vector<std::string_view> conditions;
+    if (longer.tolerance != given.tolerance) {
+        options += fmt::format(" --tolerance {}", longer.tolerance);
+        conditions.emplace_back("your clocks can differ that much");
+    }
+    if (longer.network_timeout != given.network_timeout) {
+        options += fmt::format(" --network-timeout {}", longer.network_timeout);
+        conditions.emplace_back("your broker can take that long to notice a dead connection");
+    }
+    return fmt::format("the history passes with{}; use that only if {}", options,
+                       fmt::join(conditions, " and "));
+}
+
+OrderedJson timing_json(delivery::Timing timing) {
+    return {{"tolerance", timing.tolerance}, {"network_timeout", timing.network_timeout}};
+}
+
+OrderedJson coverage_json(delivery::Coverage const& coverage) {
+    OrderedJson value = {{"sent", coverage.sent}, {"undelivered", coverage.undelivered}};
+    if (auto const& early = coverage.early_end)
+        value["too_short"] = {{"message", early->message}, {"record_until", early->record_until.text()}};
+    return value;
+}
+
+std::string coverage_lines(delivery::Coverage const& coverage) {
+    auto lines =
+        fmt::format("{} sent, {} not delivered\n", counted(coverage.sent, "message"), coverage.undelivered);
+    if (auto const& early = coverage.early_end)
+        lines += fmt::format(
+            "warning: the recording is too short to tell whether {} is lost; record until {}, and end the "
+            "timeline with an `advance` event at that time\n",
+            visible(early->message), early->record_until.text());
+    return lines;
+}
+
+OrderedJson recording_json(JudgedRecording const& judged, delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
     OrderedJson value = {{"verdict", word(check.verdict)}};
     if (options.level == Level::deliveries) value["level"] = "deliveries";
-    if (options.timing != delivery::Timing()) {
-        value["tolerance"] = options.timing.tolerance;
-        value["network_timeout"] = options.timing.network_timeout;
-    }
+    if (options.timing != delivery::Timing()) value.update(timing_json(options.timing));
+    if (judged.coverage) value.update(coverage_json(*judged.coverage));
     if (check.verdict == Check::Verdict::permitted) return value;
     value["place"] = fmt::format("/history/{}", check.place);
     value["instead"] = formats::write_history(check.instead, Account::observable);
     value["rules"] = check.rules;
     value["reason"] = check.reason;
     if (judged.later_cause) value["hint"] = merge_hint(*judged.later_cause);
+    for (auto const timing : judged.permitted_with) value["permitted_with"].push_back(timing_json(timing));
     for (auto const& reading : conformance::all_readings)
         if ((judged.permitted_under.fixed & reading.mask) != 0)
             value["permitted_under"][std::string(reading.id)] =
@@ -154,13 +229,13 @@ OrderedJson to_json(Judged const& judged, delivery::JudgeOptions const& options)
     return value;
 }
 
-std::string to_text(Judged const& judged, delivery::JudgeOptions const& options) {
+std::string recording_text(JudgedRecording const& judged, delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
     std::string const text(word(check.verdict));
     std::string scope = options.level == Level::deliveries ? " (deliveries only)" : "";
-    if (options.timing.network_timeout > 0)
+    if (options.timing != delivery::Timing())
         scope += fmt::format(" ({})", conformance::timing_text(options.timing));
-    if (check.verdict == Check::Verdict::permitted) return styled(text, Style::good) + scope + "\n";
+    if (judged.coverage) return styled(text, Style::good) + scope + "\n" + coverage_lines(*judged.coverage);
     auto lines = styled(text, Style::bad) + fmt::format(" at /history/{}{}\n", check.place, scope);
     if (judged.wrong) lines += message_line(*judged.wrong);
     lines += fmt::format("{}: {}\n", fmt::join(check.rules, ", "), visible(check.reason));
@@ -168,6 +243,8 @@ std::string to_text(Judged const& judged, delivery::JudgeOptions const& options)
         lines += check.verdict == Check::Verdict::incomplete ? "missing:\n" : "permitted there:\n";
     for (auto const& one : check.instead) lines += message_line(one);
     if (judged.later_cause) lines += fmt::format("hint: {}\n", merge_hint(*judged.later_cause));
+    for (auto const timing : judged.permitted_with)
+        lines += fmt::format("hint: {}\n", timing_hint(timing, options.timing));
     if (judged.permitted_under.fixed != 0)
         lines += fmt::format("permitted only under {}\n", conformance::text(judged.permitted_under));
     return lines;
@@ -205,6 +282,8 @@ CheckHistory::CheckHistory(CLI::App& program)
         ->type_name("LEVEL");
     add_whole_number(*command_, "--states", "Has no effect; accepted for compatibility",
                      [](std::uint64_t /*number*/) {});
+    command_->add_flag("--strict", strict_,
+                       "Fail if the recording is too short to tell whether a message is lost");
     command_->add_flag("--json", json_, "Print the verdict as JSON");
     options_.add_to(*command_);
 }
@@ -224,9 +303,11 @@ ExitStatus CheckHistory::run() const {
     auto const judged = judge(file_ == "-" ? std::cin : file, *profile, judge_);
     if (!judged) return complain(formats::in_source({file_, ""}, refusal_of(file_, judged.error())));
     Output output;
-    output.write(json_ ? formats::to_line(to_json(*judged, judge_)) + "\n" : to_text(*judged, judge_));
+    output.write(json_ ? formats::to_line(recording_json(*judged, judge_)) + "\n"
+                       : recording_text(*judged, judge_));
     auto const status = output.finish();
-    return status == ExitStatus::done ? status_of(judged->check.verdict) : status;
+    bool const has_failed = !judged->coverage || (strict_ && judged->coverage->early_end);
+    return status == ExitStatus::done && has_failed ? ExitStatus::failure : status;
 }
 
 }  // namespace ssbroute::cli

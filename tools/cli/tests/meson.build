@@ -1,6 +1,7 @@
 # The command line. The diagnosis adds its own files to command_tests.
 command_tests += files(
     'check_decisions.bats',
+    'check_history.bats',
     'decide.bats',
     'file_formats.bats',
     'oracle_page.bats',

@@ -301,6 +301,7 @@ PYTHON
 
 # recorded HISTORY: a file with the timeline of two targets and the history.
 recorded() { printf '{"timeline": %s, "history": [%s]}' "$(two_targets)" "$1"; }
+all_delivered=$'\n1 message sent, 0 not delivered'
 sends='{"at": "2026-01-01T00:00:00Z", "instance": "here", "message": "m1", "what": "send", "address": "tcp://TWO.example:4022"}'
 delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "what": "deliver", "database": "Parts"}'
 
@@ -316,8 +317,8 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
 
 @test "a recorded history is permitted" {
     recorded "$sends, $delivers" >recorded.json
-    prints permitted ssbroute check-history recorded.json
-    prints '{"verdict":"permitted"}' ssbroute check-history --json recorded.json
+    prints "permitted$all_delivered" ssbroute check-history recorded.json
+    prints '{"verdict":"permitted","sent":1,"undelivered":0}' ssbroute check-history --json recorded.json
 }
 
 @test "the first thing that is not permitted is told, and what would have been" {
@@ -331,7 +332,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     recorded "$delivers, $sends" >recorded.json
     run -1 ssbroute check-history recorded.json
     contains "not permitted at /history/0" "use --merge-logs"
-    prints permitted ssbroute check-history --merge-logs recorded.json
+    prints "permitted$all_delivered" ssbroute check-history --merge-logs recorded.json
     recorded "${delivers/two/one}, $sends" >recorded.json
     run -1 ssbroute check-history recorded.json
     [[ $output != *--merge-logs* ]]
@@ -342,7 +343,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
 
 @test "a recording has real times, and how late is too late can be said" {
     recorded "$sends, ${delivers/00Z/03Z}" >recorded.json
-    prints permitted ssbroute check-history --tolerance 5 recorded.json
+    prints "permitted (tolerance 5 s, network timeout 0 s)$all_delivered" ssbroute check-history --tolerance 5 recorded.json
     run ssbroute check-history recorded.json
     [ "$status" -eq 1 ]
     contains "not permitted at /history/1"
@@ -350,7 +351,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
 
 @test "check-history accepts --states and needs no limit" {
     recorded "$sends, $delivers" >recorded.json
-    prints permitted ssbroute check-history --states 1 recorded.json
+    prints "permitted$all_delivered" ssbroute check-history --states 1 recorded.json
 }
 
 @test "check-history names the rule that a step breaks" {
@@ -371,7 +372,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     [ "${lines[-1]}" = 'permitted only under absent-service-outgoing=drop' ]
     run -1 ssbroute check-history --json - < <(cat recorded.json)
     contains '"permitted_under":{"absent-service-outgoing":"drop"}'
-    prints permitted ssbroute check-history --reading absent-service-outgoing=drop recorded.json
+    run -0 ssbroute check-history --reading absent-service-outgoing=drop recorded.json
     recorded "$sends, $delivers, $delivers" >recorded.json
     run -1 ssbroute check-history recorded.json
     [[ $output != *'only under'* ]]
@@ -400,7 +401,7 @@ print(json.dumps({
     "history": [step("00:00", "a", "m1", "delay"), step("00:00", "a", "m1", "request-route", service="Parts"),
                 step("00:01", "a", "m2", "delay"), step("01:02", "b", "m1", "request-route", service="Parts")]}))
 PYTHON
-    prints permitted ssbroute check-history --reading waiting-for-a-request=request-end recorded.json
+    prints $'permitted\n2 messages sent, 2 not delivered' ssbroute check-history --reading waiting-for-a-request=request-end recorded.json
     run -1 ssbroute check-history recorded.json
     contains DYNAMIC-1
 }
@@ -408,8 +409,8 @@ PYTHON
 @test "check-history judges deliveries only, and says so" {
     recorded "$delivers" >recorded.json
     run -1 ssbroute check-history recorded.json
-    prints "permitted (deliveries only)" ssbroute check-history --level deliveries recorded.json
-    prints '{"verdict":"permitted","level":"deliveries"}' ssbroute check-history --level deliveries --json recorded.json
+    prints "permitted (deliveries only)$all_delivered" ssbroute check-history --level deliveries recorded.json
+    prints '{"verdict":"permitted","level":"deliveries","sent":1,"undelivered":0}' ssbroute check-history --level deliveries --json recorded.json
     recorded "" >recorded.json
     run -1 ssbroute check-history --level deliveries recorded.json
     contains "incomplete at /history/0 (deliveries only)"
@@ -418,7 +419,7 @@ PYTHON
 
 @test "the history may stand before its timeline" {
     printf '{"history": [%s, %s], "timeline": %s}' "$sends" "$delivers" "$(two_targets)" >recorded.json
-    prints permitted ssbroute check-history recorded.json
+    prints "permitted$all_delivered" ssbroute check-history recorded.json
 }
 
 @test "a history that stops too early is incomplete" {

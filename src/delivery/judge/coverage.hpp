@@ -1,0 +1,34 @@
+// How much a permitted history shows about the delivery of its messages.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/utc_time.hpp"
+
+namespace ssbroute::delivery {
+
+/// The timeline ends before the delivery of an undelivered message can be required.
+struct EarlyEnd {
+    /// The first such message.
+    std::string message;
+    /// Late enough for the first undelivered message of every side.
+    UtcTime record_until;
+};
+
+struct Coverage {
+    std::uint64_t sent = 0;
+    std::uint64_t undelivered = 0;
+    std::optional<EarlyEnd> early_end = std::nullopt;
+};
+
+namespace judge {
+
+class Validator;
+
+/// The validator must have finished without a violation.
+Coverage coverage_of(Validator& validator);
+
+}  // namespace judge
+}  // namespace ssbroute::delivery

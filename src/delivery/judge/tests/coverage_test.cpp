@@ -1,0 +1,102 @@
+// Undelivered messages, and timelines that end before their deadlines.
+#include <gtest/gtest.h>
+#include <string>
+
+#include "delivery/judge/tests/fixture.hpp"
+
+namespace ssbroute::validator_test {
+namespace {
+
+// The longest wait is 60 seconds, so a quiet period lasts 150.
+class CoverageTest : public ValidatorTest, public testing::WithParamInterface<Level> {
+public:
+    // For example "1 of 2 undelivered, m until 150", with the time in seconds from the start.
+    [[nodiscard]] std::string coverage(History const& history) const {
+        auto const timeline = Timeline::create(parts).value();
+        Judge checker(timeline, profile, {timing, GetParam()});
+        for (auto const& one : history) checker.accept_step(one);
+        auto const found = checker.coverage();
+        if (!found) return "rejected";
+        auto text =
+            std::to_string(found->undelivered) + " of " + std::to_string(found->sent) + " undelivered";
+        if (auto const& early = found->early_end)
+            text += ", " + early->message + " until " +
+                    std::to_string(early->record_until.unix_seconds() - start.unix_seconds());
+        return text;
+    }
+
+    void expect_loss_rejected_from(Seconds deadline, History const& history) {
+        EXPECT_EQ(coverage(history), "1 of 1 undelivered, m until " + std::to_string(deadline));
+        parts.events.push_back(end(deadline));
+        EXPECT_EQ(coverage(history), "rejected");
+    }
+};
+
+TEST_P(CoverageTest, NeedsNoQuietPeriodIfEverythingIsDelivered) {
+    set_up({route_to("store")}, {send(0, "m"), send(5, "n")});
+    EXPECT_EQ(coverage(joined({direct(0), direct(5, "n")})), "0 of 2 undelivered");
+}
+
+TEST_P(CoverageTest, RecordingUntilTheNamedTimeRejectsALoss) {
+    parts.parameters.resend_after = {60};
+    for (Seconds const timeout : {0, 25, 300}) {
+        timing.network_timeout = timeout;
+        // The last event does not affect the path, so it does not postpone the deadline.
+        set_up({route_to("store")}, {cut(0), send(5, "m"), repair(20), down(40, at_hub)});
+        expect_loss_rejected_from(20 + timeout + 150, {step(5, "shop", "m", Kind::unreachable, "store")});
+    }
+}
+
+TEST_P(CoverageTest, WaitsForTheRetryAfterALoggedDiscard) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("hub")}, {send(0, "m"), end(70)});
+    expect_loss_rejected_from(
+        GetParam() == Level::steps ? 60 + 150 : 150,
+        {step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::discard),
+         step(60, "shop", "m", Kind::send, "hub"), step(60, "hub", "m", Kind::discard)});
+}
+
+TEST_P(CoverageTest, NeedsOneQuietPeriodForAMessageWithoutARoute) {
+    History const delayed = {step(0, "shop", "m", Kind::delay)};
+    set_up({}, {send(0, "m"), down(10, at_hub), end(100), end(159)});
+    EXPECT_EQ(coverage(delayed), "1 of 1 undelivered, m until 160");
+    parts.events.push_back(end(160));
+    EXPECT_EQ(coverage(delayed), "1 of 1 undelivered");
+}
+
+TEST_P(CoverageTest, DoesNotWaitForTheExpiryOfARouteOnABrokenPath) {
+    parts.parameters.resend_after = {60};
+    auto expiring = route_to("store");
+    expiring.lifetime = start.after_seconds(86'400);
+    set_up({expiring}, {send(0, "m"), cut(0), end(150)});
+    EXPECT_EQ(coverage({step(0, "shop", "m", Kind::send, "store")}), "1 of 1 undelivered");
+}
+
+TEST_P(CoverageTest, NamesTheFirstMessageAndTheLastDeadline) {
+    parts.parameters.resend_after = {60};
+    add_second_conversation();
+    set_up({route_to("hub")}, {send(0, "m"), event(30, SendMessage{"n", 1})});
+    EXPECT_EQ(coverage({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::discard),
+                        step(30, "shop", "n", Kind::send, "hub"), step(30, "hub", "n", Kind::discard)}),
+              "2 of 2 undelivered, m until 180");
+}
+
+TEST_P(CoverageTest, CountsAHugeEventWithoutListingIt) {
+    SendMessage many{"m"};
+    many.count = 1'000'000'000;
+    set_up({route_to("store")}, {event(0, many), down(0, at_shop)});
+    EXPECT_EQ(coverage(direct(0, "m-1")), "999999999 of 1000000000 undelivered, m-2 until 150");
+}
+
+TEST_P(CoverageTest, CountsAReplyOnlyIfItsTargetWasReached) {
+    set_up({route_to("store")}, {event(0, SendMessage{"early", 0, SentBy::target}), send(5, "m"), cut(10),
+                                 event(20, SendMessage{"reply", 0, SentBy::target})});
+    EXPECT_EQ(coverage(joined({direct(5), {step(20, "store", "reply", Kind::unreachable, "shop")}})),
+              "1 of 2 undelivered, reply until 170");
+}
+
+INSTANTIATE_TEST_SUITE_P(Steps, CoverageTest, testing::Values(Level::steps));
+INSTANTIATE_TEST_SUITE_P(Deliveries, CoverageTest, testing::Values(Level::deliveries));
+
+}  // namespace
+}  // namespace ssbroute::validator_test

@@ -1,0 +1,82 @@
+#!/usr/bin/env bats
+# ssbroute check-history on recordings with real timers: early ends, clock skew and dead connections.
+
+load commands
+
+# Times are MM:SS.
+link() { printf '{"at": "2026-01-01T00:%sZ", "event": "link-%s", "from": "shop", "to": "store"}' "$1" "$2"; }
+send() { printf '{"at": "2026-01-01T00:%sZ", "event": "send", "message": "m1", "conversation": "c1"}' "$1"; }
+advance() { printf '{"at": "2026-01-01T00:%sZ", "event": "advance"}' "$1"; }
+sent() { printf '{"at": "2026-01-01T00:%sZ", "instance": "shop", "message": "m1", "what": "send", "address": "TCP://store:4022"}' "$1"; }
+received() { printf '{"at": "2026-01-01T00:%sZ", "instance": "store", "message": "m1", "what": "deliver", "database": "Parts"}' "$1"; }
+
+# record EVENTS STEPS
+record() {
+    cat >recording.json <<JSON
+{"timeline": {"start": "2026-01-01T00:00:00Z", "parameters": {"acknowledgements": "by-event"},
+  "instances": [
+    {"name": "shop", "instance": {"databases": [
+      {"name": "Shop", "services": ["Orders"], "routes": [{"name": "Out", "address": "TCP://store:4022"}]}, {"name": "msdb"}]}},
+    {"name": "store", "instance": {"addresses": ["TCP://store:4022"], "databases": [
+      {"name": "Parts", "services": ["Stock"]}, {"name": "msdb", "routes": [{"name": "Local", "address": "LOCAL"}]}]}}],
+  "conversations": [{"id": "c1", "instance": "shop", "database": "Shop", "from_service_name": "Orders", "to_service_name": "Stock"}],
+  "events": [$1]},
+ "history": [$2]}
+JSON
+}
+
+@test "a recording that is too short gets a warning, and recording until the named time rejects the loss" {
+    local events option
+    events="$(send 00:10), $(link 00:10 down), $(link 00:20 up)"
+    for option in --level=steps --level=deliveries --merge-logs; do
+        record "$events" "$(sent 00:10)"
+        run -0 ssbroute check-history "$option" recording.json
+        # The repair at 20 seconds, the longest wait of 64, and 90 more.
+        contains permitted '1 message sent, 1 not delivered' 'too short' m1 'until 2026-01-01T00:02:54Z'
+        run -1 ssbroute check-history "$option" --strict --json - <recording.json
+        contains '"verdict":"permitted"' '"sent":1,"undelivered":1,"too_short":{"message":"m1","record_until":"2026-01-01T00:02:54Z"}'
+        record "$events, $(advance 02:54)" "$(sent 00:10)"
+        run -1 ssbroute check-history "$option" recording.json
+        contains incomplete ACK-1
+        [[ $output != *hint* ]]
+    done
+}
+
+@test "--strict accepts a delivery, and a broken path after a quiet period" {
+    record "$(send 00:10)" "$(sent 00:10), $(received 00:10)"
+    prints $'permitted\n1 message sent, 0 not delivered' ssbroute check-history --strict recording.json
+    record "$(send 00:10), $(link 00:10 down), $(advance 02:44)" "$(sent 00:10)"
+    prints $'permitted\n1 message sent, 1 not delivered' ssbroute check-history --strict recording.json
+}
+
+@test "clock skew gets a hint at the tolerance, with which the logs are merged again" {
+    record "$(send 00:10)" "$(received 00:07), $(sent 00:10)"
+    run -1 ssbroute check-history --merge-logs recording.json
+    contains 'not permitted' 'hint: the history passes with --tolerance 10;' 'if your clocks can differ that much'
+    [[ $output != *--network-timeout* ]]
+    run -0 ssbroute check-history --merge-logs --tolerance 10 recording.json
+}
+
+@test "a write to a dead connection gets a hint for each option that permits it" {
+    record "$(link 00:05 down), $(send 00:30)" "$(sent 00:30)"
+    run -1 ssbroute check-history recording.json
+    contains 'not permitted' 'passes with --network-timeout 60;'
+    [[ $output != *--tolerance* ]]
+    record "$(send 00:10), $(link 00:10 down)" "$(sent 00:10), $(sent 00:14)"
+    run -1 ssbroute check-history --json recording.json
+    contains '"permitted_with":[{"tolerance":10,"network_timeout":0},{"tolerance":1,"network_timeout":60}]'
+}
+
+@test "a hint names both options if neither is enough, and none if they do not help" {
+    record "$(link 00:05 down), $(send 00:30), $(link 00:50 up)" "$(sent 00:30), $(sent 01:20), $(received 01:23)"
+    run -1 ssbroute check-history recording.json
+    contains 'passes with --tolerance 10 --network-timeout 60;'
+    record "$(send 00:10)" "$(received 00:10)"
+    run -1 ssbroute check-history recording.json
+    [[ $output != *hint* ]]
+}
+
+@test "a log without its timeline is named as such" {
+    sent 00:10 >shop.jsonl
+    refused "shop.jsonl: the file is a broker's log without its timeline" ssbroute check-history shop.jsonl
+}
