@@ -69,11 +69,11 @@ FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, DeclaredParameters const
                                     delivery::Timing timing) {
     generation::SeededDice dice(seed);
     auto drawn = generation::draw_timeline(dice);
-    if (parameters.empty()) return {seed, std::move(drawn), timing};
-    return {
-        seed,
-        formats::read_timeline(adapted(formats::Json(formats::write_timeline(drawn)), parameters)).value(),
-        timing};
+    if (parameters.empty() && timing == delivery::Timing()) return {seed, std::move(drawn), timing};
+    return {seed,
+            formats::read_timeline(adapted(formats::Json(formats::write_timeline(drawn)), parameters, timing))
+                .value(),
+            timing};
 }
 
 std::string FuzzedTimeline::question() const { return formats::to_line(formats::write_timeline(timeline)); }

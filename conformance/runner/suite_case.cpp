@@ -112,7 +112,7 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
                            Conventions conventions, delivery::Timing timing)
     : original_(golden),
-      golden_(under(declared, golden)),
+      golden_(under(declared, adapted(golden, {}, timing))),
       declared_(declared),
       conventions_(conventions),
       timing_(timing) {}
@@ -120,7 +120,7 @@ TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile
 void TimelineCase::adapt_to(DeclaredParameters const& parameters) {
     if (parameters == parameters_) return;
     parameters_ = parameters;
-    golden_ = under(declared_, adapted(original_, parameters));
+    golden_ = under(declared_, adapted(original_, parameters, timing_));
 }
 
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }

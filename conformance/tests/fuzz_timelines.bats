@@ -99,6 +99,14 @@ exits() {
     [[ $stderr == *--timelines* ]]
 }
 
+@test "a network timeout does not use up the quiet period of random timelines" {
+    local broker="python3 ${root@Q}/conformance/implementations/python/broker.py --deliveries-only"
+    local slow=(--timelines --network-timeout 700 --profile "$root/spec/profiles/preferred.json")
+    exits 0 fuzz "${slow[@]}" --strict --seed 1 --cases 20 --impl "$broker"
+    exits 1 fuzz "${slow[@]}" --first --seed 1 --cases 100 --impl "$broker --deviate never-resends"
+    exits 1 conform "${slow[@]}" --cases found --impl "$broker --deviate never-resends"
+}
+
 @test "a list of edition 6 gets a note for a case that loses a copy in flight" {
     local lossy="python3 ${root@Q}/conformance/implementations/python/broker.py --vary lossy-network"
     local id=timelines/failover/initiator-fails-over
@@ -208,10 +216,12 @@ PYTHON
     ln -s "$SSBROUTE" bin/ssbroute
     echo "import os; os.system('''$(edited steps twice)''')" >adapter.py
     sed -n '/^{"timeline"/,/^ "history"/p' "$guide" >recording.json
+    sed 's/"conversation": "c1"}/&, {"at": "2026-01-01T00:05:25Z", "event": "advance"}/' recording.json >run.json
     while read -r command; do
         PATH=$PWD/bin:$PATH run sh -c "$(sed "s/--time 60/--seed 1 --first/; s/--report/--max-failures 1 &/" <<<"$command")"
         echo "$output" >>all.txt
         [ "$status" -eq "$(grep -c adapter <<<"$command")" ]
     done < <(grep '^ssbroute ' "$guide")
     grep -qxF "$(grep '^    not permitted' "$guide")" all.txt
+    grep -qxF "$(grep '^warning: ' "$guide")" all.txt
 }

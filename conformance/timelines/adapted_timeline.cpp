@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "delivery/judge/chronology.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
@@ -21,12 +20,10 @@ delivery::Seconds quiet_period_for(delivery::Parameters const& own, delivery::Pa
     return 2 * (longest + delivery::judge::grace);
 }
 
-UtcTime start_of_quiet_period(delivery::Timeline const& timeline) {
-    auto const& events = timeline.events();
-    auto const last = std::find_if(events.rbegin(), events.rend(), [](delivery::Event const& one) {
-        return !std::holds_alternative<delivery::Advance>(one.kind);
-    });
-    return last == events.rend() ? timeline.start() : last->at;
+// The judge's deadlines are this much later than with the default times.
+delivery::Seconds extra_time_for(delivery::Timing timing) {
+    return timing.network_timeout +
+           std::max<delivery::Seconds>(timing.tolerance - delivery::Timing().tolerance, 0);
 }
 
 void extend_to(formats::Json& events, UtcTime end) {
@@ -36,8 +33,8 @@ void extend_to(formats::Json& events, UtcTime end) {
 
 }  // namespace
 
-formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared) {
-    if (declared.empty()) return timeline;
+formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared, delivery::Timing timing) {
+    if (declared.empty() && extra_time_for(timing) == 0) return timeline;
     auto const original = formats::read_timeline(timeline).value();
     for (auto const& [name, value] : declared) timeline["parameters"][name] = value;
     auto& events = timeline["events"];
@@ -48,15 +45,17 @@ formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared
 
     auto const changed = formats::read_timeline(timeline).value();
     auto const quiet_period = quiet_period_for(changed.parameters(), original.parameters());
-    auto const needed = std::min(start_of_quiet_period(changed).after_seconds(quiet_period),
-                                 delivery::never().after_seconds(-1));
-    if (auto const end = std::max(original.end(), needed); changed.end() < end) extend_to(events, end);
+    auto const needed = delivery::judge::start_of_quiet_period(changed).after_seconds(quiet_period);
+    auto const end = std::min(std::max(original.end(), needed).after_seconds(extra_time_for(timing)),
+                              delivery::never().after_seconds(-1));
+    if (changed.end() < end) extend_to(events, end);
     return timeline;
 }
 
-formats::GoldenTimeline adapted(formats::GoldenTimeline golden, DeclaredParameters const& declared) {
-    if (declared.empty()) return golden;
-    golden.timeline_json = adapted(std::move(golden.timeline_json), declared);
+formats::GoldenTimeline adapted(formats::GoldenTimeline golden, DeclaredParameters const& declared,
+                                delivery::Timing timing) {
+    if (declared.empty() && extra_time_for(timing) == 0) return golden;
+    golden.timeline_json = adapted(std::move(golden.timeline_json), declared, timing);
     auto timeline = formats::read_timeline(golden.timeline_json).value();
     if (formats::write_timeline(timeline) == formats::write_timeline(golden.timeline)) return golden;
     golden.timeline = std::move(timeline);

@@ -67,6 +67,17 @@ TEST(AdaptedTimeline, ExtendsTheQuietPeriodToTwoDeadlinesOfTheLongestDeclaredWai
     EXPECT_EQ(end_with(R"({"resend_after": [5], "match_again_after": 510})"), "2026-01-01T00:21:00Z");
 }
 
+TEST(AdaptedTimeline, AddsTheNetworkTimeoutAndExtraToleranceToTheQuietPeriod) {
+    auto const end_with = [](delivery::Timing timing, std::string const& text = "{}") {
+        return adapted(commanded_timeline(), declaring(text), timing)["events"].back()["at"];
+    };
+    EXPECT_EQ(end_with({.tolerance = 0}), "2026-01-01T00:06:00Z");
+    EXPECT_EQ(end_with({.tolerance = 11}), "2026-01-01T00:06:10Z");
+    EXPECT_EQ(end_with({.tolerance = 0, .network_timeout = 300}), "2026-01-01T00:11:00Z");
+    EXPECT_EQ(end_with({.tolerance = 3, .network_timeout = 25}, R"({"match_again_after": 510})"),
+              "2026-01-01T00:21:27Z");
+}
+
 TEST(AdaptedTimeline, EndsWithinTheYear9999) {
     auto timeline = commanded_timeline();
     timeline["start"] = "9999-01-01T00:00:00Z";

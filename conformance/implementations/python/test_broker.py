@@ -61,6 +61,11 @@ class PermittedBrokers(unittest.TestCase):
         self.assert_conforms(*OWN_PARAMETERS)
         self.assert_conforms(*OWN_PARAMETERS, "--deliveries-only")
 
+    def test_the_example_conforms_with_a_long_network_timeout(self):
+        for level in ([], ["--deliveries-only"]):
+            status, report = conform(level, "--network-timeout", "300")
+            self.assertEqual((status, cases_without(report, "conforms")), (0, []))
+
     def test_each_variation_conforms(self):
         for name in VARIATIONS:
             with self.subTest(name):
@@ -158,6 +163,14 @@ class PlantedBugs(unittest.TestCase):
             with self.subTest(name):
                 _, report = conform([*OWN_PARAMETERS, "--deviate", name], "--max-failures", "2")
                 self.assertEqual(any(case.get("violated_rule") for case in report["cases"]), name not in HIDDEN_BY_OWN_PARAMETERS)
+
+    def test_a_long_network_timeout_does_not_hide_lost_messages(self):
+        for name in ("never-resends", "queue-lost-at-failover"):
+            for level in ([], ["--deliveries-only"]):
+                with self.subTest(name, level=level):
+                    status, report = conform(["--deviate", name, *level], "--network-timeout", "300", "--max-failures", "1")
+                    self.assertEqual(status, 1)
+                    self.assertTrue(any(case.get("violated_rule") for case in report["cases"]))
 
     def test_deliveries_reveal_the_bugs_that_applications_see(self):
         for name in VISIBLE_TO_APPLICATIONS:
