@@ -10,6 +10,7 @@
 #include "conformance/verdicts/generated_case.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "text/escape.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::conformance::deduplication {
 namespace {
@@ -19,11 +20,11 @@ namespace {
 // side it prefers. A router that picks among the rows gives them nine tenths.
 //
 // A shape fails at three quarters. If blocks are independent, Hoeffding's inequality bounds a false failure
-// by exp(-2 * 140 / 16) for one shape, and so by 2.6e-7 for all ten.
+// by exp(-2 * 140 / 16) for one shape, and so by 2.8e-7 for the eleven that can fail.
 constexpr std::size_t blocks = 140;
 constexpr std::size_t requests_per_block = 4;
 constexpr std::size_t max_failing_rival_count = blocks * requests_per_block / 4;
-static_assert(shapes.size() == 10, "recompute the chance of a false failure");
+static_assert(shapes.size() == 12, "recompute the chance of a false failure");
 
 // The order is shuffled, so that it cannot coincide with a router's turns.
 std::vector<Side> copied_sides(generation::Dice& dice) {
@@ -71,6 +72,10 @@ ShapeResult measure(Shape const& shape, generation::Dice& dice, Ask const& ask) 
     std::size_t copied_count = 0;
     std::size_t rival_count = 0;
     auto const counts = [&] {
+        if (shape.layout == Layout::interleaved)
+            return fmt::format(
+                "two routes with {} copies each got {} messages, and the other two routes got {}", copies,
+                copied_count, rival_count);
         return fmt::format("{} identical routes got {} messages, and the other route got {}", copies,
                            copied_count, rival_count);
     };
@@ -84,20 +89,27 @@ ShapeResult measure(Shape const& shape, generation::Dice& dice, Ask const& ask) 
             auto const response = ask(scenario, json);
             auto const* route = response ? route_taken(contest.scenario, *response) : nullptr;
             if (route == nullptr) return unmeasured(shape, scenario, response);
-            ++(route->address == contest.copied_address ? copied_count : rival_count);
+            auto const& copied = contest.copied_addresses;
+            ++(std::find(copied.begin(), copied.end(), route->address) != copied.end() ? copied_count
+                                                                                       : rival_count);
         }
         // The remaining blocks cannot raise the share to the threshold.
         if (rival_count > max_failing_rival_count) return {shape.id, Finding::fair_share, counts()};
     }
-    return {shape.id, Finding::raised_share, "copies of a route raise its share (CHOOSE-0): " + counts(),
-            std::move(first_table)};
+    std::string const problem = shape.layout == Layout::two_identifiers
+                                    ? "copies of a route raise the share of its identifier (MATCH-3): "
+                                    : "copies of a route raise its share (CHOOSE-0): ";
+    return {shape.id, Finding::raised_share, problem + counts(), std::move(first_table)};
 }
 
 bool is_passed(ShapeResult const& result) { return result.finding == Finding::fair_share; }
 
+bool is_wrong(ShapeResult const& result) {
+    return result.finding == Finding::raised_share || result.finding == Finding::wrong_answer;
+}
+
 bool is_failed(ShapeResult const& result, bool is_strict) {
-    return result.finding == Finding::raised_share || result.finding == Finding::wrong_answer ||
-           (is_strict && result.finding == Finding::unsupported);
+    return !result.only_warns && (is_wrong(result) || (is_strict && result.finding == Finding::unsupported));
 }
 
 }  // namespace
@@ -112,13 +124,17 @@ std::vector<ShapeResult> probe(Ask const& ask) {
             has_fault = !response;
             return response;
         }));
+        results.back().only_warns = shape.only_warns();
         if (has_fault) break;
     }
     return results;
 }
 
+bool is_warning(ShapeResult const& result) { return result.only_warns && is_wrong(result); }
+
 bool passes(std::vector<ShapeResult> const& results, bool is_strict) {
-    return std::any_of(results.begin(), results.end(), is_passed) &&
+    return std::any_of(results.begin(), results.end(),
+                       [](auto const& one) { return is_passed(one) && !one.only_warns; }) &&
            std::none_of(results.begin(), results.end(),
                         [&](auto const& one) { return is_failed(one, is_strict); });
 }
@@ -127,6 +143,7 @@ std::string results_text(std::vector<ShapeResult> const& results, bool is_strict
     std::string text;
     std::size_t passed = 0;
     std::size_t failed = 0;
+    std::size_t warned = 0;
     bool has_details = false;
     for (auto const& result : results) {
         std::string_view status = "skipped";
@@ -136,15 +153,19 @@ std::string results_text(std::vector<ShapeResult> const& results, bool is_strict
         } else if (is_failed(result, is_strict)) {
             status = "failed";
             ++failed;
+        } else if (is_warning(result)) {
+            status = "warning";
+            ++warned;
         }
         text += fmt::format("{} {}: {}\n", status, result.shape, printable(result.summary));
         if (!result.details.empty() && !std::exchange(has_details, true))
             for (auto const& line : result.details) text += fmt::format("    {}\n", printable(line));
     }
-    if (passed + failed == 0)
-        return text + "failed: no shape was measured; the probe needs single outcomes\n";
-    return text + fmt::format("{} of {} shapes passed, {} failed, {} skipped\n", passed, shapes.size(),
-                              failed, shapes.size() - passed - failed);
+    if (failed == 0 && !passes(results, is_strict))
+        return text + "failed: no shape was measured for CHOOSE-0; the test needs single outcomes\n";
+    return text + fmt::format("{} of {} shapes passed, {} failed, {} skipped{}\n", passed, shapes.size(),
+                              failed, shapes.size() - passed - failed - warned,
+                              warned == 0 ? "" : ", " + counted(warned, "warning"));
 }
 
 }  // namespace ssbroute::conformance::deduplication

@@ -25,15 +25,20 @@ struct ShapeResult {
     std::string summary;
     /// The lines that show the table and the message of a failure.
     std::vector<std::string> details = {};
+    /// The shape can neither fail a run nor make it pass.
+    bool only_warns = false;
 };
 
 /// One result for each shape. A crash, timeout or protocol mistake ends the probe.
 std::vector<ShapeResult> probe(Ask const& ask);
 
+/// Whether a shape that only warns has found a raised share or a wrong answer.
+bool is_warning(ShapeResult const& result);
+
 /// Whether a shape was measured and none failed. If `is_strict`, an unsupported shape fails.
 bool passes(std::vector<ShapeResult> const& results, bool is_strict);
 
-/// A line for each shape, the details of the first failure, and the totals.
+/// A line for each shape, the details of the first failure or warning, and the totals.
 std::string results_text(std::vector<ShapeResult> const& results, bool is_strict);
 
 }  // namespace ssbroute::conformance::deduplication

@@ -87,18 +87,24 @@ std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Imple
     return results;
 }
 
-std::optional<std::string> deduplication_warning(Implementation& implementation) {
+std::vector<std::string> deduplication_warnings(Implementation& implementation) {
     auto const results = probe_deduplication(implementation);
-    if (!results) return std::nullopt;
+    if (!results) return {};
+    std::vector<std::string> warnings;
     std::vector<std::string_view> raised;
-    for (auto const& result : *results)
-        if (result.finding == deduplication::Finding::raised_share) raised.push_back(result.shape);
-    if (raised.empty()) return std::nullopt;
-    return fmt::format(
-        "copies of a route raise its share, although identical routes count as one (CHOOSE-0), in these "
-        "shapes: {}. "
-        "`conform --deduplication` shows the table and the counts",
-        fmt::join(raised, ", "));
+    for (auto const& result : *results) {
+        if (result.finding != deduplication::Finding::raised_share) continue;
+        if (result.only_warns)
+            warnings.push_back(result.summary);
+        else
+            raised.push_back(result.shape);
+    }
+    if (!raised.empty())
+        warnings.push_back(fmt::format(
+            "copies of a route raise its share, although identical routes count as one (CHOOSE-0), in these "
+            "shapes: {}. `conform --deduplication` shows the table and the counts",
+            fmt::join(raised, ", ")));
+    return warnings;
 }
 
 }  // namespace ssbroute::conformance

@@ -18,6 +18,6 @@ std::vector<std::string> alternation_warnings(Implementation& implementation);
 std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Implementation& implementation);
 
 /// Runs the same probe, and reports only a raised share.
-std::optional<std::string> deduplication_warning(Implementation& implementation);
+std::vector<std::string> deduplication_warnings(Implementation& implementation);
 
 }  // namespace ssbroute::conformance

@@ -186,8 +186,8 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
     Implementation implementation(options.command, options.limits, stop);
     if (options.repeat > 1) report.warnings = alternation_warnings(implementation);
     if (options.probes_deduplication)
-        if (auto warning = deduplication_warning(implementation))
-            report.warnings.push_back(std::move(*warning));
+        for (auto& warning : deduplication_warnings(implementation))
+            report.warnings.push_back(std::move(warning));
     return report;
 }
 

@@ -17,6 +17,8 @@ testing_detail::TestResult testing_detail::run_deduplication_test(TestSubject co
     if (!deduplication::passes(shapes, subject.options.strict))
         result.failure = deduplication::results_text(shapes, subject.options.strict);
     for (auto const& one : shapes) {
+        if (deduplication::is_warning(one))
+            result.notes.push_back(fmt::format("in the shape {}, {}", one.shape, one.summary));
         if (one.finding != deduplication::Finding::unsupported) continue;
         ++result.declined;
         result.notes.push_back(fmt::format("the router declined the shape {}", one.shape));

@@ -11,22 +11,22 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     for pick in random turns turns-per-table turns-between-services hash-of-message hash-of-table; do
         echo "$pick"
         run -0 conform --deduplication --strict --impl "$(balancing "$pick" distinct)"
-        shows '^10 of 10 shapes passed'
+        shows '^12 of 12 shapes passed'
         run -1 conform --deduplication --impl "$(balancing "$pick" rows)"
-        shows '^0 of 10 shapes passed, 10 failed'
+        shows '^0 of 12 shapes passed, 11 failed, 0 skipped, 1 warning'
     done
 }
 
 @test "a router that takes the first or last route needs no deduplication" {
     run -0 conform --deduplication --impl "$(balancing first rows)" --impl "$(balancing last rows)"
-    [ "$(grep -c '^10 of 10 shapes passed' <<<"$output")" -eq 2 ]
+    [ "$(grep -c '^12 of 12 shapes passed' <<<"$output")" -eq 2 ]
 }
 
 @test "the reference and the example routers pass" {
     local implementation
     for implementation in "'$SSBROUTE' serve --sample "{1,2,3} "$router --pick random" "'$ADAPTER'"; do
         run -0 conform --deduplication --strict --impl "$implementation"
-        shows '^10 of 10 shapes passed'
+        shows '^12 of 12 shapes passed'
     done
 }
 
@@ -42,7 +42,17 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     shows '^failed incoming: copies of a route raise its share .* got [0-9]+ messages, and the other route got [0-9]+$'
     shows 'routes of msdb'
     [ "$(grep -c '"address"' <<<"$output")" -eq 10 ]
-    shows '^9 of 10 shapes passed, 1 failed'
+    shows '^11 of 12 shapes passed, 1 failed'
+}
+
+@test "copies that raise the share of their identifier cause only a warning" {
+    run -0 conform --deduplication --strict --impl "$(planted picks-identifier-by-row)"
+    shows '^warning two-identifiers: .*its identifier \(MATCH-3\)'
+    shows '^11 of 12 shapes passed, 0 failed, 0 skipped, 1 warning$'
+    two_outcomes
+    run -0 conform --cases corpus --repeat 2 --impl "$(planted picks-identifier-by-row)"
+    shows '^warning: .*its identifier \(MATCH-3\)'
+    shows_not CHOOSE-0
 }
 
 @test "an unsupported shape is skipped and named, unless the run is strict" {
@@ -62,7 +72,7 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     run -1 conform --deduplication --impl "$router --deviate forward-2-left-out --answer permitted"
     shows '^failed incoming: '
     run -1 conform --deduplication --impl "sed -u 400q | $router"
-    shows '^1 of 10 shapes passed, 1 failed, 8 skipped'
+    shows '^1 of 12 shapes passed, 1 failed, 10 skipped'
     run -2 conform --deduplication --impl false
     run -2 conform --deduplication --impl "$router" --filter '*'
     shows 'cannot be used with --deduplication'

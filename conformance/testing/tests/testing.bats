@@ -182,7 +182,8 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
     run -0 sample 'SharesCorrect.*:SharesPartial.*'
     [[ $output == *'note: the router declined the shape incoming'*'PASSED  ] 2 tests'* ]]
     run -1 sample 'SharesRaised.*'
-    [[ $output == *'copies of a route raise its share'*'routes of Shop'*'0 of 10 shapes passed, 10 failed'* ]]
+    [[ $output == *'copies of a route raise its share'*'routes of Shop'*'0 of 12 shapes passed, 11 failed'* ]]
+    [[ $output == *'note: in the shape two-identifiers, '*MATCH-3* ]]
     run -1 sample 'SharesStrict.*'
     [[ $output == *'failed incoming: unsupported'* ]]
     run -1 sample 'SharesDeclining.*'

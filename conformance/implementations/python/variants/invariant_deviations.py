@@ -138,5 +138,29 @@ miscounted("identity-with-address-spelling", "address-spellings", "Addresses mus
 miscounted("identity-with-identifier-spelling", "identifier-spellings", "GUIDs must be spelled alike for routes to be identical.",
            lambda self, route: route.broker_instance)
 
+
+def merging_neighbors(self: Any, rule: Method, routes: Routes) -> list[Routes]:
+    groups: list[Routes] = []
+    for route in routes:
+        if groups and len(rule([groups[-1][0], route])) == 1:
+            groups[-1].append(route)
+        else:
+            groups.append([route])
+    return groups
+
+
+def picking_by_row(self: Any, rule: Method, routes: Routes) -> Routes:
+    picked = self.way.pick(routes).broker_instance if routes else None
+    return [route for route in routes if self.same_identifier(route.broker_instance, picked)]
+
+
+FAILING_SHAPES["merges-only-neighbors"] = FAILING_SHAPES["merges-only-neighbors-by-name"] = "interleaved"
+fault("merges-only-neighbors", "CHOOSE-0", "Identical routes count as one only if their rows are adjacent.",
+      counting_as_one=merging_neighbors)
+fault("merges-only-neighbors-by-name", "CHOOSE-0", "Identical routes count as one only if they are adjacent in name order.",
+      counting_as_one=lambda self, rule, routes: merging_neighbors(self, rule, sorted(routes, key=lambda route: route.name)))
+fault("picks-identifier-by-row", "MATCH-3", "The identifier of a random row is picked, so copies raise its share.",
+      of_one_identifier=picking_by_row)
+
 if __name__ == "__main__":
     router.main()
