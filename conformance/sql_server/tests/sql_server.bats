@@ -57,7 +57,7 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
         s/broker_message_classify.*"Delayed"}\]/broker_message_undeliverable","fields":[]/' "$results" >results.txt
     run -0 conform --results results.txt
     [[ ${lines[-2]} == '  absent-service-outgoing=drop (preferred: delay)' && ${lines[-1]} == *'From a run to a profile'* ]]
-    sed -n '/^## From a run to a profile/,/^## /{/^ *{"readings"/p}' "$BATS_TEST_DIRNAME/../README.md" >profile.json
+    echo '{"readings": {"absent-service-outgoing": "drop"}}' >profile.json
     run -0 conform --results results.txt --profile profile.json
     shows_not contested
     run -1 conform --results "$results" --profile profile.json
