@@ -84,54 +84,67 @@ constexpr std::array known_statuses = {
         "Check that the server in the route's address has the service, and that its msdb has a route to it. "
         "Then check that server's endpoint, its port and the firewalls."},
     KnownStatus{9748, "protocol transport is not available", GoesWith::network,
-                "the Service Broker transport is unavailable", check_the_endpoint},
+                "the Service Broker transport is unavailable", check_the_endpoint,
+                StatusKind::failed_connection},
     KnownStatus{9666, "transport is disabled or not configured", GoesWith::network,
-                "the Service Broker transport is disabled or not configured", check_the_endpoint},
+                "the Service Broker transport is disabled or not configured", check_the_endpoint,
+                StatusKind::failed_connection},
     KnownStatus{9666, "endpoint is in disabled or stopped state", GoesWith::network,
-                "the Service Broker endpoint is disabled or stopped", check_the_endpoint},
+                "the Service Broker endpoint is disabled or stopped", check_the_endpoint,
+                StatusKind::failed_connection},
     KnownStatus{std::nullopt, "transport layer is unavailable", GoesWith::network,
-                "the Service Broker transport is unavailable", check_the_endpoint},
+                "the Service Broker transport is unavailable", check_the_endpoint,
+                StatusKind::failed_connection},
     KnownStatus{9751, "authentication failed with error", GoesWith::network, "endpoint authentication failed",
-                grant_connect},
+                grant_connect, StatusKind::failed_connection},
     KnownStatus{9752, "connection was refused", GoesWith::network, "the connection was refused",
-                grant_connect},
+                grant_connect, StatusKind::failed_connection},
     KnownStatus{9754, "connection attempt failed", GoesWith::network, "the connection attempt failed",
-                check_the_network},
+                check_the_network, StatusKind::failed_connection},
     KnownStatus{9755, "error occurred while receiving data", GoesWith::network,
                 "the connection failed while receiving",
                 "Read the other server's error log, and compare the AUTHENTICATION and ENCRYPTION settings "
-                "of both endpoints."},
+                "of both endpoints.",
+                StatusKind::failed_connection},
     KnownStatus{9756, "connecting to an adjacent broker", GoesWith::network, "the connection attempt failed",
-                check_the_network},
+                check_the_network, StatusKind::failed_connection},
     KnownStatus{9757, "network protocol error", GoesWith::network, "a network protocol error occurred",
-                "Check that the route uses the port of the Service Broker endpoint."},
+                "Check that the route uses the port of the Service Broker endpoint.",
+                StatusKind::failed_connection},
     KnownStatus{9758, "login protocol negotiation", GoesWith::network, "login negotiation failed",
-                "Give both endpoints compatible AUTHENTICATION and ENCRYPTION settings."},
+                "Give both endpoints compatible AUTHENTICATION and ENCRYPTION settings.",
+                StatusKind::failed_connection},
     KnownStatus{9759, "error occurred while sending data", GoesWith::network,
-                "the connection failed while sending", check_the_network},
+                "the connection failed while sending", check_the_network, StatusKind::failed_connection},
     KnownStatus{28034, "does not have connect permission on the endpoint", GoesWith::network,
-                "a login lacks CONNECT permission on the endpoint", grant_connect},
+                "a login lacks CONNECT permission on the endpoint", grant_connect,
+                StatusKind::failed_connection},
     KnownStatus{28035, "certificate used by the peer is invalid", GoesWith::network,
-                "the peer's endpoint certificate is invalid", check_endpoint_certificates},
+                "the peer's endpoint certificate is invalid", check_endpoint_certificates,
+                StatusKind::failed_connection},
     KnownStatus{28036, "certificate used by this endpoint was not found", GoesWith::network,
-                "the endpoint has no usable certificate", check_endpoint_certificates},
+                "the endpoint has no usable certificate", check_endpoint_certificates,
+                StatusKind::failed_connection},
     KnownStatus{std::nullopt, "connection handshake failed", GoesWith::network,
                 "the connection handshake failed",
-                "Compare the AUTHENTICATION and ENCRYPTION settings and the certificates of both endpoints."},
+                "Compare the AUTHENTICATION and ENCRYPTION settings and the certificates of both endpoints.",
+                StatusKind::failed_connection},
     KnownStatus{std::nullopt, "public key certificate associated with this sql server", GoesWith::network,
-                "the endpoint has no usable certificate", check_endpoint_certificates},
+                "the endpoint has no usable certificate", check_endpoint_certificates,
+                StatusKind::failed_connection},
     KnownStatus{
         9783, "dns lookup failed", GoesWith::network, "the host name cannot be resolved",
-        "Check the spelling of the host in the route's address, and that the sending server can resolve it."},
+        "Check the spelling of the host in the route's address, and that the sending server can resolve it.",
+        StatusKind::failed_connection},
     KnownStatus{9787, "processing broker mirroring routes", GoesWith::mirrored,
                 "a mirrored route cannot be used",
                 "Check that both mirroring partners in the route are running and reachable."},
     KnownStatus{9794, "broker mirroring manager", GoesWith::mirrored, "mirrored routes are not ready yet",
-                wait_for_the_retry},
+                wait_for_the_retry, StatusKind::temporary},
 
     // The target.
-    KnownStatus{9749, "target queue is busy", GoesWith::local, "the target queue is busy",
-                wait_for_the_retry},
+    KnownStatus{9749, "target queue is busy", GoesWith::local, "the target queue is busy", wait_for_the_retry,
+                StatusKind::temporary},
     KnownStatus{9617, "is currently disabled", GoesWith::local, "the target queue is disabled",
                 enable_the_queue},
     KnownStatus{std::nullopt, "target queue is disabled", GoesWith::local, "the target queue is disabled",
@@ -186,9 +199,9 @@ constexpr std::array known_statuses = {
                 "the server is in single-user mode",
                 "When maintenance is complete, restart the server in multi-user mode."},
     KnownStatus{9780, "broker manager is initializing", GoesWith::any, "Service Broker is starting",
-                wait_for_the_retry},
+                wait_for_the_retry, StatusKind::temporary},
     KnownStatus{9781, "broker manager is shutting down", GoesWith::any, "Service Broker is shutting down",
-                wait_for_the_retry},
+                wait_for_the_retry, StatusKind::temporary},
     KnownStatus{
         28075, "the sender's database is in single user mode", GoesWith::any,
         "the sending database is in single-user mode",
@@ -198,13 +211,14 @@ constexpr std::array known_statuses = {
     KnownStatus{9788, "routing information is not available", GoesWith::any, "msdb is unavailable",
                 "Check state_desc of msdb in sys.databases."},
     KnownStatus{9797, "routing information is currently being updated", GoesWith::any,
-                "the routes are being updated", wait_for_the_retry},
+                "the routes are being updated", wait_for_the_retry, StatusKind::temporary},
     KnownStatus{9798, "could not be classified", GoesWith::any, "the message could not be classified",
                 "Trace the Broker:Message Classify event to see the reason."},
     KnownStatus{9779, "received an end conversation message", GoesWith::any,
-                "the other side ended the conversation", end_the_conversation},
+                "the other side ended the conversation", end_the_conversation, StatusKind::ended},
     KnownStatus{9784, "received an error message", GoesWith::any,
-                "the other side ended the conversation with an error", read_the_error},
+                "the other side ended the conversation with an error", read_the_error,
+                StatusKind::ended_with_error},
 };
 
 // In every language, the transport quotes an error of the operating system as `10060(text)`.
@@ -232,12 +246,7 @@ StatusKind status_kind(std::string_view transmission_status) {
     auto const* status = known_status(transmission_status);
     if (status == nullptr)
         return quotes_system_error(transmission_status) ? StatusKind::failed_connection : StatusKind::other;
-    if (status->advice == wait_for_the_retry) return StatusKind::temporary;
-    if (status->advice == end_the_conversation) return StatusKind::ended;
-    if (status->advice == read_the_error) return StatusKind::ended_with_error;
-    return status->goes_with == GoesWith::network && status->number != unreachable_broker_status
-               ? StatusKind::failed_connection
-               : StatusKind::other;
+    return status->kind;
 }
 
 std::string summarize_status(std::string_view transmission_status) {

@@ -24,6 +24,15 @@ enum class GoesWith : std::uint8_t {
     any,
 };
 
+enum class StatusKind : std::uint8_t {
+    blank,
+    temporary,          ///< normally passes by itself, as while the server starts
+    failed_connection,  ///< concerns the route's address, whatever the message's target is
+    ended,              ///< the other side ended the conversation, so the message will never be sent
+    ended_with_error,
+    other,
+};
+
 struct KnownStatus {
     /// Empty if the wording does not belong to a single message in sys.messages.
     std::optional<int> number;
@@ -33,6 +42,7 @@ struct KnownStatus {
     std::string_view meaning;
     /// The next steps, in full sentences.
     std::string_view advice;
+    StatusKind kind = StatusKind::other;
 };
 
 /// The sender gets this status whatever keeps the destination from accepting the message.
@@ -43,15 +53,6 @@ KnownStatus const* known_status(std::string_view transmission_status);
 
 /// SQL Server leaves the status blank until an attempt to send fails.
 bool is_blank_status(std::string_view transmission_status);
-
-enum class StatusKind : std::uint8_t {
-    blank,
-    temporary,          ///< normally passes by itself, as while the server starts
-    failed_connection,  ///< concerns the route's address, whatever the message's target is
-    ended,              ///< the other side ended the conversation, so the message will never be sent
-    ended_with_error,
-    other,
-};
 
 StatusKind status_kind(std::string_view transmission_status);
 
