@@ -224,7 +224,7 @@ export interface ReadOptions {
     database?: string | null;
     /** Overrides `database` for a server that a file names, or for a file name, folder or wildcard. */
     database_for?: Record<string, string> | null;
-    /** The current time, for route lifetimes. Defaults to the system clock. */
+    /** The current time, for route lifetimes. Defaults to the system clock; `where` and `lint` prefer the `now` of a scenario. */
     now?: string | null;
     /** SQLCMD variables. */
     variables?: Record<string, string> | null;
@@ -370,7 +370,7 @@ export interface MessageAnswer {
     path: Hop[];
     /** Assumptions that the answer depends on but the input does not state. */
     assumptions: { id: string; instance: string; database: string; sentence: string }[];
-    /** The count and age of the messages in `sys.transmission_queue` that have this answer. */
+    /** The count and age of the messages in `sys.transmission_queue` that have this answer. With `to`, of those for that service. */
     waiting?: {
         state: 'in-flight' | 'delayed' | 'backlog' | 'unknown-age' | 'copy';
         count: number;

@@ -55,7 +55,8 @@ DECLARE @read_queue nvarchar(max) = N'
 SET @queue = (
     SELECT DB_NAME() AS database_name, q.to_service_name, q.to_broker_instance, q.from_service_name,
            q.service_contract_name, e.is_initiator, q.transmission_status,
-           COUNT(*) AS message_count, MIN(q.enqueue_time) AS enqueue_time
+           COUNT(*) AS message_count, MIN(q.enqueue_time) AS enqueue_time,
+           MAX(q.enqueue_time) AS newest_enqueue_time
     FROM (SELECT conversation_handle, to_broker_instance, transmission_status, enqueue_time,
                  to_service_name COLLATE Latin1_General_BIN2 AS to_service_name,
                  from_service_name COLLATE Latin1_General_BIN2 AS from_service_name,

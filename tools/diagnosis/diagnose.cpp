@@ -73,6 +73,8 @@ public:
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
         answer_.verdict = verdict();
+        answer_.is_asked = question_.message.has_value();
+        if (answer_.is_asked) answer_.waiting = waiting_for(estate_, conversation_);
         if (answer_.verdict == Verdict::blocked && answer_.waiting &&
             answer_.waiting->state == Waiting::State::in_flight)
             answer_.waiting->state = Waiting::State::delayed;

@@ -82,6 +82,8 @@ struct MessageAnswer {
     std::optional<StatusComparison> status = {};
     /// For messages from a transmission queue. The diagnostics also describe a backlog.
     std::optional<Waiting> waiting = {};
+    /// The message comes from the question. `waiting` then describes the other messages for its destination.
+    bool is_asked = false;
 
     static constexpr std::size_t most_explained = most_explained_outcomes;
 };

@@ -91,7 +91,7 @@ TEST_F(Outage, ABacklogIsANoteOnItsCause) {
 TEST_F(Outage, AFailureOfWaitingMessagesCountsAgainstANewDialog) {
     other_conversations = {order};
     other_conversations[0].transmission_status = "";
-    EXPECT_EQ(result(), "arrives");
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
     other_conversations[0].transmission_status = "Connection attempt failed with error: '10060'.";
     EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
     other_conversations[0].message.to_broker_instance.emplace(guid_4);

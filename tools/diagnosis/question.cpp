@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
@@ -37,7 +37,7 @@ std::vector<ServerId> servers_named_in(Estate const& estate, std::string_view or
     if (slash == std::string_view::npos) return {};
     std::vector<std::string_view> names;
     for (ServerId id = 0; id < estate.size(); ++id) names.emplace_back(estate.server(id).name);
-    return matching_server_names(names, origin.substr(0, slash));
+    return ServerNames::find_in(names, origin.substr(0, slash));
 }
 
 // An empty origin means "from outside". Database names are case-insensitive under most collations.

@@ -7,24 +7,29 @@
 
 #include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::api {
 namespace {
 
-bool is_reported_name(diagnosis::Server const& server, std::string_view name) {
-    return server.name == formats::local_server && !name.empty() &&
-           ascii::equal_without_case(server.connection_name(), name);
+// A single export is imported as `(local)`, but users call it by the name that it reports.
+void add_names(ServerNames& names, diagnosis::Server const& server) {
+    names.add(ServerIdentity::parse(server.name), server.name);
+    if (server.name == formats::local_server && !server.connection_name().empty())
+        names.add(ServerIdentity::parse(server.connection_name()), server.name);
 }
 
 }  // namespace
 
 std::string imported_origin(diagnosis::Estate const& estate, std::string const& origin) {
     auto const slash = origin.find('/');
-    for (diagnosis::ServerId id = 0; id < estate.size() && slash != std::string::npos; ++id)
-        if (is_reported_name(estate.server(id), origin.substr(0, slash)))
-            return estate.server(id).name + origin.substr(slash);
-    return origin;
+    if (slash == std::string::npos) return origin;
+    ServerNames names;
+    for (diagnosis::ServerId id = 0; id < estate.size(); ++id) add_names(names, estate.server(id));
+    auto const found = names.find(ServerIdentity::parse(origin.substr(0, slash)));
+    return found.size() == 1 && found.front() == formats::local_server ? found.front() + origin.substr(slash)
+                                                                       : origin;
 }
 
 Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
@@ -53,10 +58,13 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
                                  std::move(one.from_service_name), std::move(one.dialog),
                                  std::move(one.transmission_status), std::move(one.place)});
     auto resolved = aliases;
-    if (auto const local = ids.find(std::string(formats::local_server)); local != ids.end())
-        for (auto& alias : resolved)
-            if (is_reported_name(servers[local->second], alias.server)) alias.server = formats::local_server;
-    return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved, now);
+    ServerNames names;
+    for (auto const& server : servers) add_names(names, server);
+    for (auto& alias : resolved)
+        if (auto const found = names.find(ServerIdentity::parse(alias.server)); found.size() == 1)
+            alias.server = found.front();
+    return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
+                                     import.scenario_time.value_or(now));
 }
 
 std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,

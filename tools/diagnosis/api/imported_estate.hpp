@@ -10,7 +10,7 @@
 
 namespace ssbroute::api {
 
-/// Fails if an alias is malformed or names no server.
+/// Fails if an alias is malformed or names no server. The import's `scenario_time` overrides `now`.
 Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
                                       UtcTime now, std::set<std::string> const& live_servers = {});
 

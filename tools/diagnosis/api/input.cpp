@@ -45,6 +45,12 @@ formats::ImportOptions read_import_options(formats::ObjectReader& reader) {
     return options;
 }
 
+formats::ImportOptions read_diagnosis_options(formats::ObjectReader& reader) {
+    auto options = read_import_options(reader);
+    options.prefers_scenario_time = !reader.time("now");
+    return options;
+}
+
 std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader) {
     return reader.list("aliases", reader.find("aliases"), read_alias);
 }

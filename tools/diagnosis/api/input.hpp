@@ -28,6 +28,9 @@ using Input = std::vector<InputFile>;
 /// the system clock.
 formats::ImportOptions read_import_options(formats::ObjectReader& reader);
 
+/// The same for `where` and `lint`, which prefer the time of a scenario file to the system clock.
+formats::ImportOptions read_diagnosis_options(formats::ObjectReader& reader);
+
 /// Reads the member `aliases`: `[{"host": "listener.example", "server": "SQL01"}]`.
 std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader);
 

@@ -72,7 +72,7 @@ Expected<std::string> lint(Input const& input, std::string_view options) {
     if (!value) return tl::unexpected(value.error());
     ObjectReader reader(
         *value, {"now", "soon", "ignore", "aliases", "database", "variables", "lenient", "database_for"});
-    auto const reading = read_import_options(reader);
+    auto const reading = read_diagnosis_options(reader);
     auto const aliases = read_aliases(reader);
     diagnosis::LintOptions checks;
     if (auto const days = reader.made("soon", reader.find("soon"), read_days)) checks.soon = *days * 86400;
@@ -83,7 +83,7 @@ Expected<std::string> lint(Input const& input, std::string_view options) {
     if (!import) return tl::unexpected(import.error());
     return estate_of(*import, aliases, reading.now).map([&](diagnosis::Estate const& estate) {
         return formats::to_line(write_findings(diagnosis::lint(estate, checks),
-                                               excusing_standbys(estate, import->reported), reading.now));
+                                               excusing_standbys(estate, import->reported), estate.now()));
     });
 }
 

@@ -75,7 +75,7 @@ Expected<WhereOptions> read_where_options(std::string_view text) {
     ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "aliases", "to",
                                  "from", "from_service", "identifier", "sent_by", "after_fixes", "distinct",
                                  "map", "map_group", "decision"});
-    WhereOptions options{read_import_options(reader),
+    WhereOptions options{read_diagnosis_options(reader),
                          read_aliases(reader),
                          read_question(reader),
                          reader.flag("distinct", false),

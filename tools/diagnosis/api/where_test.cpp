@@ -138,5 +138,14 @@ TEST_F(WhereInFiles, RejectsInvalidOptions) {
     EXPECT_EQ(error_location(R"({"aliases": [{"host": "a"}]})"), "/aliases/0");
 }
 
+TEST(WhereInAScenario, UsesItsTimeUnlessOneIsGiven) {
+    Input const input = {{R"({"now": "2020-01-01T00:00:00Z",
+        "message": {"origin_database": "msdb", "to_service_name": "S"},
+        "instance": {"databases": [{"name": "msdb", "routes": [
+            {"name": "R", "address": "TCP://a:4022", "lifetime": "2021-01-01T00:00:00Z"}]}]}})"}};
+    EXPECT_THAT(where(input, "{}").value(), Not(HasSubstr("route-expired")));
+    EXPECT_THAT(where(input, R"({"now": "2022-01-01T00:00:00Z"})").value(), HasSubstr("route-expired"));
+}
+
 }  // namespace
 }  // namespace ssbroute::api

@@ -56,6 +56,27 @@ Diagnostic wrong_service_name(TripHop const& at, std::string message, std::strin
     return found;
 }
 
+// Routes are often named after their service. Such a route is suspect only if nothing else uses the name, and
+// if it leads to the message's service. For a service that was not given, its name must contain the
+// service's.
+std::string self_named_route_advice(TripHop const& at) {
+    constexpr std::size_t most_suspects = 100;  // more than that is a naming convention
+    auto const& names = values_of(at.estate.index().self_named_routes, at.table());
+    if (names.empty() || names.size() > most_suspects) return "";
+    auto const site = likely_destination(at, at.destinations());
+    for (auto const& name : names) {
+        auto const route = route_for_unused_name(at, name);
+        if (!route || route->name != name || at.estate.index().conversations_to.contains(name)) continue;
+        if (site ? reach_of(at.estate, {at.table(), *site, at.service()}, *route) >= Reach::near_miss
+                 : name != at.service().text() && name.find(at.service().text()) != std::string::npos)
+            return fmt::format(
+                "Route {} has its own name as its SERVICE_NAME. If it was meant for these messages, change "
+                "that to '{}'.",
+                name, at.service().text());
+    }
+    return "";
+}
+
 }  // namespace
 
 // NAME-1.
@@ -133,7 +154,7 @@ std::string similar_route_advice(TripHop const& at) {
                         "Check whether route {} in {}, which is for '{}', was meant for these messages.",
                         route.name, table.database, name);
         }
-    return "";
+    return self_named_route_advice(at);
 }
 
 }  // namespace ssbroute::diagnosis

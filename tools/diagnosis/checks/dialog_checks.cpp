@@ -9,8 +9,10 @@
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/checks/failover_checks.hpp"
 #include "diagnosis/estate/sending_service.hpp"
+#include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/built_in_services.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
@@ -260,6 +262,10 @@ private:
     // See messages 9788, 9790, 28012 and 28075. These modes are usually deliberate, so there is no fix.
     void check_availability(Site const& site) {
         if (estate_.server(site.server).is_standby(site.database)) return;
+        if (auto found = use_of_master(estate_.server(site.server), estate_.database(site))) {
+            found->possible_faults = {{Kind::broker_disabled, found->server, found->database}};
+            found_.push_back(std::move(*found));
+        }
         auto const check = [&](Fact<bool> const& restriction, std::string_view state,
                                std::string_view option) {
             if (!is_known_to_be(restriction, true)) return;
@@ -504,6 +510,25 @@ std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& c
                                      RoundTrip const& trip) {
     if (symptom_of(estate, conversation) == Symptom::ended) return {};
     return DialogCheck(estate, conversation, trip).run();
+}
+
+std::optional<Diagnostic> use_of_master(Server const& server, Database const& database) {
+    if (!is_master(database.name)) return std::nullopt;
+    auto const& facts = server.facts(database.name);
+    if (facts.broker) return std::nullopt;
+    auto const warning = [&](std::string const& object, Place const& place) {
+        return Diagnostic{.kind = Kind::disabled_broker,
+                          .severity = Severity::warning,
+                          .server = server.name,
+                          .database = database.name,
+                          .message = object + " is in master, whose broker Microsoft documents as disabled.",
+                          .advice = std::string(master_advice),
+                          .place = place};
+    };
+    for (auto const& [name, service] : facts.services)
+        if (!is_built_in(ServiceName(name))) return warning(fmt::format("Service '{}'", name), service.place);
+    if (facts.routes.empty()) return std::nullopt;
+    return warning("Route " + facts.routes.begin()->first, facts.routes.begin()->second);
 }
 
 }  // namespace ssbroute::diagnosis

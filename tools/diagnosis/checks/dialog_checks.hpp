@@ -19,4 +19,7 @@ std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& c
 std::optional<Diagnostic> disabled_queue(Server const& server, std::string const& database,
                                          ServiceName const& service);
 
+/// A warning if the database is master and has services or routes, unless the input gives its broker's state.
+std::optional<Diagnostic> use_of_master(Server const& server, Database const& database);
+
 }  // namespace ssbroute::diagnosis

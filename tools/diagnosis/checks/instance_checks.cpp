@@ -114,6 +114,8 @@ void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
     bool const is_use_unknown =
         server.assumed(Unknown::services) != nullptr && !any_of(server.instance.databases(), is_in_use);
     for (auto const& database : server.instance.databases()) {
+        if (auto found = use_of_master(server, database); found && !user_services(database).empty())
+            findings.add(std::move(*found));
         bool const is_msdb = &database == &server.instance.msdb();
         bool const is_needed = is_msdb || is_in_use(database);
         bool const may_be_needed = is_use_unknown && !is_system_database(database.name) &&

@@ -55,8 +55,8 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
         if (!is_new) {
             auto& dialog = index.conversations[known->second].dialog;
             dialog.count += one.dialog.count;
-            auto& last = index.conversations[known->second].last_enqueue_time;
-            last = std::max({last, dialog.enqueue_time, one.dialog.enqueue_time});
+            dialog.newest_enqueue_time = std::max({dialog.newest_enqueue_time, dialog.enqueue_time,
+                                                   one.dialog.newest_enqueue_time, one.dialog.enqueue_time});
             if (auto const& sent = one.dialog.enqueue_time)
                 dialog.enqueue_time = std::min(dialog.enqueue_time.value_or(*sent), *sent);
             continue;
@@ -154,8 +154,12 @@ void index_databases(ServerId id, Instance const& instance, EstateIndex& index) 
             if (sites.empty() || sites.back() != site) sites.push_back(site);
         };
         for (auto const& service : database.services) add_to(index.services[service.text()]);
-        for (auto const* route : database.routes.as_given())
-            if (route->remote_service_name) add_to(index.tables[route->remote_service_name->text()]);
+        for (auto const* route : database.routes.as_given()) {
+            if (!route->remote_service_name) continue;
+            add_to(index.tables[route->remote_service_name->text()]);
+            if (route->name == route->remote_service_name->text())
+                index.self_named_routes[site].push_back(route->name);
+        }
     }
     if (instance.message_forwarding() == MessageForwarding::enabled ||
         any_of(instance.msdb().routes.as_given(), [](Route const* one) { return !one->address.is_local(); }))

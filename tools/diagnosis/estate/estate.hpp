@@ -32,8 +32,6 @@ struct Conversation {
     Place place = {};
     /// No such message is known; only a route suggests that one may be sent.
     bool is_implied = false;
-    /// The latest enqueue_time among the rows that were merged into this one.
-    std::optional<UtcTime> last_enqueue_time = {};
 
     [[nodiscard]] bool is_waiting() const {
         return transmission_status || dialog.source == MessageSource::transmission_queue;
@@ -62,6 +60,8 @@ struct EstateIndex {
     std::set<std::pair<Site, ServiceName>> assumed_services = {};
     /// The databases that have a route for each service.
     std::unordered_map<std::string, std::vector<Site>> tables = {};
+    /// For each database, the routes whose service name is their own name.
+    std::map<Site, std::vector<std::string>> self_named_routes = {};
     /// For each server, the servers that it has a route to or that have a route to it.
     std::vector<std::set<ServerId>> neighbors = {};
     /// The address by which existing routes reach a server.

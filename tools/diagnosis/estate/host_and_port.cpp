@@ -44,28 +44,4 @@ bool is_loopback_host(std::string_view host) {
            host == ".";
 }
 
-std::string_view first_label(std::string_view host) {
-    bool const is_numeric =
-        host.starts_with('[') || host.find_first_not_of("0123456789.") == std::string_view::npos;
-    return is_numeric ? host : host.substr(0, host.find('.'));
-}
-
-std::vector<std::size_t> matching_server_names(std::vector<std::string_view> const& names,
-                                               std::string_view name) {
-    auto const without_domain = [](std::string_view server) {
-        auto const host = server.substr(0, server.find_first_of("\\,"));
-        return std::string(first_label(host)).append(server.substr(host.size()));
-    };
-    std::vector<std::size_t> equal;
-    std::vector<std::size_t> in_other_form;
-    for (std::size_t index = 0; index < names.size(); ++index) {
-        if (ascii::equal_without_case(names[index], name))
-            equal.push_back(index);
-        else if (ascii::equal_without_case(without_domain(names[index]), name) ||
-                 ascii::equal_without_case(names[index], without_domain(name)))
-            in_other_form.push_back(index);
-    }
-    return equal.empty() ? in_other_form : equal;
-}
-
 }  // namespace ssbroute::diagnosis

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {

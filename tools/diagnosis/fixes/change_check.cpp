@@ -202,6 +202,8 @@ bool names_one_partner_twice(Estate const& estate, ServerId from, Route const& r
 // The advice that replaces a statement that the server would reject. Empty if it would accept the statement.
 std::string advice_instead_of(Estate const& estate, Site const& site, sql::Fix const& fix) {
     auto const& server = estate.server(site.server);
+    if (is_master(site.database) && !is_known_to_be(server.facts(site.database).broker, Broker::enabled))
+        return std::string(master_advice);
     if (auto const* route = resulting_route(fix.change)) {
         bool const is_complete = fix.grade != sql::Grade::needs_value;
         if (is_complete && (!refusals(definition_of(*route)).empty() ||

@@ -3,12 +3,17 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "diagnosis/diagnostic.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/walk/trip_hop.hpp"
 
 namespace ssbroute::diagnosis {
+
+inline constexpr std::string_view master_advice =
+    "A USE may be missing. The broker of master cannot be enabled, so create the services and routes in a "
+    "user database.";
 
 /// Checks the fix of the cause that was found at a hop.
 std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause);

@@ -8,6 +8,7 @@
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/listeners.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {

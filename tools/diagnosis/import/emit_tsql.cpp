@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "diagnosis/import/catalog/servers.hpp"
-#include "diagnosis/import/exports/server_identity.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "formats/sql/script.hpp"
 #include "formats/sql/statements.hpp"
 #include "formats/sql/tsql_text.hpp"

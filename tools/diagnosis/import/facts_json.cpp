@@ -81,6 +81,7 @@ auto json_members(ServerFacts const&) {
         json_member("unnamed_scripts", &ServerFacts::unnamed_scripts),
         json_member("listener_groups", &ServerFacts::listener_groups),
         json_member("exported_at", &ServerFacts::exported_at),
+        json_member("are_queues_empty", &ServerFacts::are_queues_empty),
         json_member("endpoint", &ServerFacts::endpoint), json_member("databases", &ServerFacts::databases));
 }
 
@@ -90,6 +91,7 @@ auto json_members(DialogFacts const&) {
                       json_member("is_encrypted", &DialogFacts::is_encrypted),
                       json_member("notification", &DialogFacts::notification),
                       json_member("enqueue_time", &DialogFacts::enqueue_time),
+                      json_member("newest_enqueue_time", &DialogFacts::newest_enqueue_time),
                       json_member("is_after_export", &DialogFacts::is_after_export));
 }
 

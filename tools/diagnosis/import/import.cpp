@@ -49,6 +49,7 @@ public:
     Expected<Import> take();
 
 private:
+    void declare_servers(std::vector<InputGroup> const& groups);
     std::optional<Error> read(InputGroup& group);
     std::optional<Error> read(InputFile& input, std::string const& instance, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
@@ -77,7 +78,7 @@ private:
     ImportedSource& current() { return result_.sources.back(); }
 
     std::vector<InstanceSources> const& sources_;
-    ImportOptions const& options_;
+    ImportOptions options_;
     FileSet files_;
     ServerAssignment assignment_;
     Servers servers_;
@@ -103,6 +104,28 @@ std::string name_or_local(std::string const& instance) {
     return instance.empty() ? std::string(local_server) : instance;
 }
 
+// The `now` of the scenarios, if they agree. It says nothing about the routes of an export or a saved import.
+std::optional<UtcTime> scenario_time(std::vector<InputGroup> const& groups, std::vector<Reported>& reported) {
+    std::map<UtcTime, std::string> files;
+    bool has_export = false;
+    for (auto const& group : groups)
+        for (auto const& input : group.inputs) {
+            auto const* json = std::get_if<Json>(&input.content);
+            has_export |=
+                json != nullptr ? json->contains("instances") : std::holds_alternative<Export>(input.content);
+            if (json == nullptr || !json->contains("now") || !json->at("now").is_string()) continue;
+            if (auto const now = UtcTime::parse(json->at("now").get<std::string>()))
+                files.emplace(*now, input.source->name);
+        }
+    if (files.size() == 1 && !has_export) return files.begin()->first;
+    for (auto const& one : files)
+        reported.push_back(omission({one.second}, Severity::note,
+                                    fmt::format("using the system clock instead of this scenario's time, "
+                                                "because the input also has {}; choose a time with --now",
+                                                has_export ? "an export" : "a scenario with another time")));
+    return std::nullopt;
+}
+
 std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
     if (!groups) return std::move(groups.error());
@@ -111,13 +134,26 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     auto assignment = assign_servers(*groups, options_.option_names, result_.reported);
     if (!assignment) return std::move(assignment.error());
     assignment_ = std::move(*assignment);
-    for (auto const& [alias, name] : assignment_.aliases) servers_.add_alias(alias, name);
+    declare_servers(*groups);
+    if (options_.prefers_scenario_time) result_.scenario_time = scenario_time(*groups, result_.reported);
+    options_.now = result_.scenario_time.value_or(options_.now);
     for (auto const& group : *groups)
         for (auto const& input : group.inputs)
             if (std::holds_alternative<Project>(input.content)) ++projects_;
     for (auto& group : *groups)
         if (auto fault = read(group)) return fault;
     return unused_database_scope(options_, sources_, connected_);
+}
+
+// The order of the files must not decide what a name means. Qualified names come before short ones, so that a
+// short name sees every domain that it could be in.
+void Importer::declare_servers(std::vector<InputGroup> const& groups) {
+    for (auto const& name : assignment_.distinct) servers_.add_alias(name, name);
+    for (bool const has_domain : {true, false})
+        for (auto const& group : groups)
+            if (!group.server.empty() && ServerIdentity::parse(group.server).has_domain() == has_domain)
+                servers_.declare(group.server);
+    for (auto const& [alias, name] : assignment_.aliases) servers_.add_alias(alias, servers_.declare(name));
 }
 
 std::optional<Error> Importer::read(InputGroup& group) {
@@ -252,6 +288,14 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
 }
 
 std::optional<Error> Importer::add(ImportedInstance instance) {
+    servers_.add_alias(instance.name, instance.name);
+    if (auto const& reported = instance.background.facts.server_name)
+        servers_.add_alias(reported->value, instance.name);
+    // A server that was saved under its short name keeps the domain that a script gave it.
+    auto const own = ServerIdentity::parse(instance.name);
+    for (auto const& host : instance.background.facts.hosts)
+        if (ascii::equal_without_case(first_label(host), own.host))
+            servers_.add_alias(host + own.instance.value_or(""), instance.name);
     if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second)
         return Error{"", fmt::format("an earlier file already describes the server '{}'; list this file "
                                      "first, or rename its server with {}",

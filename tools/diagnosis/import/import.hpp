@@ -72,6 +72,8 @@ struct Import {
     std::vector<Reported> reported;
     /// The JSON of an import does not keep it.
     std::vector<ImportedSource> sources = {};
+    /// The time that replaced ImportOptions::now. The JSON of an import does not keep it.
+    std::optional<UtcTime> scenario_time = {};
 };
 
 /// Where there are no files: the Error of each.
@@ -92,6 +94,8 @@ struct ImportOptions {
     OptionNames option_names = {};
     /// Overrides `database` for a named server, or for a file, folder or wildcard.
     std::map<std::string, std::string> scoped_databases = {};
+    /// `now` is only the system clock, so the `now` of a scenario file replaces it.
+    bool prefers_scenario_time = false;
 };
 
 /// Files of one instance, in their order.

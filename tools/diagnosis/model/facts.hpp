@@ -30,8 +30,11 @@ inline constexpr std::string_view unnamed_database = "(unnamed)";
 /// The reason given when the database that a statement runs in is unknown.
 inline constexpr std::string_view missing_use = "no USE names its database";
 
+/// Microsoft documents the broker of master as disabled and unchangeable.
+inline bool is_master(std::string_view database) { return ascii::equal_without_case(database, "master"); }
+
 inline bool is_system_database(std::string_view database) {
-    return ascii::equal_without_case(database, "master") || ascii::equal_without_case(database, "msdb") ||
+    return is_master(database) || ascii::equal_without_case(database, "msdb") ||
            ascii::equal_without_case(database, "model") || ascii::equal_without_case(database, "tempdb");
 }
 
@@ -131,6 +134,8 @@ struct ServerFacts {
     ByName<std::string> listener_groups = {};
     /// The server's UTC time when it was exported.
     std::optional<UtcTime> exported_at = {};
+    /// Unset if sys.transmission_queue was not exported. False if it had rows, or if rows may be missing.
+    std::optional<bool> are_queues_empty = {};
 
     friend bool operator==(ServerFacts const&, ServerFacts const&) = default;
 };
@@ -178,6 +183,8 @@ struct DialogFacts {
     std::optional<UtcTime> enqueue_time = {};
     /// Its file has rows that are later than the server's `exported_at`, so that time does not apply.
     bool is_after_export = false;
+    /// When the newest of the waiting messages was sent, if the input says.
+    std::optional<UtcTime> newest_enqueue_time = {};
 
     friend bool operator==(DialogFacts const&, DialogFacts const&) = default;
 };

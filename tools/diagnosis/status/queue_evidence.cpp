@@ -17,17 +17,22 @@ constexpr auto every_identifier = "*";
 
 bool is_weaker_evidence(QueueEvidence::Failure const& a, QueueEvidence::Failure const& b) {
     auto const weight = [](QueueEvidence::Failure const& one) {
-        return std::pair(!one.is_explained, one.warning.kind == Kind::reported_by_the_server);
+        return std::pair(!one.is_explained, one.symptom);
     };
     return weight(a) < weight(b);
+}
+
+// An incoming message was held by a disabled queue, so a failure in its status may be out of date.
+bool is_evidence(Estate const& estate, Conversation const& one) {
+    auto const symptom = symptom_of(estate, one);
+    return symptom >= Symptom::unknown && (one.message.origin_database || symptom <= Symptom::backlog);
 }
 
 }  // namespace
 
 QueueEvidence::QueueEvidence(Estate const& given, Estate const& current) : given_(given), current_(current) {
     for (auto const& one : given.index().conversations)
-        if (one.message.origin_database && symptom_of(given, one) >= Symptom::backlog)
-            queues_[one.server].unexamined.push_back(&one);
+        if (is_evidence(given, one)) queues_[one.server].unexamined.push_back(&one);
 }
 
 QueueEvidence::Failure const* QueueEvidence::against(RoundTrip const& trip) {
@@ -37,11 +42,12 @@ QueueEvidence::Failure const* QueueEvidence::against(RoundTrip const& trip) {
             auto& queues = queues_[hop.server];
             for (auto const* waiting : std::exchange(queues.unexamined, {})) examine(*waiting, queues);
             auto const consider = [&](Key const& key, bool needs_same_side) {
-                auto const one = queues.failures.find(key);
-                if (one == queues.failures.end() ||
-                    (needs_same_side && one->second.sent_by != walk.message.sent_by))
-                    return;
-                if (worst == nullptr || is_weaker_evidence(*worst, one->second)) worst = &one->second;
+                for (auto const side : {SentBy::initiator, SentBy::target}) {
+                    auto const one = queues.failures.find({key, side});
+                    if (one == queues.failures.end() || (needs_same_side && side != walk.message.sent_by))
+                        continue;
+                    if (worst == nullptr || is_weaker_evidence(*worst, one->second)) worst = &one->second;
+                }
             };
             auto const [address, database, service, identifier] = destination(walk, hop);
             // Dialogs that the target begins can fail for reasons that do not affect its replies.
@@ -70,10 +76,9 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
          round_trip(estate_at_export(given_, waiting).value_or(given_), waiting).is_blocked());
     if (is_fixed) return;
     auto const symptom = symptom_of(given_, waiting);
-    Failure const failure{warning_about(waiting, symptom, trip), is_explained_by(symptom, trip),
-                          waiting.message.sent_by};
+    Failure const failure{warning_about(waiting, symptom, trip), is_explained_by(symptom, trip), symptom};
     auto const record = [&](Key const& key) {
-        auto const [known, is_new] = queues.failures.try_emplace(key, failure);
+        auto const [known, is_new] = queues.failures.try_emplace({key, waiting.message.sent_by}, failure);
         if (!is_new && is_weaker_evidence(known->second, failure)) known->second = failure;
     };
     for (auto const& hop : trip.outward().hops) {
@@ -89,14 +94,19 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
 Diagnostic QueueEvidence::warning_about(Conversation const& waiting, Symptom symptom,
                                         RoundTrip const& trip) const {
     if (symptom == Symptom::backlog) return unexplained_backlog(given_, waiting);
-    auto const meaning = explain_status(*waiting.transmission_status);
-    auto const& origin = *waiting.message.origin_database;
+    auto const status = waiting.transmission_status.value_or("");
+    auto const meaning = is_blank_status(status)
+                             ? StatusMeaning{"They have no status, and may be slow or stuck.",
+                                             "Export the queue again in a few minutes, with enqueue_time, to "
+                                             "see whether they leave."}
+                             : explain_status(status);
+    auto const& origin = waiting.message.origin_database;
     return {.kind = Kind::reported_by_the_server,
             .severity = Severity::warning,
             .server = given_.server(waiting.server).name,
-            .database = origin,
-            .message = fmt::format("Other messages from {} are waiting. {}{}", origin, meaning.sentence,
-                                   destination_sentence(trip)),
+            .database = origin.value_or(""),
+            .message = fmt::format("Other messages from {} are waiting. {}{}", origin.value_or("outside"),
+                                   meaning.sentence, destination_sentence(trip)),
             .advice = is_explained_by(symptom, trip) ? "" : meaning.advice,
             .place = waiting.place,
             .notes = {backlog_sentence(given_, waiting)}};

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/diagnostic.hpp"
@@ -20,13 +21,13 @@ public:
         Diagnostic warning;
         /// The routes block the waiting messages, so a message with a working path does not share their fate.
         bool is_explained = false;
-        SentBy sent_by = SentBy::initiator;
+        Symptom symptom = Symptom::unknown;
     };
 
     /// `current` differs from `given` in a preview. Both must outlive this object.
     QueueEvidence(Estate const& given, Estate const& current);
 
-    /// A failure or backlog of messages or replies with the same database, service, identifier and address,
+    /// A failure or delay of messages or replies with the same database, service, identifier and address,
     /// or a failed connection at any hop of the trip; nullptr if there is none.
     Failure const* against(RoundTrip const& trip);
 
@@ -36,7 +37,7 @@ private:
     using Key = std::tuple<std::optional<Address>, std::string, std::string, std::string>;
     struct Queues {
         std::vector<Conversation const*> unexamined = {};
-        std::map<Key, Failure> failures = {};
+        std::map<std::pair<Key, SentBy>, Failure> failures = {};
     };
 
     [[nodiscard]] Key destination(Walk const& walk, Hop const& hop) const;

@@ -7,6 +7,7 @@
 
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/standbys.hpp"
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "formats/status/known_status.hpp"
@@ -86,7 +87,7 @@ std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conv
     auto const status = status_kind(conversation.transmission_status.value_or(""));
     auto const state =
         is_replicated_queue(estate, conversation) ? Waiting::State::copy : waiting_state(age, status);
-    auto const latest = std::max(conversation.last_enqueue_time, dialog.enqueue_time).value_or(end);
+    auto const latest = std::max(dialog.newest_enqueue_time, dialog.enqueue_time).value_or(end);
     Waiting waiting{
         .state = state,
         .symptom = classify(state, status, end.unix_seconds() - latest.unix_seconds() >= leftover_seconds),
@@ -97,6 +98,47 @@ std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conv
     if (!conversation.transmission_status && !dialog.enqueue_time) waiting.symptom = Symptom::none;
     if (age) waiting.seconds = std::max<std::int64_t>(end.unix_seconds() - waiting.since->unix_seconds(), 0);
     return waiting;
+}
+
+std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& asked) {
+    auto const& identifier = asked.message.to_broker_instance;
+    Waiting total;
+    std::uint64_t ended = 0;
+    bool may_be_recent = false;
+    for (auto const index :
+         values_of(estate.index().conversations_to, asked.message.to_service_name.text())) {
+        auto const& one = estate.index().conversations[index];
+        if (one.server != asked.server || one.message.origin_database != asked.message.origin_database ||
+            (identifier && one.message.to_broker_instance.value_or(*identifier) != *identifier))
+            continue;
+        auto const row = waiting_of(estate, one);
+        if (!row) continue;
+        total.add(*row);
+        if (row->symptom != Symptom::ended) continue;
+        ended += row->count;
+        may_be_recent |= row->count > 1 && !one.dialog.newest_enqueue_time &&
+                         status_kind(one.transmission_status.value_or("")) == StatusKind::ended_with_error;
+    }
+    if (ended > 0)
+        total.leftovers = fmt::format(" Ended conversations account for {}.", counted(ended, "message"));
+    if (may_be_recent)
+        total.leftovers +=
+            " Some ended with an error. To see whether dialogs are still being rejected, export "
+            "newest_enqueue_time too.";
+    return total.count > 0 ? std::optional(total) : std::nullopt;
+}
+
+bool are_queues_empty(Estate const& estate) {
+    for (ServerId id = 0; id < estate.size(); ++id) {
+        auto const& server = estate.server(id);
+        auto const& facts = server.background.facts;
+        if (!facts.are_queues_empty.value_or(false)) return false;
+        for (auto const& [name, database] : facts.databases)
+            if (database.is_unreadable &&
+                (!server.is_standby(name) || is_known_to_be(database.role, ReplicaRole::resolving)))
+                return false;
+    }
+    return true;
 }
 
 bool is_explained_by(Symptom symptom, RoundTrip const& trip) {
@@ -118,6 +160,7 @@ std::string describe(Waiting const& waiting, std::string_view service) {
                         waiting.since->text(), waiting.has_export_time ? "the export" : "--now or the clock");
     else
         text += " of unknown age (no enqueue_time).";
+    text += waiting.leftovers;
     if (waiting.state == Waiting::State::copy) return text + " A standby's queue is only a copy.";
     if (waiting.state == Waiting::State::in_flight) return text + " That is normal for messages in flight.";
     if (waiting.seconds && !waiting.has_export_time)

@@ -11,10 +11,10 @@
 namespace ssbroute::diagnosis {
 
 enum class Symptom : std::uint8_t {
-    none,     ///< in flight, a standby's copy, or exported without status and time
-    unknown,  ///< no failure is reported, but the messages are not known to be young
-    ended,    ///< left over from an ended conversation, and not routed again
+    none,   ///< in flight, a standby's copy, or exported without status and time
+    ended,  ///< left over from an ended conversation, and not routed again
     // Evidence against other dialogs:
+    unknown,  ///< no failure is reported, but the messages are not known to be young
     backlog,  ///< old, and without a status
     failed_connection,
     rejected,  ///< ended with an error, and not known to be old
@@ -40,6 +40,8 @@ struct Waiting {
     std::optional<std::int64_t> seconds = {};
     /// False if the age is measured from the caller's time.
     bool has_export_time = false;
+    /// A sentence about the messages of ended conversations among them. Only `waiting_for` sets it.
+    std::string leftovers = {};
 
     /// Adds the count, and keeps the greater age and the state of more concern.
     void add(Waiting const& other);
@@ -49,6 +51,13 @@ std::string_view id(Waiting::State state);
 
 /// Empty unless the conversation comes from a transmission queue.
 std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conversation);
+
+/// All messages that wait in the database of `asked` for its target service, except those for another broker
+/// identifier than the one that it specifies. Empty if there are none.
+std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& asked);
+
+/// Whether the transmission queues of every server were exported, could be read, and are empty.
+bool are_queues_empty(Estate const& estate);
 
 /// `none` unless the conversation comes from a transmission queue.
 inline Symptom symptom_of(Estate const& estate, Conversation const& conversation) {

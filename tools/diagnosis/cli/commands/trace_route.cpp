@@ -9,9 +9,9 @@
 
 #include "cli/text/history_text.hpp"
 #include "cli/text/output.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/server.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "diagnosis/trace/trace_route.hpp"
 #include "diagnosis/trace/what_if.hpp"
 #include "formats/json/timelines/history_json.hpp"
@@ -102,7 +102,7 @@ Expected<std::pair<std::size_t, Database const*>> origin_named(delivery::Timelin
     std::vector<std::string_view> names;
     for (auto const& server : servers) names.emplace_back(server.name);
     auto const prefix = name.substr(0, name.find('/'));
-    auto const named = diagnosis::matching_server_names(names, prefix);
+    auto const named = ServerNames::find_in(names, prefix);
     for (std::size_t server = 0; server < servers.size(); ++server) {
         bool const is_named = diagnosis::is_one_of(server, named);
         for (auto const& database : servers[server].instance.databases()) {

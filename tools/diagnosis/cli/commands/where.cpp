@@ -15,6 +15,18 @@
 #include "formats/picture/format.hpp"
 
 namespace ssbroute::cli {
+namespace {
+
+constexpr auto nothing_waits =
+    "No messages are waiting in the exported queues, so no route was checked. To check routes, use --to "
+    "SERVICE or lint.";
+
+bool may_hide_messages(formats::Reported const& one) {
+    return one.is_omission &&
+           (one.severity >= Severity::warning || one.message.starts_with(formats::dialog_not_evaluated));
+}
+
+}  // namespace
 
 Where::Where(CLI::App& program)
     : command_(
@@ -101,6 +113,7 @@ ExitStatus Where::print(diagnosis::Diagnosis const& found,
         for (auto const index : found.order)
             output.write(json_ ? texts[index] : std::exchange(texts[index], ""));
     }
+    if (!json_ && found.answers.empty()) output.write(std::string(nothing_waits) + "\n");
     if (!json_) output.write(closing_text(found, reported, lists_assumptions_));
     return output.finish();
 }
@@ -112,7 +125,9 @@ ExitStatus Where::run() const {
     if (to_)
         for (auto& one : input->reported)
             if (one.message.starts_with(formats::dialog_not_evaluated)) one.is_omission = false;
-    if (!to_ && input->estate.index().conversations.empty()) {
+    if (!to_ && input->estate.index().conversations.empty() &&
+        (!diagnosis::are_queues_empty(input->estate) ||
+         std::any_of(input->reported.begin(), input->reported.end(), may_hide_messages))) {
         tell_important(input->reported);
         return complain({"",
                          "there are no dialogs or waiting messages to check; name a service with --to "
@@ -133,8 +148,9 @@ ExitStatus Where::answer(EstateInput const& input) const {
                                 sql::fix_script(found->plan, found->estate.now(), options_.import.live.user));
     if (status == ExitStatus::done && diagram_.wanted())
         status = diagram_.write(picture::render(picture::map_of(*found), diagram_.format()));
-    if (status == ExitStatus::done && fix_file_ != "-" && diagram_.name() != "-")
-        status = print(*found, input.reported);
+    bool const is_output_taken = fix_file_ == "-" || diagram_.name() == "-";
+    if (status == ExitStatus::done && !is_output_taken) status = print(*found, input.reported);
+    if (found->answers.empty() && (json_ || is_output_taken)) complain({"note", nothing_waits});
     for (auto const& answer : found->answers)
         if (answer.error) status = complain({message_in_words(found->estate, answer), answer.error->message});
     bool const is_blocked = std::any_of(found->answers.begin(), found->answers.end(), [](auto const& answer) {

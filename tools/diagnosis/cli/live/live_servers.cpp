@@ -13,7 +13,7 @@
 #include "cli/text/progress.hpp"
 #include "diagnosis/cli/live/sqlcmd_run.hpp"
 #include "diagnosis/import/exports/queries.hpp"
-#include "diagnosis/import/exports/server_identity.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "io/system/file.hpp"
 #include "io/system/system.hpp"
 #include "model/ascii.hpp"
@@ -117,7 +117,7 @@ void accept_negative_serial_numbers() {
 
 Expected<std::vector<formats::InstanceSources>> export_servers(LiveOptions const& options) {
     for (auto const& server : options.servers)
-        if (!is_plain_argument(formats::ServerIdentity::parse(server).host) ||
+        if (!is_plain_argument(ServerIdentity::parse(server).host) ||
             server.find_first_of(";=\"") != std::string::npos)
             // The value is not repeated: a connection string can contain a password.
             return tl::unexpected(

@@ -29,8 +29,9 @@ Expected<EstateInput> EstateOptions::read() const {
 }
 
 Expected<EstateInput> EstateOptions::read(std::vector<formats::InstanceSources> const& sources) const {
-    auto const reading = import.reading();
+    auto reading = import.reading();
     if (!reading) return tl::unexpected(reading.error());
+    reading->prefers_scenario_time = !import.now;
     std::vector<diagnosis::Alias> parsed;
     for (auto const& text : aliases) {
         auto const alias = name_and_value("--alias", text, "HOST=NAME");

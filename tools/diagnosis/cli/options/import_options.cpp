@@ -165,7 +165,9 @@ void ImportOptions::add_reading_to(CLI::App& command) {
         ->allow_extra_args(false);
     command.add_option("--database", database, "Database to use when the input names none")
         ->type_name("DATABASE");
-    command.add_option("--now", now, "Time at which route lifetimes are evaluated (RFC 3339; default: now)")
+    command
+        .add_option("--now", now,
+                    "Time for route lifetimes (RFC 3339; default: now, or that of a diagnosed scenario)")
         ->type_name("TIME");
     command.add_flag("--lenient", lenient,
                      "Accept statements that SQL Server would reject, and skip unreadable rows");

@@ -199,3 +199,106 @@ local_dialog() {
     run -0 ssbroute where shop.sql
     contains "Stock from Shop: deliver" "not used, at shop.sql:5" "dialog not evaluated"
 }
+
+@test "a qualified name refers to the server with the short name" {
+    local disable=$'\nALTER DATABASE Parts SET DISABLE_BROKER;'
+    answers 'blocked broker-disabled' ":connect depot.example$disable"
+    echo "$disable" >change.sql
+    answers 'blocked broker-disabled' '' '' OFF --instance depot.example=change.sql
+    printf ':connect %s\nCREATE DATABASE App;\nGO\n' db.east db.west db >three.sql
+    run --separate-stderr ssbroute import three.sql
+    [[ $stderr == *"'db' could be db.east or db.west"* ]]
+}
+
+@test "a saved import keeps servers whose names match" {
+    local instance='"instance": {"databases": [{"name": "msdb", "routes": []}]}'
+    echo "{\"instances\": [{\"name\": \"db\", $instance}, {\"name\": \"db.example\", $instance}]}" >saved.json
+    printf ':connect db.example\nALTER DATABASE msdb SET DISABLE_BROKER;\n' >change.sql
+    run ssbroute lint saved.json change.sql
+    contains 'disabled-msdb db.example.msdb'
+    [[ $output != *'disabled-msdb db.msdb'* ]]
+    printf ':connect %s\nUSE App;\nGO\n' db db.east | ssbroute import - >saved.json
+    run ssbroute lint saved.json change.sql
+    contains 'disabled-msdb db.example.msdb'
+}
+
+@test "a service in master gets a warning and no fix, unless an export shows an enabled broker" {
+    echo "USE master; CREATE QUEUE Q; CREATE SERVICE S ON QUEUE Q ([DEFAULT]);
+          BEGIN DIALOG @h FROM SERVICE S TO SERVICE 'S' WITH ENCRYPTION = OFF;" >master.sql
+    run ssbroute where master.sql
+    contains 'USE may be missing'
+    [[ $output != *'CREATE ROUTE'* ]]
+    echo "CREATE ROUTE Here WITH ADDRESS = 'LOCAL'; ALTER DATABASE master SET ENABLE_BROKER;" >>master.sql
+    run ssbroute where --json master.sql
+    contains '"verdict":"cannot-tell"'
+    run ssbroute lint master.sql
+    contains 'warning disabled-broker'
+    printf '%s\n' name,is_broker_enabled master,1 msdb,1 >databases.csv
+    run ssbroute where --json master.sql databases.csv
+    contains '"verdict":"arrives"'
+}
+
+@test "a route with its own name as the service is named if it leads to the target" {
+    answers 'blocked route-missing' '' "ALTER ROUTE Peer WITH SERVICE_NAME = 'Peer';"
+    contains 'Route Peer has its own name'
+    answers 'blocked route-missing' '' "ALTER ROUTE Peer WITH SERVICE_NAME = 'Peer', ADDRESS = 'TCP://other:4022';"
+    [[ $output != *'own name'* ]]
+}
+
+@test "a queue or contract cannot be dropped while a service uses it" {
+    lints() {
+        echo "USE App; CREATE CONTRACT C ([DEFAULT] SENT BY ANY); CREATE QUEUE Q; CREATE SERVICE S ON QUEUE Q (C); $2" >app.sql
+        run ssbroute lint app.sql
+        [ "$status" -eq "$1" ]
+    }
+    lints 1 'DROP QUEUE dbo.q;'
+    contains 3716 "service 'S'"
+    lints 1 'DROP CONTRACT C;'
+    lints 0 'DROP SERVICE S DROP CONTRACT C DROP QUEUE Q'
+    lints 0 'ALTER SERVICE S (DROP CONTRACT C); DROP CONTRACT C; DROP QUEUE other.Q;'
+    lints 0 'IF EXISTS (SELECT 1 FROM Settings) DROP SERVICE S; DROP QUEUE Q;'
+}
+
+@test "empty queues pass a check only if all of them were read" {
+    # checks STATUS DATABASE_MEMBERS [QUEUE_ROW]
+    checks() {
+        echo "{\"sys.databases\": [{\"name\": \"App\", \"is_broker_enabled\": true$2}], \"sys.transmission_queue\": [${3:-}]}" >export.json
+        ssbroute import export.json >saved.json
+        for file in saved.json export.json; do
+            run --separate-stderr ssbroute where --check $file
+            [ "$status" -eq "$1" ]
+        done
+    }
+    checks 0 ''
+    contains 'No messages are waiting' 'no route was checked'
+    run --separate-stderr ssbroute where --json export.json
+    [ -z "$output" ]
+    [[ $stderr == *'no route was checked'* ]]
+    server Parts Stock Orders shop >depot.sql
+    run ssbroute where --instance shop=export.json --instance depot=depot.sql
+    [ "$status" -eq 2 ]
+    checks 0 ', "read_error": "Not readable.", "role_desc": "SECONDARY"'
+    checks 2 ', "read_error": "Lock timeout."'
+    checks 2 ', "queue_error": "Lock timeout."'
+    checks 2 '' '{"database_name": "App", "to_service_name": "", "message_count": 3}'
+}
+
+@test "a scenario's time is the default, unless an export is given too" {
+    echo '{"now": "2020-01-01T00:00:00Z", "message": {"origin_database": "msdb", "to_service_name": "S"},
+           "instance": {"databases": [{"name": "msdb", "routes": [
+               {"name": "R", "address": "TCP://a:4022", "lifetime": "2021-01-01T00:00:00Z"}]}]}}' >scenario.json
+    for command in where trace-route simulate; do
+        run --separate-stderr ssbroute $command scenario.json
+        local own=$output
+        run --separate-stderr ssbroute $command --now 2020-01-01T00:00:00Z scenario.json
+        [ "$output" = "$own" ]
+        run --separate-stderr ssbroute $command --now 2022-01-01T00:00:00Z scenario.json
+        [ "$output" != "$own" ]
+    done
+    run ssbroute lint scenario.json
+    [[ $output != *expired-route* ]]
+    printf '%s\n' name,is_broker_enabled msdb,1 >databases.csv
+    run ssbroute lint scenario.json databases.csv
+    contains expired-route
+    contains 'system clock'
+}

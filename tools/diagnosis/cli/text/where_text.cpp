@@ -158,9 +158,10 @@ std::string status_line(MessageAnswer const& answer) {
     return "";
 }
 
-// The diagnostics describe a backlog.
+// The diagnostics of waiting messages describe their backlog.
 std::string waiting_line(MessageAnswer const& answer) {
-    if (!answer.waiting || answer.waiting->state == diagnosis::Waiting::State::backlog) return "";
+    if (!answer.waiting || (!answer.is_asked && answer.waiting->state == diagnosis::Waiting::State::backlog))
+        return "";
     return labeled_line("waiting", describe(*answer.waiting));
 }
 
@@ -266,7 +267,7 @@ std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGrou
         text += leads_with_cause && &one == first ? remedy_text(estate, one)
                                                   : diagnostic_lines(estate, one, Depth::causes);
     // The heading has the count.
-    if (answer.waiting && answer.waiting->since) text += waiting_line(answer);
+    if (answer.waiting && (answer.is_asked || answer.waiting->since)) text += waiting_line(answer);
     return text + answer_assumptions_text(estate, answer);
 }
 

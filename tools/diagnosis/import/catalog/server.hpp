@@ -119,6 +119,8 @@ public:
     /// The facts of one database, which is added if it is not there.
     DatabaseFacts& facts(std::string_view database) { return database_or_new(database).facts; }
 
+    /// Equal for two spellings of one queue.
+    static std::pair<std::string, std::string> queue_key(std::string_view schema, std::string_view queue);
     /// Whether the database has the queue; nothing if that is in doubt. An empty schema matches any.
     [[nodiscard]] std::optional<bool> has_queue(std::string_view database, std::string_view schema,
                                                 std::string_view queue) const;
@@ -267,7 +269,6 @@ private:
         std::map<std::string, std::set<std::string>> doubted_services_of = {};
     };
 
-    static std::pair<std::string, std::string> queue_key(std::string_view schema, std::string_view queue);
     static void set_queue_existence(DatabaseEntry& entry, std::string_view schema, std::string_view queue,
                                     std::optional<bool> exists);
     static void add_effects(DatabaseEntry const& entry, Change change, Changes& found);

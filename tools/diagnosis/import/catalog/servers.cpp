@@ -8,23 +8,6 @@
 #include "model/stand_in.hpp"
 
 namespace ssbroute::formats {
-namespace {
-
-std::string_view without_protocol(std::string_view server) {
-    for (std::string_view const prefix : {"tcp:", "np:\\\\", "np:", "lpc:", "admin:"})
-        if (ascii::equal_without_case(server.substr(0, prefix.size()), prefix))
-            return server.substr(prefix.size());
-    return server;
-}
-
-// The protocol and the default port do not distinguish servers.
-std::string server_key(std::string_view server) {
-    constexpr std::string_view default_port = ",1433";
-    if (server.ends_with(default_port)) server.remove_suffix(default_port.size());
-    return ascii::lower(without_protocol(server));
-}
-
-}  // namespace
 
 bool is_this_computer(std::string_view host) {
     constexpr std::array<std::string_view, 6> names = {".",         local_server, "localhost",
@@ -33,25 +16,35 @@ bool is_this_computer(std::string_view host) {
                        [&](auto name) { return ascii::equal_without_case(host, name); });
 }
 
-std::string_view Servers::without_alias(std::string_view name) const {
-    auto const alias = aliases_.find(server_key(name));
-    return alias == aliases_.end() ? name : std::string_view(alias->second);
+std::string Servers::resolved(std::string_view name) const {
+    auto const found = matching(name);
+    return found.size() == 1 ? found.front() : std::string(name);
+}
+
+std::string Servers::declare(std::string_view name) {
+    auto server = resolved(name);
+    add_alias(name, server);
+    return server;
 }
 
 Server& Servers::named(std::string_view name) {
-    name = without_alias(name);
-    auto const [place, is_new] = places_.emplace(server_key(name), servers_.size());
-    if (is_new) {
-        servers_.emplace_back(std::string(name), strictness_);
-        auto const server = without_protocol(name);
-        auto const host = server.substr(0, server.find_first_of("\\,"));
-        if (!is_this_computer(host)) servers_.back().add_host(host);
+    auto place = places_.find(ascii::lower(name));
+    if (place == places_.end()) {
+        auto const server = declare(name);
+        place = places_.emplace(ascii::lower(server), servers_.size()).first;
+        if (place->second == servers_.size()) {
+            servers_.emplace_back(server, strictness_);
+            auto const host = ServerIdentity::parse(server).host;
+            if (!is_this_computer(host)) servers_.back().add_host(host);
+        }
+        if (auto const given = ServerIdentity::parse(name); given.has_domain())
+            servers_[place->second].add_host(given.host);
     }
     used_.insert(place->second);
     return servers_[place->second];
 }
 
-bool Servers::has(std::string_view name) const { return places_.contains(server_key(name)); }
+bool Servers::has(std::string_view name) const { return places_.contains(ascii::lower(resolved(name))); }
 
 void Servers::assume_ports() {
     constexpr int conventional_port = 4022;  // CREATE ENDPOINT
@@ -75,11 +68,11 @@ std::size_t Servers::doubt_all(Change const& change, Doubt const& cause) {
 
 std::vector<std::shared_ptr<Procedure const>>& Servers::procedures(std::string_view server,
                                                                    std::string_view procedure) {
-    return procedures_[{server_key(without_alias(server)), ascii::lower(procedure)}];
+    return procedures_[{ascii::lower(resolved(server)), ascii::lower(procedure)}];
 }
 
 void Servers::add_alias(std::string_view alias, std::string_view name) {
-    aliases_.emplace(server_key(alias), name);
+    names_.add(ServerIdentity::parse(alias), name);
 }
 
 std::vector<std::string> Servers::take_used() {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "diagnosis/import/catalog/server.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "model/broker_identifier.hpp"
 
 namespace ssbroute::formats {
@@ -34,9 +35,8 @@ struct Procedure {
     Place place = {};
 };
 
-/// Instances by their names, which are compared without regard to case (ASCII), in the order in which they
-/// were met. The name is taken for that of its computer, perhaps with `\` and the instance's own, and `,` and
-/// a port, as sqlcmd's `-S` has it.
+/// Instances in the order of their first use. Names have the form of sqlcmd's `-S`, and ServerNames compares
+/// them. An ambiguous name gets a server of its own.
 class Servers {
 public:
     explicit Servers(Strictness strictness = Strictness::as_the_server) : strictness_(strictness) {}
@@ -58,7 +58,13 @@ public:
     /// scripts.
     std::set<std::string>& broker_files() { return broker_files_; }
 
-    /// From now on `named(alias)` is `named(name)`.
+    /// The servers that a name can refer to.
+    [[nodiscard]] std::vector<std::string> matching(std::string_view name) const {
+        return names_.find(ServerIdentity::parse(name));
+    }
+    /// Registers a name without creating its server. Returns the name of that server.
+    std::string declare(std::string_view name);
+    /// Registers `alias` for exactly the server `name`.
     void add_alias(std::string_view alias, std::string_view name);
     /// The servers that `named` has returned since the last call.
     std::vector<std::string> take_used();
@@ -68,12 +74,12 @@ public:
     BrokerIdentifier stand_in();
 
 private:
-    [[nodiscard]] std::string_view without_alias(std::string_view name) const;
+    [[nodiscard]] std::string resolved(std::string_view name) const;
 
     Strictness strictness_;
     std::deque<Server> servers_;
     std::unordered_map<std::string, std::size_t> places_;  // into servers_, by names in lower case
-    std::unordered_map<std::string, std::string> aliases_;
+    ServerNames names_;
     std::map<std::pair<std::string, std::string>, std::vector<std::shared_ptr<Procedure const>>> procedures_;
     std::set<std::string> broker_files_;
     std::set<std::size_t> used_;

@@ -47,5 +47,25 @@ TEST(Servers, StandInsAreGuidsThatDiffer) {
     EXPECT_NE(first, servers.stand_in());
 }
 
+TEST(Servers, MatchShortAndQualifiedNames) {
+    Servers servers;
+    servers.named("db");
+    for (auto const* name : {"DB.east.example", "tcp:db,1433", "db\\MSSQLSERVER"})
+        EXPECT_EQ(servers.named(name).name(), "db") << name;
+    for (auto const* name : {"db.west.example", "db\\TEST", "db,1500", "10.0.0.1", "10.0.0.2"})
+        EXPECT_EQ(servers.named(name).name(), name);
+    EXPECT_EQ(servers.named("np:db").name(), "db");
+    EXPECT_EQ(servers.named("db.east.example\\test").name(), "db\\TEST");
+}
+
+TEST(Servers, PickNoneForAnAmbiguousName) {
+    Servers servers;
+    servers.named("db.east.example");
+    EXPECT_EQ(servers.named("db").name(), "db.east.example");
+    servers.named("db.west.example");
+    EXPECT_FALSE(servers.has("db"));
+    EXPECT_EQ(servers.matching("db").size(), 2U);
+}
+
 }  // namespace
 }  // namespace ssbroute::formats

@@ -143,12 +143,28 @@ bool is_typed_value(std::string const& text) {
            is_digit(text.front()) || std::count_if(text.begin(), text.end(), is_digit) >= 4;
 }
 
-// A record of names alone cannot be a row if it is too wide, or has a name where a typed value belongs.
-bool is_unrelated_header(Record const& record, std::vector<std::string> columns) {
+bool is_number(Value const& value) {
+    return !value.text.empty() && std::all_of(value.text.begin(), value.text.end(), is_digit);
+}
+
+// A record of names alone is a header if it is too wide for a row, or has a name where a typed value belongs.
+// A row can end early, so a narrower record also needs a known column name, or a number under one of its
+// names.
+bool is_unrelated_header(Record const& record, std::vector<std::string> columns, std::string_view next_line,
+                         char separator) {
     auto names = names_in(record);
     names.resize(length_of(record, 0));
-    if (std::any_of(names.begin(), names.end(), is_typed_value)) return false;
+    if (names.empty() || std::any_of(names.begin(), names.end(), is_typed_value)) return false;
     if (names.size() > columns.size()) return true;
+    bool const ends_early = record.values.size() < columns.size();
+    if (ends_early && KnownColumns(names).count() > 0) return true;
+    // A spreadsheet pads a narrower grid with empty cells.
+    if (ends_early || names.front() == columns.front()) {
+        auto const below = RecordReader(TextLines(next_line), separator).read();
+        if (length_of(below, 0) == names.size() &&
+            std::any_of(below.values.begin(), below.values.end(), is_number))
+            return true;
+    }
     columns.resize(names.size());
     return KnownColumns(columns).has_any(
         {Column::broker_instance, Column::service_broker_guid, Column::is_broker_enabled, Column::service_id,
@@ -194,7 +210,12 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
         auto const length = length_of(record, columns);
         // After a blank line, a record with far fewer values is prose.
         if (after_gap && !record.fault && length < std::max<std::size_t>(2, columns / 2 + 1)) break;
-        if (is_header(line.text, separator) || (after_gap && is_unrelated_header(record, table.columns)))
+        // Grids that are pasted without a blank line often begin with the same column.
+        bool const may_begin_table = after_gap || (length_of(record, 0) < columns &&
+                                                   record.values.front().text == table.columns.front());
+        if (is_header(line.text, separator) ||
+            (may_begin_table &&
+             is_unrelated_header(record, table.columns, lines.behind().here().text, separator)))
             break;
         lines.go_to(reader.next_line());
         if (!record.fault && is_empty(record)) continue;

@@ -126,6 +126,7 @@ public:
         auto const parts = split_into_results(tables.of_views);
         for (auto const part : parts) read_part(part, parts.size() > 1);
         if (result_.servers.empty()) result_.servers.emplace_back();
+        for (auto& server : result_.servers) server.may_lack_rows = tables.server_error || tables.warning;
         std::stable_sort(result_.reported.begin(), result_.reported.end(), [](auto const& a, auto const& b) {
             return std::pair(a.place.line, a.place.column) < std::pair(b.place.line, b.place.column);
         });
@@ -137,12 +138,14 @@ private:
         has_several_servers_ = has_several_servers(tables);
         servers_ = std::vector<ServerRows>(has_several_servers_ ? 0 : 1);
         indexes_.clear();
+        has_queue_ = false;
         unlabeled_names_.clear();
         has_tables_per_database_ = std::count_if(tables.begin(), tables.end(), [](Table const& table) {
                                        return view_of(KnownColumns(table.columns)) == CatalogueView::routes;
                                    }) > 1;
         for (auto const& table : tables) read(table);
         if (servers_.empty()) servers_.emplace_back();
+        for (auto& server : servers_) server.has_queue = has_queue_;
         auto& first = servers_.front();
         if (!has_several_servers_ && is_collection_result(tables)) {
             first.is_whole = true;
@@ -316,6 +319,7 @@ private:
     }
 
     void met(CatalogueView view) {
+        has_queue_ |= view == CatalogueView::transmission_queue;
         if (!has_met(view)) result_.views.push_back(view);
     }
 
@@ -469,6 +473,7 @@ private:
     // The rest describes the part that is being read.
     std::vector<ServerRows> servers_;
     bool has_several_servers_ = false;
+    bool has_queue_ = false;
     bool has_tables_per_database_ = false;
     std::unordered_map<std::string, std::size_t> indexes_;  // of servers, by lower-case name
     std::unordered_set<std::string> reported_in_table_;

@@ -18,7 +18,6 @@ exports_library = static_library(
         'listed_table.cpp',
         'nested_rows.cpp',
         'ruled_table.cpp',
-        'server_identity.cpp',
         'server_rows.cpp',
         'surroundings.cpp',
         'tables.cpp',

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "diagnosis/import/catalog/servers.hpp"
-#include "diagnosis/import/exports/server_identity.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -56,6 +56,9 @@ public:
                 server_.facts(bindings.database).bound_services = {bindings.elements, bindings.place};
             });
         }
+        auto& is_empty = server_.facts().are_queues_empty;
+        if (rows_.has_queue) is_empty = is_empty.value_or(true) && rows_.messages.empty();
+        if (unread_queue_ || is_partial_ || rows_.may_lack_rows) is_empty = false;
         // Waiting messages may be missing, so no verdict for this server is definite.
         if (unread_queue_) server_.doubt({Aspect::online, Action::removes}, *unread_queue_);
         return std::move(reported_);

@@ -53,6 +53,10 @@ struct ServerRows {
     std::vector<ExportedMessage> messages = {};
     /// The rows are a result of the collection query, so they describe the whole server.
     bool is_whole = false;
+    /// The export includes sys.transmission_queue, even if it has no rows.
+    bool has_queue = false;
+    /// The file is damaged, or has an error from the server.
+    bool may_lack_rows = false;
 
     /// Empty if the rows do not name their server.
     [[nodiscard]] std::string name() const {

@@ -55,7 +55,12 @@ public:
         rest_.remove_prefix(1);
         return true;
     }
-    void spaces() { rest_ = trimmed(rest_); }
+    // .NET writes a no-break space, U+202F or U+00A0, before AM and PM.
+    void spaces() {
+        for (std::string_view const space : {"\xE2\x80\xAF", "\xC2\xA0"})
+            if (rest_.starts_with(space)) rest_.remove_prefix(space.size());
+        rest_ = trimmed(rest_);
+    }
     [[nodiscard]] char next() const { return rest_.empty() ? '\0' : rest_.front(); }
     [[nodiscard]] std::string_view rest() const { return rest_; }
 

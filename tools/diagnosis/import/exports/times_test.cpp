@@ -24,6 +24,11 @@ TEST(ReadTime, AcceptsClientAndRegionalFormats) {
         EXPECT_EQ(time_or_fault(text), "2031-12-31T13:00:00Z") << text;
 }
 
+TEST(ReadTime, AcceptsNoBreakSpacesBeforeAmAndPm) {
+    EXPECT_EQ(time_or_fault("12/31/2031 1:00:00\u202FPM"), "2031-12-31T13:00:00Z");
+    EXPECT_EQ(time_or_fault("12/31/2031 1:00\u00A0AM"), "2031-12-31T01:00:00Z");
+}
+
 TEST(ReadTime, ReadsADateAsMidnight) { EXPECT_EQ(time_or_fault("31.12.2031"), "2031-12-31T00:00:00Z"); }
 
 TEST(ReadTime, DistinguishesNoonFromMidnight) {

@@ -213,6 +213,13 @@ Read<ExportedMessage> message_row(RowValues const& row, Place const& place) {
     auto sent = row.time(Column::enqueue_time);
     auto const readings = sent ? std::nullopt : read_ambiguous_time(*row.text(Column::enqueue_time));
     if (!readings) dialog.enqueue_time = read.optional_value(Column::enqueue_time, std::move(sent));
+    // Of two possible dates, the later one cannot make a current failure look like a leftover.
+    if (auto const newest = row.text(Column::newest_enqueue_time)) {
+        auto const dates = read_ambiguous_time(*newest);
+        dialog.newest_enqueue_time =
+            dates ? dates->second
+                  : read.optional_value(Column::newest_enqueue_time, row.time(Column::newest_enqueue_time));
+    }
     return read.result(ExportedMessage{std::move(message), row.text(Column::transmission_status), place,
                                        optional_of<ServiceName>(row.text(Column::from_service_name)),
                                        std::move(dialog), readings});

@@ -75,6 +75,7 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::service_contract_name, "service_contract_name"},
     ColumnEntry{Column::message_count, "message_count"},
     ColumnEntry{Column::enqueue_time, "enqueue_time"},
+    ColumnEntry{Column::newest_enqueue_time, "newest_enqueue_time"},
     ColumnEntry{Column::dns_name, "dns_name"},
     ColumnEntry{Column::ip_address, "ip_address"},
     ColumnEntry{Column::group_id, "group_id"},
@@ -101,6 +102,7 @@ constexpr std::array known_columns = {
     ColumnEntry{Column::message_count, "count"},
     ColumnEntry{Column::message_count, "messages"},
     ColumnEntry{Column::message_count, "cnt"},
+    ColumnEntry{Column::enqueue_time, "oldest_enqueue_time"},
     ColumnEntry{Column::service_contract_name, "contract_name"},
     // SMO
     ColumnEntry{Column::is_broker_enabled, "broker_enabled"},

@@ -77,6 +77,7 @@ enum class Column : std::uint8_t {
     service_contract_name,
     message_count,
     enqueue_time,
+    newest_enqueue_time,
     dns_name,
     ip_address,
     group_id,

@@ -9,7 +9,7 @@
 #include <unordered_map>
 
 #include "diagnosis/import/catalog/servers.hpp"
-#include "diagnosis/import/exports/server_identity.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -46,7 +46,7 @@ public:
         for (auto const& part : parts_)
             if (!part.server.empty() && !part.rows.name().empty()) add_to_named_server(part);
         for (auto const& name : named_)
-            if (!first_exports_.contains(name)) add_identity(ServerIdentity::parse(name), name);
+            if (!first_exports_.contains(name)) names_.add(ServerIdentity::parse(name), name);
         // Full names come first, so that a bare machine name sees every instance that it could mean.
         for (bool const has_full_name : {true, false})
             for (auto const& part : parts_)
@@ -56,6 +56,7 @@ public:
         assign_defaults();
         for (auto const& part : parts_) {
             if (part.server.empty()) continue;
+            if (part.rows.is_whole || part.group.server.empty()) result_.distinct.push_back(part.server);
             if (part.rows.is_whole) supersede_earlier_export(part);
             if (!part.rows.name().empty()) add_alias(part);
         }
@@ -83,6 +84,8 @@ private:
             is_divided_ = is_divided_ || input.is_given_for_a_server;
             if (auto const* json = std::get_if<Json>(&input.content); json != nullptr && group.server.empty())
                 add_names_of_import(*json);
+            if (std::holds_alternative<Json>(input.content) && !group.server.empty())
+                result_.distinct.push_back(group.server);
             if (read == nullptr) continue;
             if (read->servers.size() > 1 && !group.server.empty()) keep_rows_of(group.server, *read, input);
             for (std::size_t i = 0; i < read->servers.size(); ++i)
@@ -95,7 +98,7 @@ private:
         if (!json.contains("instances")) return;
         for (auto const& instance : json["instances"])
             if (instance.contains("name") && instance["name"].is_string())
-                named_.insert(instance["name"].get<std::string>());
+                named_.insert(result_.distinct.emplace_back(instance["name"].get<std::string>()));
     }
 
     void keep_rows_of(std::string const& server, Export const& read, InputFile& input) {
@@ -128,10 +131,10 @@ private:
                             first.file, first.rows.name()),
                 option_names_));
         if (part.group.is_live) refuse_second_name(part);
-        add_identity(identity, part.server);
+        names_.add(identity, part.server);
         auto given = ServerIdentity::parse(part.server);
         given.broker_port = identity.broker_port;
-        add_identity(given, part.server);
+        names_.add(given, part.server);
     }
 
     // Rejects one server under two names, such as a listener and its primary replica. The GUIDs are compared
@@ -144,10 +147,6 @@ private:
             fail({part.file, fmt::format("this is the same server as {}; give it only once", first->second)});
     }
 
-    void add_identity(ServerIdentity const& identity, std::string const& server) {
-        identities_[identity.key()].emplace_back(identity, server);
-    }
-
     void add_candidate(std::string const& server) {
         if (candidates_.insert(server).second) result_.candidates.push_back(server);
     }
@@ -155,31 +154,22 @@ private:
     // A reported name becomes an alias only if it identifies exactly one server.
     void add_alias(ExportPart const& part) {
         auto const name = part.rows.name();
-        if (!named_.contains(name) && servers_matching(ServerIdentity::parse(name)).size() == 1)
+        if (!named_.contains(name) && names_.find(ServerIdentity::parse(name)).size() == 1)
             result_.aliases.emplace_back(name, part.server);
-    }
-
-    std::vector<std::string> servers_matching(ServerIdentity const& identity) {
-        std::set<std::string, LessWithoutCase> servers;
-        for (auto const& [other, server] : identities_[identity.key()])
-            if (identity.matches(other)) servers.insert(server);
-        return {servers.begin(), servers.end()};
     }
 
     void find_server(ExportPart const& part) {
         auto const identity = reported_identity(part.rows);
-        auto const servers = servers_matching(identity);
+        auto const servers = names_.find(identity);
         if (servers.size() > 1) return fail(ambiguous_server({part.file}, servers, option_names_));
         part.server = servers.empty() ? part.rows.name() : servers.front();
-        if (servers.empty()) {
-            if (candidates_.contains(part.server) || named_.contains(part.server))
-                fail(needs_instance_option(
-                    part.file,
-                    fmt::format("this export is from another instance on {} and does not say which",
-                                part.server),
-                    option_names_));
-            add_identity(identity, part.server);
-        }
+        if (servers.empty() && (candidates_.contains(part.server) || named_.contains(part.server)))
+            fail(needs_instance_option(
+                part.file,
+                fmt::format("this export is from another instance on {} and does not say which", part.server),
+                option_names_));
+        if (servers.empty() || (identity.instance && identity.has_domain()))
+            names_.add(identity, part.server);
         add_candidate(part.server);
     }
 
@@ -229,8 +219,7 @@ private:
     std::vector<ExportPart> parts_;
     std::set<std::string, LessWithoutCase> named_;  // by the caller
     std::set<std::string, LessWithoutCase> candidates_;
-    std::unordered_map<std::string, std::vector<std::pair<ServerIdentity, std::string>>>
-        identities_;  // by key
+    ServerNames names_;
     std::map<std::string, ExportPart const*, LessWithoutCase> first_exports_;
     std::map<std::string, ExportPart const*, LessWithoutCase> whole_exports_;
     std::unordered_map<std::string, std::string> live_servers_;  // by fingerprint

@@ -15,6 +15,8 @@ struct ServerAssignment {
     std::vector<std::string> candidates = {};
     /// Pairs of the name that a server reports and the name under which it is imported.
     std::vector<std::pair<std::string, std::string>> aliases = {};
+    /// The servers of complete exports and saved imports. They stay apart even if their names match.
+    std::vector<std::string> distinct = {};
     /// The files that could describe any of the candidates.
     std::vector<std::string> ambiguous = {};
 };

@@ -132,6 +132,9 @@ private:
     }
 
     void change_broker(std::string const& database, BrokerChange change) {
+        if (is_master(database) && change != BrokerChange::disable)
+            return complaints_.push_back(
+                {Severity::warning, "the broker of master cannot be enabled; a USE may be missing"});
         if (succeeds(server_.change_broker(database, change))) facts_.record_broker(database);
     }
 

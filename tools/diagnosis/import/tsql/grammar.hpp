@@ -219,7 +219,7 @@ struct recognised_beginning
     : sor<definition_of_module, begins_setting,
           seq<word<"CREATE">, sor<keyword<"ROUTE">, keyword<"SERVICE">, keyword<"ENDPOINT">>>,
           seq<word<"CREATE">, sor<notification_words, keyword<"CONTRACT">>>, verb_of_database<"CREATE">,
-          seq<word<"DROP">, sor<notification_words, module_words>>,
+          seq<word<"DROP">, sor<notification_words, module_words, keyword<"CONTRACT">>>,
           seq<word<"ALTER">, sor<keyword<"ROUTE">, keyword<"ENDPOINT">, word_of_service>>,
           verb_of_database<"ALTER">,
           seq<word<"DROP">, sor<keyword<"ROUTE">, keyword<"SERVICE">, keyword<"ENDPOINT">>>,
@@ -484,6 +484,7 @@ struct queue_options : star<sor<seq<word<"STATUS">, equals, on_or_off>, seq<not_
 template <Kind Statement, Text Verb>
 struct queue_statement : node<Statement, word<Verb>, word<"QUEUE">, queue_name, queue_options> {};
 struct create_contract : node<Kind::create_contract, word<"CREATE">, word<"CONTRACT">, opt<name>> {};
+struct drop_contract : node<Kind::drop_contract, word<"DROP">, word<"CONTRACT">, opt<name>> {};
 struct create_master_key
     : node<Kind::create_master_key, sor<word<"CREATE">, word<"RESTORE">>, master_key_words> {};
 struct drop_master_key : node<Kind::drop_master_key, word<"DROP">, master_key_words> {};
@@ -509,9 +510,9 @@ struct tail_log_backup : node<Kind::tail_log_backup, word<"BACKUP">, word<"LOG">
                               star<not_at<sor<end, stops_database>>, token>, stops_database> {};
 struct setting
     : seq<sor<queue_statement<Kind::create_queue, "CREATE">, queue_statement<Kind::alter_queue, "ALTER">,
-              queue_statement<Kind::drop_queue, "DROP">, create_contract, create_master_key, drop_master_key,
-              create_binding, drop_binding, set_owner, restore_database, tail_log_backup, group_failover,
-              joins_group, leaves_group, transfer>,
+              queue_statement<Kind::drop_queue, "DROP">, create_contract, drop_contract, create_master_key,
+              drop_master_key, create_binding, drop_binding, set_owner, restore_database, tail_log_backup,
+              group_failover, joins_group, leaves_group, transfer>,
           rest_of_statement> {};
 
 // CREATE | ALTER ENDPOINT name [AUTHORIZATION login] [STATE = ...] [AS TCP (...)] [FOR SERVICE_BROKER (...)]

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 #include <set>
 #include <unordered_map>
@@ -105,6 +106,10 @@ public:
     void operator()(DropSender const& one);
     void operator()(CreateContract const& one) {
         session_.server().create_contract(scope().database, known_name(one.contract));
+    }
+    void operator()(DropContract const& /*one*/) {
+        if (paths_.doubt() == nullptr && servers_.has(session_.server_name()))
+            report(session_.remaining_references(*statement_));
     }
     void operator()(Module const& one);
     void operator()(Assignment const& one);
@@ -304,6 +309,12 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
 void Interpreter::connect(Connection const& connection) {
     bool const is_start = is_this_computer(connection.host) && !connection.instance && !connection.port;
     paths_.arrive(execution_resumes_);
+    if (auto const found = servers_.matching(connection.server); !is_start && found.size() > 1)
+        remarks_.add(
+            omission(connection.place, Severity::warning,
+                     fmt::format("'{}' could be {}, so it is treated as another server; use the full name",
+                                 shortened(connection.server),
+                                 shortened(fmt::format("{}", fmt::join(found, " or "))))));
     session_.connect(is_start ? start_.server : connection.server);
     new_database_.clear();
 }

@@ -49,6 +49,17 @@ bool is_unspecific(Change const& change) {
     return change.aspect < Aspect::route && change.database.empty();
 }
 
+bool accepts_contract(ServiceFacts const& service, std::string const& contract) {
+    if (!service.contracts) return false;
+    auto const& all = service.contracts->value;
+    return std::find(all.begin(), all.end(), contract) != all.end();
+}
+
+bool is_on_queue(ServiceFacts const& service, QueueName const& queue) {
+    return service.queue && ascii::equal_without_case(service.queue->value, queue.name) &&
+           Server::queue_key(service.queue_schema, queue.name) == Server::queue_key(queue.schema, queue.name);
+}
+
 }  // namespace
 
 Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks)
@@ -115,6 +126,31 @@ Complaints Session::missing_references(Statement const& statement) {
     return complaints;
 }
 
+Complaints Session::remaining_references(Statement const& statement) {
+    auto const* contract = std::get_if<DropContract>(&statement.what);
+    auto const* setting = std::get_if<Setting>(&statement.what);
+    auto const* queue = setting != nullptr ? std::get_if<Setting::Queue>(&setting->what) : nullptr;
+    if (contract == nullptr && (queue == nullptr || queue->is_enabled.has_value())) return {};
+    auto const& database =
+        setting != nullptr && setting->database ? setting->database->text : scope().database;
+    if (!server().has_database(database)) return {};
+    auto const& facts = server().facts(database);
+    if (facts.doubted_services.contains(any_name)) return {};
+    work_.take(facts.services.size());
+    for (auto const& [name, service] : facts.services) {
+        bool const is_bound = contract != nullptr ? accepts_contract(service, contract->contract)
+                                                  : is_on_queue(service, queue->queue);
+        if (!is_bound || facts.doubted_services.contains(name)) continue;
+        return {{servers_.strictness() == Strictness::lenient ? Severity::warning : Severity::error,
+                 fmt::format("message 3716: {} {} cannot be dropped, because service {} uses it; drop or "
+                             "alter the service first",
+                             contract != nullptr ? "contract" : "queue",
+                             in_quotes(contract != nullptr ? contract->contract : queue->queue.name),
+                             in_quotes(name))}};
+    }
+    return {};
+}
+
 Session::Result Session::apply(Statement const& statement) {
     auto& catalog = server();
     auto const changes = changes_of(statement, scope().database);
@@ -142,6 +178,8 @@ Session::Result Session::apply(Statement const& statement) {
         catalog.facts(scope().database).dropped_services[changes.front().object] = statement.place;
         return result;
     }
+    for (auto& complaint : remaining_references(statement)) result.complaints.push_back(std::move(complaint));
+    if (has_error(result.complaints)) return result;
     if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
         record_attempt({.database = setting->database->text});
     Changes still_doubted;

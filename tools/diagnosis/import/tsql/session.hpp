@@ -43,6 +43,8 @@ public:
     /// Executes a catalog statement if it is known to run. Otherwise doubts the facts that it would change.
     Result apply(Statement const& statement);
     void apply(Transaction const& statement, Place const& place);
+    /// The error for dropping a queue or contract that a service is known to use.
+    Complaints remaining_references(Statement const& statement);
     /// Registers the names of the queues in a batch of the script, before any batch runs.
     void note_queues(std::vector<Statement> const& statements);
 

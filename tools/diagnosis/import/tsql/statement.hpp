@@ -139,6 +139,10 @@ struct CreateContract {
     std::string contract;
 };
 
+struct DropContract {
+    std::string contract;
+};
+
 struct CreateService {
     Name service;
     std::vector<Name> contracts;
@@ -452,7 +456,7 @@ struct Statement {
     std::variant<UseDatabase, CreateRoute, AlterRoute, DropRoute, CreateDatabase, AlterDatabase, DropDatabase,
                  CreateService, AlterService, DropService, Setting, SetEndpoint, DropEndpoint, BeginDialog,
                  CreateEventNotification, Assignment, ExecuteString, Block, Try, Module, If, While, Jump,
-                 Transaction, Unsimulated, ProcedureCall, CreateContract, DropSender>
+                 Transaction, Unsimulated, ProcedureCall, CreateContract, DropContract, DropSender>
         what;
 };
 

@@ -260,6 +260,7 @@ private:
             case Kind::alter_queue:
             case Kind::drop_queue: return add_queue(node, statements);
             case Kind::create_contract: return put(node, statements, CreateContract{first_child(node)});
+            case Kind::drop_contract: return put(node, statements, DropContract{first_child(node)});
             case Kind::create_master_key: return put(node, statements, Setting{Setting::MasterKey{true}});
             case Kind::drop_master_key: return put(node, statements, Setting{Setting::MasterKey{false}});
             case Kind::create_binding:

@@ -75,6 +75,7 @@ enum class Kind : std::uint8_t {
     // Queues and security.
     dropped_contract,
     create_contract,
+    drop_contract,
     create_queue,
     alter_queue,
     drop_queue,

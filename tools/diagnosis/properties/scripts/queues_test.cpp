@@ -1,4 +1,5 @@
 // Exports of waiting messages, from the files to the verdict.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 #include <string>
@@ -90,6 +91,75 @@ TEST(Queues, AreDiscardedOnlyByALaterNewBrokerOfTheirDatabase) {
     EXPECT_EQ(verdicts_of({setup, queue, renew("STORE")}), "+++");
     EXPECT_EQ(verdicts_of({setup, queue, renew("Books")}), "++??");
     EXPECT_EQ(verdicts_of({setup, renew("Store"), queue}), "++??");
+}
+
+diagnosis::Estate estate_with(std::string const& queue) {
+    auto const saved =
+        formats::write_import(import_of({{"s.sql", working_setup}, {"queue.csv", queue}})).dump();
+    return api::estate_of(import_of({{"saved.json", saved}}), {}, script_time()).value();
+}
+
+diagnosis::MessageAnswer new_dialog(diagnosis::Estate const& estate, std::string const& service) {
+    return diagnosis::diagnose(
+               estate, {Message{"Store", SentBy::initiator, ServiceName(service)}, ServiceName("Till")})
+        .value()
+        .answers.at(0);
+}
+
+TEST(Queues, PutANewDialogInDoubtUnlessTheirOwnMessagesArrive) {
+    EXPECT_TRUE(rc::check([] {
+        auto const any_row = [] {
+            return Cells{"store",
+                         "Store",
+                         any_text("Depot", "Stock"),
+                         "Till",
+                         any_text("", "NULL", "The broker manager is initializing."),
+                         any_text("", "2025-12-31T23:58:01", "2025-12-31T23:58:00", "2025-12-31T23:46:00",
+                                  "2025-12-20T00:00:00", "2026-01-01T05:00:00")};
+        };
+        auto const queue = table_text(queue_of({any_row(), any_row()}), Layout::csv);
+        auto const all = diagnosis_of({{"s.sql", working_setup}, {"queue.csv", queue}});
+        auto const service = any_text("Depot", "Stock");
+        std::uint64_t count = 0;
+        bool all_arrive = true;
+        for (auto const& one : all.answers) {
+            if (!one.waiting || one.scenario.message().to_service_name.text() != service) continue;
+            count += one.waiting->count;
+            all_arrive &= one.verdict == diagnosis::Verdict::arrives;
+        }
+        auto const asked = new_dialog(all.estate, service);
+        RC_ASSERT((asked.verdict == diagnosis::Verdict::arrives) == all_arrive);
+        RC_ASSERT(asked.waiting.value_or(diagnosis::Waiting()).count == count);
+    }));
+}
+
+TEST(Queues, ShowCurrentRejectionsByTheirNewestTime) {
+    auto const asked = [](std::string const& newest) {
+        return new_dialog(estate_with("server,db,to_service_name,transmission_status,count,oldest_enqueue_"
+                                      "time,newest_enqueue_time\n"
+                                      "store,Store,Depot,Broker received an error message.,50,2025-12-20," +
+                                      newest + "\n"),
+                          "Depot");
+    };
+    EXPECT_EQ(asked("2025-12-31T23:00:00").verdict, diagnosis::Verdict::cannot_tell);
+    EXPECT_EQ(asked("2025-12-21").verdict, diagnosis::Verdict::arrives);
+    EXPECT_EQ(asked("").verdict, diagnosis::Verdict::arrives);
+    EXPECT_THAT(describe(asked("").waiting.value()), testing::HasSubstr("newest_enqueue_time"));
+}
+
+TEST(Queues, EndAtANarrowerGridButNotAtAShortRow) {
+    auto const count = [](std::string const& more) {
+        return import_of(
+                   {{"q.csv",
+                     "db,to_service_name,from_service_name,transmission_status,count\nStore,Depot,Till,,3\n" +
+                         more}})
+            .messages.size();
+    };
+    EXPECT_EQ(count("\ndb,state,conversations\nStore,CO,40\n"), 1U);
+    EXPECT_EQ(count("db,state,conversations\nStore,CO,40\n"), 1U);
+    EXPECT_EQ(count(",,,,\ndb,state,conversations,,\nStore,CO,40,,\n"), 1U);
+    EXPECT_EQ(count("\nqueue,state,readers\nInbox,INACTIVE,4\n"), 1U);
+    EXPECT_EQ(count("\nStore,Stock,Till\nStore,Ledger,Till\n"), 3U);
 }
 
 }  // namespace
