@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "model/match.hpp"
+#include "text/phrases.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute {
@@ -15,8 +16,8 @@ bool asks_for_a_route(Delay const& delay) { return delay.route_request == RouteR
 
 std::string to_addresses(std::string_view verb, Address const& address, std::string_view joint,
                          std::optional<Address> const& mirror) {
-    auto const text = fmt::format("{} to {}", verb, address.text());
-    return mirror ? fmt::format("{} {} {}", text, joint, mirror->text()) : text;
+    auto const text = fmt::format("{} to {}", verb, quoted_if_empty(address.text()));
+    return mirror ? fmt::format("{} {} {}", text, joint, quoted_if_empty(mirror->text())) : text;
 }
 
 std::string to_principal(std::string_view verb, Address const& address,
@@ -70,7 +71,7 @@ std::string as_done(std::vector<Outcome> const& outcomes) {
 
 std::string by_members(Outcome const& outcome) {
     return std::visit(
-        Match{[](Deliver const& one) { return "deliver to " + one.database; },
+        Match{[](Deliver const& one) { return "deliver to " + quoted_if_empty(one.database); },
               [](Send const& one) {
                   return to_addresses("send", one.address, "with mirror_address", one.mirror_address);
               },
@@ -85,8 +86,9 @@ std::string by_members(Outcome const& outcome) {
 }
 
 std::string addresses_in_words(std::string const& address, std::string const* mirror_address) {
-    if (mirror_address == nullptr) return address;
-    return fmt::format("{} or {}, whichever is the principal", address, *mirror_address);
+    if (mirror_address == nullptr) return quoted_if_empty(address);
+    return fmt::format("{} or {}, whichever is the principal", quoted_if_empty(address),
+                       quoted_if_empty(*mirror_address));
 }
 
 }  // namespace ssbroute

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <map>
+#include <set>
+
+#include "text/phrases.hpp"
 
 namespace ssbroute::picture {
 namespace {
@@ -33,6 +37,34 @@ std::string nothing_found(Rule rule) {
     }
 }
 
+// The routes of the table in scope that have not expired, by name.
+using LiveRoutes = std::map<std::string_view, Route const*>;
+
+// `Old is identical to North`. A trace lists identical routes next to each other.
+std::string identical_routes_text(std::vector<std::string> const& matched, LiveRoutes const& live) {
+    std::vector<std::string> groups;
+    for (auto first = matched.begin(); first != matched.end();) {
+        auto const end = std::find_if_not(first, matched.end(), [&](std::string const& name) {
+            return are_identical(*live.at(*first), *live.at(name));
+        });
+        if (std::vector const copies(first + 1, end); !copies.empty())
+            groups.push_back(fmt::format("{} {} identical to {}", listed(copies),
+                                         inflected(copies.size(), "is", "are"), *first));
+        first = end;
+    }
+    if (groups.size() > most_names) return fmt::format("{} groups of identical routes", groups.size());
+    return fmt::format("{}", fmt::join(groups, "; "));
+}
+
+// Empty if the routes for this service have only one identifier.
+std::string picked_identifier_text(Route const& matched, LiveRoutes const& live) {
+    std::set<BrokerIdentifier> identifiers;
+    for (auto const& [name, route] : live)
+        if (route->remote_service_name == matched.remote_service_name && route->broker_instance)
+            identifiers.insert(*route->broker_instance);
+    return identifiers.size() > 1 ? fmt::format(" (identifier picked among {})", identifiers.size()) : "";
+}
+
 }  // namespace
 
 std::string by_route(std::optional<std::string> const& chosen) {
@@ -52,9 +84,11 @@ std::string in_words(Scenario const& scenario) {
     auto const& message = scenario.message();
     auto const from = message.origin_database ? "from " + *message.origin_database : "from outside";
     auto const sender = message.sent_by == SentBy::target ? "a target's message " : "";
-    auto const identifier =
-        message.to_broker_instance ? ", identifier " + message.to_broker_instance->text() : std::string();
-    return fmt::format("{}{} to {}{}", sender, from, message.to_service_name.text(), identifier);
+    auto const identifier = message.to_broker_instance
+                                ? ", identifier " + quoted_if_empty(message.to_broker_instance->text())
+                                : std::string();
+    return fmt::format("{}{} to {}{}", sender, from, quoted_if_empty(message.to_service_name.text()),
+                       identifier);
 }
 
 std::string in_words(TraceStep const& step) {
@@ -64,12 +98,34 @@ std::string in_words(TraceStep const& step) {
     if (step.chosen && step.routes->size() == 1) return *step.chosen;
     if (step.chosen) return fmt::format("{}, among {}", *step.chosen, listed(*step.routes));
     if (step.address)
-        return *step.address + (step.mirror_address ? " or " + *step.mirror_address : "") +
-               (step.identifier ? ", with the route's identifier " + *step.identifier : "");
+        return quoted_if_empty(*step.address) +
+               (step.mirror_address ? " or " + quoted_if_empty(*step.mirror_address) : "") +
+               (step.identifier ? ", with the route's identifier " + quoted_if_empty(*step.identifier) : "");
     if (step.reason) return *step.reason;
     if (step.database) return "database " + *step.database;
     if (step.routes && !step.routes->empty()) return listed(*step.routes);
     return nothing_found(step.rule);
+}
+
+std::vector<std::string> in_words(Scenario const& scenario, std::vector<TraceStep> const& trace) {
+    std::vector<std::string> results;
+    LiveRoutes live;
+    for (auto const& step : trace) {
+        if (step.table) {
+            live.clear();
+            for (auto const* route : scenario.instance().database(*step.table)->routes.as_given())
+                live.emplace(route->name, route);
+        }
+        if (step.expired)
+            for (auto const& name : *step.expired) live.erase(name);
+
+        auto& result = results.emplace_back(in_words(step));
+        if (!step.routes || step.routes->empty() || step.chosen) continue;
+        if (step.rule == Rule::choose_0) result = identical_routes_text(*step.routes, live);
+        if (step.rule == Rule::match_3)
+            result += picked_identifier_text(*live.at(step.routes->front()), live);
+    }
+    return results;
 }
 
 std::string_view sentence(Rule rule) {

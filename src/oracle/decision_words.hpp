@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/outcome_words.hpp"
 #include "model/scenario.hpp"
@@ -18,6 +19,8 @@ std::string by_route(Explanation const& explanation);
 std::string in_words(Scenario const& scenario);
 /// The result of a step, such as `no catch-all route`.
 std::string in_words(TraceStep const& step);
+/// The result of each step. With the scenario, it can also name identical routes and a picked identifier.
+std::vector<std::string> in_words(Scenario const& scenario, std::vector<TraceStep> const& trace);
 /// What a rule that is a step asks or does, in a sentence.
 std::string_view sentence(Rule rule);
 

@@ -8,6 +8,7 @@
 #include <unordered_set>
 
 #include "model/ascii.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute {
 namespace {
@@ -173,11 +174,11 @@ private:
     }
 
     [[nodiscard]] WhyNot another_identifier(Route const& route, Rule step) const {
-        auto const& own = route.broker_instance->text();
+        auto const own = quoted_if_empty(route.broker_instance->text());
         if (auto const& given = round_.identifier)
             return because(route, step,
                            fmt::format("this route is for the identifier {}, the message is for {}", own,
-                                       given->text()));
+                                       quoted_if_empty(given->text())));
         return because(route, step, fmt::format("an identifier other than {} was picked", own));
     }
 

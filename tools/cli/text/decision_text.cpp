@@ -14,12 +14,14 @@ namespace {
 // More outcomes than that are listed without their rules.
 constexpr std::size_t most_traces = 8;
 
-}  // namespace
-
-std::string step_line(TraceStep const& step) {
-    auto const text = fmt::format("    {:<12}{}", id(step.rule), in_words(step));
+std::string trace_line(TraceStep const& step, std::string const& result) {
+    auto const text = fmt::format("    {:<12}{}", id(step.rule), result);
     return styled(visible(text), step.passing == Passing::passed ? Style::plain : Style::dim) + "\n";
 }
+
+}  // namespace
+
+std::string step_line(TraceStep const& step) { return trace_line(step, in_words(step)); }
 
 std::string contested_text(std::string const& outcome, Deviations deviations) {
     std::vector<std::string_view> ids;
@@ -77,9 +79,10 @@ std::string explanation_text(Scenario const& scenario, Explanation const& explan
     return text;
 }
 
-std::string trace_text(Explanation const& explanation) {
+std::string trace_text(Scenario const& scenario, std::vector<TraceStep> const& steps) {
+    auto const results = in_words(scenario, steps);
     std::string text;
-    for (auto const& step : explanation.trace) text += step_line(step);
+    for (std::size_t i = 0; i < steps.size(); ++i) text += trace_line(steps[i], results[i]);
     return text;
 }
 
@@ -109,6 +112,9 @@ std::string decision_text(DecisionToPrint const& decision) {
     if (!decision.title.empty()) text += visible(decision.title) + "\n";
     if (!decision.passage.empty()) text += visible("Transcribes " + decision.passage) + "\n";
     text += visible(in_words(decision.process.scenario())) + "\n";
+    auto const alternatives = std::count_if(decision.outcomes.begin(), decision.outcomes.end(),
+                                            [](OutcomeWithWay const& one) { return one.readings.empty(); });
+    if (alternatives > 1) text += fmt::format("  one of {} alternative outcomes:\n", alternatives);
 
     std::string last_trace;
     std::size_t traces = 0;
@@ -119,7 +125,7 @@ std::string decision_text(DecisionToPrint const& decision) {
         // A reading often changes nothing but the end.
         auto const explanation =
             explained(decision.process, found, decision.profile, decision.other_readings).explanation;
-        auto const trace = trace_text(explanation);
+        auto const trace = trace_text(decision.process.scenario(), explanation.trace);
         if (trace == last_trace) {
             text += "    by the same steps\n";
             continue;
