@@ -135,8 +135,10 @@ CaseFilter filter_of(std::vector<std::string> const& globs) {
     std::vector<std::string> prefixes;
     for (auto const& glob : globs) prefixes.emplace_back(literal_prefix(glob));
     return {std::move(prefixes), [globs](std::string const& case_id) {
-                return std::any_of(globs.begin(), globs.end(),
-                                   [&](std::string const& glob) { return matches_glob(glob, case_id); });
+                auto const group = std::string_view(case_id).substr(0, case_id.rfind('/'));
+                return std::any_of(globs.begin(), globs.end(), [&](std::string const& glob) {
+                    return matches_glob(glob, case_id) || glob == group;
+                });
             }};
 }
 

@@ -37,7 +37,8 @@ struct RunOptions {
     [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
 };
 
-/// Selects the ids that match one of the globs, or all ids if there is no glob.
+/// Selects the ids that match one of the globs, or all ids if there is no glob. The name of a group matches
+/// its cases.
 CaseFilter filter_of(std::vector<std::string> const& globs);
 
 /// The places of the ids that match one of the globs (any, if there are none), of these every N-th for a

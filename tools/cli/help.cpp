@@ -33,13 +33,29 @@ constexpr std::array command_help = {
                 "Run the suite against your router\n"
                 "--impl 'python3 router.py'\n"
                 "Test conversations over time, and write a report\n"
-                "--timelines --impl ./my-broker --report html=report.html"},
+                "--timelines --impl ./my-broker --report html=report.html",
+                R"(Your adapter reads one request per line (>), and prints and flushes one reply (<).
+The first exchange is the handshake:
+  > {"protocol": 1}
+  < {"protocol": 1, "implementation": "my router", "version": "0.1"}
+  > {"id": 1, "scenario": {...}}
+  < {"id": 1, "outcome": {"outcome": "send", "address": "TCP://parts01:4022"}}
+`ssbroute help decide` shows a scenario.
+
+)"},
     CommandHelp{"fuzz", for_implementers,
                 "Compare your router with the oracle for a minute\n"
                 "--impl 'python3 router.py' --time 60"},
     CommandHelp{"serve", for_implementers,
                 "Answer the requests in a file\n"
-                "< requests.jsonl"},
+                "< requests.jsonl",
+                R"(Each request (>) needs an id and a scenario, and gets one reply (<):
+  > {"id": 1, "scenario": {...}}
+  < {"id": 1, "permitted": [{"outcome": "delay"}], "contested": []}
+Add your router's "outcome" to a request to get a verdict on it. The handshake
+{"protocol": 1} is optional. `ssbroute help decide` shows a scenario.
+
+)"},
     CommandHelp{"cases", for_implementers,
                 "Export the example cases for your own test harness\n"
                 "--filter 'examples/*' > cases.jsonl\n"
@@ -72,9 +88,13 @@ constexpr std::array command_help = {
                 R"(A minimal scenario:
   {"instance": {"databases": [
      {"name": "msdb"},
-     {"name": "Sales", "routes": [
-        {"name": "ToParts", "address": "TCP://parts01:4022"}]}]},
+     {"name": "Sales", "services": ["Orders"], "routes": [
+        {"name": "ToParts", "remote_service_name": "Parts", "address": "TCP://parts01:4022"}]}]},
    "message": {"origin_database": "Sales", "to_service_name": "Parts"}}
+
+A database has only the routes that you list; AutoCreatedLocal is not added.
+A message without "origin_database" arrived from outside the instance.
+If any route has a "lifetime", set the scenario's "now" to the time of the decision.
 
 )"},
     CommandHelp{"rules", for_reviewers,

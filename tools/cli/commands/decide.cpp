@@ -25,7 +25,6 @@
 #include "oracle/follow.hpp"
 #include "oracle/sample.hpp"
 #include "text/utf_8.hpp"
-#include "text/wildcard.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -124,11 +123,12 @@ Expected<std::vector<Question>> built_in_questions(std::string const& glob) {
     if (auto exact = conformance::built_in_decision(glob))
         return std::vector{question_of("", std::move(*exact))};
     std::vector<Question> questions;
-    for (auto& golden : conformance::built_in_decisions(true, conformance::filter_of({glob})))
-        if (matches_glob(glob, golden.id)) questions.push_back(question_of("", std::move(golden)));
+    auto const filter = conformance::filter_of({glob});
+    for (auto& golden : conformance::built_in_decisions(true, filter))
+        if (filter.selects(golden.id)) questions.push_back(question_of("", std::move(golden)));
     if (questions.empty())
-        return tl::unexpected(
-            Error{"--case " + glob, "no such built-in case; `ssbroute conform --list` lists them"});
+        return tl::unexpected(Error{
+            "--case " + glob, "no such built-in case; `ssbroute conform --list --no-derived` lists them"});
     return questions;
 }
 
@@ -152,14 +152,15 @@ Expected<std::vector<Question>> all_questions(std::vector<std::string> const& fi
     return questions;
 }
 
-// Leaves only the question with this id or, if there is none, those that match it as a glob; an empty one
-// leaves all.
+// Leaves only the question with this id or, if there is none, those that match it as a group or a glob; an
+// empty one leaves all.
 Expected<void> keep_case(std::vector<Question>& questions, std::string const& id) {
     if (id.empty()) return {};
     bool const is_exact = std::any_of(questions.begin(), questions.end(),
                                       [&](Question const& one) { return one.golden_case == id; });
+    auto const filter = conformance::filter_of({id});
     std::erase_if(questions, [&](Question const& one) {
-        return is_exact ? one.golden_case != id : !matches_glob(id, one.golden_case);
+        return is_exact ? one.golden_case != id : !filter.selects(one.golden_case);
     });
     if (questions.empty()) return tl::unexpected(Error{"--case " + id, "no such case in the input files"});
     return {};
@@ -218,8 +219,9 @@ Decide::Decide(CLI::App& program)
     command_->add_flag("--json", json_, "Print one line of JSON for each answer");
     command_->add_flag("--explain", explain_, "Explain why the other routes are not used");
     command_
-        ->add_option("--case", case_,
-                     "Decide only the cases that match this id or wildcard; without FILE, built-in cases")
+        ->add_option(
+            "--case", case_,
+            "Decide only the cases that match this id, group or wildcard; without FILE, built-in cases")
         ->type_name("ID");
     diagram_.add_to(*command_, "the first permitted (or the sampled) outcome", {".svg", ".mmd", ".dot"});
     options_.add_to(*command_);

@@ -14,7 +14,8 @@ void add_limit_of_ways(CLI::App& command, Limits& limits) {
 }
 
 void QuestionOptions::add_to(CLI::App& command) {
-    add_whole_number(command, "--sample", "Pick one permitted outcome at random, using SEED",
+    add_whole_number(command, "--sample",
+                     "Pick one permitted outcome using SEED; equal scenarios get equal answers",
                      [this](std::uint64_t number) { seed = number; })
         ->type_name("SEED");
     answers.add_to(command);

@@ -480,6 +480,30 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     refused "--case absent: no such built-in case" ssbroute decide --case absent
 }
 
+@test "--case and --filter accept the name of a group" {
+    local group=readings/absent-service-outgoing
+    prints "$(ssbroute decide --case "$group/*")" ssbroute decide --case "$group"
+    prints "$(ssbroute conform --list --filter "$group/*")" ssbroute conform --list --filter "$group"
+    prints "$(ssbroute decide --json group.json)" ssbroute decide --json --case rules/matching group.json
+    refused "no such built-in case" ssbroute decide --case readings/absent-service
+}
+
+@test "a trace names identical routes, a picked identifier and alternative outcomes" {
+    echo '{"now": "2026-06-01T00:00:00Z", "message": {"origin_database": "msdb", "to_service_name": "S"},
+      "instance": {"databases": [{"name": "msdb", "routes": [
+        {"name": "North", "remote_service_name": "S", "broker_instance": "1", "address": "TCP://north:4022"},
+        {"name": "South", "remote_service_name": "S", "broker_instance": "1", "address": "TCP://south:4022"},
+        {"name": "Old", "remote_service_name": "S", "broker_instance": "1", "address": "tcp://NORTH:4022/"},
+        {"name": "East", "remote_service_name": "S", "broker_instance": "2", "address": "TCP://east:4022"},
+        {"name": "Gone", "remote_service_name": "S", "broker_instance": "3", "address": "LOCAL", "lifetime": "2026-01-01T00:00:00Z"}
+      ]}]}}' >balanced.json
+    run -0 ssbroute decide balanced.json
+    contains $'CHOOSE-0    Old is identical to North\n' "East (identifier picked among 2)" "one of 3 alternative outcomes"
+    sed /East/d balanced.json >one-identifier.json
+    run -0 ssbroute decide --sample 1 one-identifier.json
+    [[ $output != *picked* && $output != *alternative* ]]
+}
+
 @test "--case asks one case of a group" {
     prints "$dropped" ssbroute decide --json --case rules/matching/incoming group.json
     ssbroute decide --case rules/matching/outgoing --diagram drawn.svg group.json
