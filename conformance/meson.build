@@ -115,6 +115,7 @@ conformance_tests = executable(
         'verdicts/profile_test.cpp',
         'verdicts/reading_fit_test.cpp',
         'verdicts/verdict_test.cpp',
+        'verdicts/wrong_outcome_test.cpp',
     ),
     dependencies: [conformance_dep, gtest_without_main, gmock],
     override_options: 'optimization=0',

@@ -84,8 +84,9 @@ std::string smallest_failure_section(Report const& report, Summary const& summar
         "<h2>Smallest failing scenario</h2>\n<p>{} {}</p>\n<pre>{}</pre>\n<p><strong>{}</strong></p>\n",
         example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
         escaped(scenario_text(example->scenario)), escaped(example->explanation));
+    auto const steps = expected_steps(example->scenario, report.declared, example->replied);
+    if (!steps.mistake.empty()) text += fmt::format("<p>{}</p>\n", escaped(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("<p>{}</p>\n", escaped(note));
-    auto const steps = expected_steps(example->scenario, report.declared);
     if (steps.applied.empty()) return text;
     text += fmt::format("<h2>Expected steps to {}</h2>\n<dl>\n", escaped(steps.outcome));
     for (auto const& step : steps.applied)

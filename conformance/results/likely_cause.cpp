@@ -36,13 +36,19 @@ CaseReport const& simplest(CaseList const& cases) {
     return *cases[static_cast<std::size_t>(std::min_element(ranks.begin(), ranks.end()) - ranks.begin())];
 }
 
+std::vector<Outcome> outcomes_in_reply(formats::OrderedJson const& reply) {
+    std::vector<Outcome> outcomes;
+    if (auto const outcome = outcome_in(object(reply, "outcome"))) outcomes.push_back(*outcome);
+    for (auto const& value : list(reply, "permitted"))
+        if (auto const outcome = outcome_in(value)) outcomes.push_back(*outcome);
+    return outcomes;
+}
+
 // Whether a router with this mistake could give this reply.
 bool explains(Mistake const& mistake, generation::ScenarioParts const& parts, PartialProfile const& followed,
               formats::OrderedJson const& reply) {
     std::set<std::string> actual;
-    if (auto const outcome = outcome_in(object(reply, "outcome"))) actual.insert(canonical(*outcome));
-    for (auto const& value : list(reply, "permitted"))
-        if (auto const outcome = outcome_in(value)) actual.insert(canonical(*outcome));
+    for (auto const& outcome : outcomes_in_reply(reply)) actual.insert(canonical(outcome));
     auto const scenario = mistake.distort(parts).value_or(parts).build();
     if (!scenario || actual.empty()) return false;
 
@@ -128,6 +134,8 @@ std::optional<SmallestFailure> smallest_failure(Report const& report) {
     if (failing.empty()) return std::nullopt;
     auto const& smallest = simplest(failing);
     SmallestFailure failure{smallest.id, smallest.question, smallest.explanation};
+    for (auto const& seen : smallest.seen)
+        for (auto const& outcome : outcomes_in_reply(seen.response)) failure.replied.push_back(outcome);
     // The title of a derived case describes its transformations.
     if (is_derived(smallest.id)) failure.notes.push_back(smallest.title);
     return failure;

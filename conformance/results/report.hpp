@@ -169,6 +169,8 @@ struct SmallestFailure {
     bool is_reduced = false;
     /// Sentences about what the failure depends on.
     std::vector<std::string> notes = {};
+    /// The implementation's outcomes for this scenario.
+    std::vector<Outcome> replied = {};
 };
 
 /// Why cases are unsupported.

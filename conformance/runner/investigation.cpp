@@ -106,6 +106,7 @@ void reduce(SmallestFailure& example, Observed const& failure, Experiments& expe
     if (count_wrong(alone) < confirmations) return;
     example.scenario = std::move(smallest);
     example.explanation = alone.front().judgement.explanation;
+    example.replied = alone.front().judgement.replied;
     example.is_reduced = true;
 }
 

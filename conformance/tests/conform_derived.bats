@@ -29,7 +29,7 @@ for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"]
         [[ $output != *'Likely cause'* ]] || shows "^$rule  "
         [[ ${lines[0]} =~ from\ derived/(.*)/[a-z0-9.+-]+:$ ]]
         shows "^    Like ${BASH_REMATCH[1]}, but "
-        shows '^    Route .* is not taken: '
+        shows '^    (That is the address|Delivery needs|Route .* is not taken: )'
         [ "${#lines[@]}" -le 40 ]
         grep -q 'derived cases are not shown' report.html
     done <<'FAULTS'

@@ -117,3 +117,21 @@ smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<
     run -2 conform --impl "$drops" --no-derived --profile "$root/docs/guide/failover.json"
     shows 'ssbroute simulate'
 }
+
+@test "conform, its reports and fuzz name the route that the router used" {
+    local mistake='That is the address of [^ ]+, but it expired .*EXPIRY-1' ignoring="$router --deviate expiry-ignored"
+    run -1 conform --filter rules/expiry/outgoing-earlier-today --impl "$ignoring" --report html=report.html --report json=report.json
+    shows "$mistake"
+    grep -qE "$mistake" report.html
+    run -1 "$SSBROUTE" report merge report.json
+    shows "$mistake"
+    run -1 "$SSBROUTE" fuzz --seed 1 --cases 200 --impl "$ignoring"
+    shows "$mistake"
+}
+
+@test "only an unfiltered run suggests starting with the examples" {
+    run -1 conform --no-derived --impl "$router --deviate match-2-left-out"
+    shows 'examples fail. Start with --filter'
+    run -1 conform --filter 'examples/2-*' --impl "$router --deviate match-2-left-out"
+    shows 'examples fail.$'
+}

@@ -1,30 +1,78 @@
 #include "conformance/verdicts/expected_steps.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
+#include <unordered_set>
 
+#include "conformance/verdicts/wrong_outcome.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "oracle/decision_words.hpp"
-#include "oracle/follow.hpp"
 
 namespace ssbroute::conformance {
+namespace {
 
-ExpectedSteps expected_steps(formats::OrderedJson const& scenario_json, PartialProfile const& declared) {
+// Prefers an outcome that no reading permits. Returns nullptr if all are permitted.
+Outcome const* worst_outcome(Scenario const& scenario, Profile const& profile,
+                             std::span<Outcome const> replied) {
+    RoutingProcess process(scenario);
+    auto const all =
+        answer(process, profile, replied.size() > 1 ? OtherReadings::explored : OtherReadings::left_out);
+    std::unordered_set<Outcome, OutcomeHash> const permitted(all.permitted.begin(), all.permitted.end());
+    Outcome const* contested = nullptr;
+    for (auto const& outcome : replied) {
+        if (permitted.contains(outcome)) continue;
+        if (std::none_of(all.contested.begin(), all.contested.end(),
+                         [&](auto const& one) { return one.outcome == outcome; }))
+            return &outcome;
+        contested = &outcome;
+    }
+    return contested;
+}
+
+std::vector<std::string> routes_not_taken(PermittedPaths& paths, Route const* already_named) {
     constexpr std::size_t max_routes = 3;
+    std::vector<TableRoute> routes;
+    for (auto const relevance : {Relevance::this_service, Relevance::any_service})
+        for (auto const* table : paths.searched_tables())
+            for (auto const* route : table->routes.as_given())
+                if (routes.size() < max_routes && route != already_named &&
+                    relevance_of(*route, paths.scenario().message()) == relevance &&
+                    paths.choosing(*route) == nullptr)
+                    routes.push_back({table, route});
+
+    std::vector<std::string> sentences;
+    for (auto const one : routes) {
+        auto const reason = paths.exclusion(one).reason;
+        sentences.push_back(fmt::format("Route {} is not taken: {} ({}).", route_label(paths, one),
+                                        reason.because, id(reason.rule)));
+    }
+    return sentences;
+}
+
+}  // namespace
+
+ExpectedSteps expected_steps(formats::OrderedJson const& scenario_json, PartialProfile const& declared,
+                             std::span<Outcome const> replied) {
     auto const scenario = formats::read_scenario(formats::Json(scenario_json));
     if (!scenario) return {};
-    RoutingProcess process(*scenario);
-    auto const first = follow(process, {}, profile_of(declared.answers)).value();
-    ExpectedSteps steps{by_members(first.outcome)};
-    auto const& trace = first.explanation.trace;
+    PermittedPaths paths(*scenario, profile_of(declared.answers));
+    WrongOutcome wrong;
+    if (auto const* worst = worst_outcome(*scenario, paths.profile(), replied)) {
+        wrong = explain_wrong_outcome(paths, *worst);
+        if (replied.size() > 1 && !wrong.sentence.empty())
+            wrong.sentence = fmt::format("One wrong outcome is {}. {}", by_members(*worst), wrong.sentence);
+    }
+
+    auto const path = paths.traced(wrong.way);
+    auto const& trace = path.steps;
+    auto const results = picture::in_words(*scenario, trace);
+    ExpectedSteps steps{wrong.sentence, by_members(path.outcome)};
     for (std::size_t i = 0; i < trace.size(); ++i) {
         bool const fails_to_locate = i + 1 < trace.size() && trace[i + 1].rule == Rule::locate_4;
         if (trace[i].passing == Passing::passed || fails_to_locate)
-            steps.applied.push_back({id(trace[i].rule), picture::in_words(trace[i])});
+            steps.applied.push_back({id(trace[i].rule), results[i]});
     }
-    for (auto const& route : first.explanation.why_not)
-        if (steps.not_taken.size() < max_routes)
-            steps.not_taken.push_back(
-                fmt::format("Route {} is not taken: {} ({}).", route.route, route.because, id(route.rule)));
+    steps.not_taken = routes_not_taken(paths, wrong.route);
     return steps;
 }
 

@@ -4,6 +4,8 @@
 #include <array>
 #include <cstddef>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <vector>
 
 #include "conformance/generation/conventions.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
@@ -19,7 +21,23 @@ std::string_view convention_in(Scenario const& scenario) {
     return generation::convention_of(generation::ScenarioParts::of(scenario));
 }
 
+// A scenario counts even if no rule reads the value, so this must not claim that the verdict depends on it.
+std::string convention_remark(std::string_view convention) {
+    return fmt::format("; the scenario has {} (convention {})",
+                       convention == "time-precision" ? "a time that datetime cannot hold"
+                                                      : "a value that implementations can read differently",
+                       convention);
+}
+
 }  // namespace
+
+std::string as_reading_options(PartialProfile const& needed) {
+    std::vector<std::string> options;
+    for (auto const& reading : all_readings)
+        if ((needed.fixed & reading.mask) != 0)
+            options.push_back(fmt::format("--reading {}={}", reading.id, reading.answer_in(needed.answers)));
+    return fmt::format("{}", fmt::join(options, " "));
+}
 
 std::string_view verdict_name(OutcomeVerdict::Kind kind) {
     constexpr std::array<std::string_view, 4> names = {"permitted", "tolerated", "contested",
@@ -56,7 +74,10 @@ std::string OutcomeJudge::explanation(Scenario const& scenario, Outcome const& o
     auto judgement =
         judge(golden, Expectation(scenario, conventions), fully_declared(profile), OneOutcome{outcome});
     if (auto const convention = convention_in(scenario); is_failure(judgement.verdict) && !convention.empty())
-        judgement.explanation += fmt::format("; the scenario depends on the convention {}", convention);
+        judgement.explanation += convention_remark(convention);
+    if (has_reading_option)
+        if (auto const found = verdict(scenario, outcome); found && found->permitted_under.fixed != 0)
+            judgement.explanation += "; to accept it, give " + as_reading_options(found->permitted_under);
     return explanation_of(golden, judgement, profile);
 }
 
@@ -73,8 +94,10 @@ void OutcomeJudge::write(formats::OrderedJson& line, OutcomeVerdict const& found
 
 std::string explanation_of(formats::GoldenCase const& golden, Judgement const& judgement,
                            Profile const& profile) {
-    auto const steps = expected_steps(golden.scenario_json, fully_declared(profile));
-    auto lines = fmt::format("{}\nExpected steps to {}:\n", judgement.explanation, steps.outcome);
+    auto const steps = expected_steps(golden.scenario_json, fully_declared(profile), judgement.replied);
+    auto lines = judgement.explanation + "\n";
+    if (!steps.mistake.empty()) lines += steps.mistake + "\n";
+    lines += fmt::format("Expected steps to {}:\n", steps.outcome);
     for (auto const& step : steps.applied) lines += fmt::format("    {:<13}{}\n", step.rule, step.result);
     for (auto const& route : steps.not_taken) lines += fmt::format("    {}\n", route);
     return lines + "Scenario, for `ssbroute decide`:\n" +

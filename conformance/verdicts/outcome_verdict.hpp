@@ -30,6 +30,8 @@ struct OutcomeJudge {
     Profile profile = {};
     Conventions conventions = Conventions::optional;
     Limits limits = no_limits;
+    /// Whether the caller has the option `--reading`, which an explanation can then suggest.
+    bool has_reading_option = false;
 
     /// Returns an Error only if the scenario exceeds the limits.
     [[nodiscard]] Expected<OutcomeVerdict> verdict(Scenario const& scenario, Outcome const& outcome) const;
@@ -40,7 +42,10 @@ struct OutcomeJudge {
                Outcome const& outcome) const;
 };
 
-/// The judgement's line, followed by the expected steps and the scenario.
+/// For example, `--reading absent-service-outgoing=drop`.
+std::string as_reading_options(PartialProfile const& needed);
+
+/// The judgement's line, the router's mistake and the expected steps. The last line is the scenario.
 std::string explanation_of(formats::GoldenCase const& golden, Judgement const& judgement,
                            Profile const& profile);
 

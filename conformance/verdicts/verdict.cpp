@@ -112,6 +112,8 @@ Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectati
     auto const reason = expectation.tolerance(response, profile);
     if (!reason.empty()) return tolerated_because(reason, explanation);
     if (judgement.verdict != Verdict::unsupported) judgement.explanation += inferred_rules_text(golden);
+    if (auto const* one = std::get_if<OneOutcome>(&response)) judgement.replied = {one->outcome};
+    if (auto const* set = std::get_if<WholeSet>(&response)) judgement.replied = set->outcomes;
     return judgement;
 }
 
@@ -149,13 +151,15 @@ std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile
         return Judgement{Verdict::incomplete,
                          fmt::format("{}; a part of what is permitted under {}", explanation,
                                      needed->fixed == 0 ? "the same readings" : text(*needed))};
-    if (auto const excluded = fit.nearest(Fit::right, {}, declared.answers))
-        return Judgement{
-            Verdict::violates,
-            fmt::format(
-                "{}; permitted only under {}, and the profile declares {}", explanation, text(*excluded),
-                text(PartialProfile{declared.fixed & excluded->fixed, declared.answers & excluded->fixed}))};
-    return std::nullopt;
+    auto const excluded = fit.nearest(Fit::right, {}, declared.answers);
+    if (!excluded) return std::nullopt;
+    PartialProfile const in_force{declared.fixed & excluded->fixed, declared.answers & excluded->fixed};
+    // The oracle fills in every answer that the user did not give.
+    bool const may_be_default = in_force.answers == 0 && declared.fixed == fully_declared({}).fixed;
+    return Judgement{
+        Verdict::violates,
+        fmt::format("{}; permitted only under {}, {} {}", explanation, text(*excluded),
+                    may_be_default ? "not under the preferred" : "and the profile declares", text(in_force))};
 }
 
 GoldenCase under(PartialProfile const& declared, GoldenCase golden) {

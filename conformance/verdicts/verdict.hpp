@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "conformance/protocol/fault.hpp"
 #include "conformance/protocol/reply.hpp"
@@ -61,6 +62,8 @@ struct Judgement {
     /// The id of the rule that a history breaks.
     std::string_view violated_rule = {};
     std::optional<WrongStep> wrong_step = std::nullopt;
+    /// The outcomes in a reply to a scenario, unless it conforms or is tolerated.
+    std::vector<Outcome> replied = {};
 };
 
 /// Turns a failure into `differs` if a convention makes the case optional.

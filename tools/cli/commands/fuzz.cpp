@@ -17,6 +17,7 @@
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
+#include "conformance/verdicts/expected_steps.hpp"
 #include "io/output/output_file.hpp"
 #include "text/escape.hpp"
 
@@ -41,9 +42,20 @@ Expected<std::string> write_group(std::string const& directory, Disagreement con
     return formats::write_output(path.string(), text).map([&] { return path.string(); });
 }
 
-std::string found_text(Disagreement const& found, std::string const& path, std::string const& arguments) {
+// Empty for a timeline, or for a reply that points to no route or database.
+std::string mistake_line(Disagreement const& found, conformance::PartialProfile const& declared) {
+    auto const& replied = found.judgement.replied;
+    if (replied.empty()) return "";
+    auto const cases = formats::read_golden_group(formats::Json(found.group));
+    auto const mistake = cases ? expected_steps(cases->front().scenario_json, declared, replied).mistake : "";
+    return mistake.empty() ? "" : fmt::format("    {}\n", visible(mistake));
+}
+
+std::string found_text(Disagreement const& found, conformance::PartialProfile const& declared,
+                       std::string const& path, std::string const& arguments) {
     auto text = fmt::format("{} {}, {}\n    {}\n", styled(id(found.judgement.verdict), Style::bad), path,
                             found.size, printable(found.judgement.explanation));
+    text += mistake_line(found, declared);
     if (!found.error_tail.empty())
         text += fmt::format("    end of standard error: {}\n", printable(found.error_tail));
     return text +
@@ -133,7 +145,7 @@ ExitStatus Fuzz::run() const {
         auto const path = write_group(directory_, found);
         if (!path) fault = path.error();
         if (is_terminal) std::fputs("\r\x1b[K", stderr);
-        output.write(found_text(found, path.value_or("(not written)"), arguments));
+        output.write(found_text(found, options.declared, path.value_or("(not written)"), arguments));
         output.flush();
     };
     auto& interrupt = stop_on_interrupt();

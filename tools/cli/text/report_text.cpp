@@ -71,8 +71,10 @@ std::string smallest_failure_text(Report const& report, Summary const& summary) 
                             example->is_reduced ? "reduced from" : "from", printable(example->case_id),
                             indented(conformance::scenario_text(example->scenario)),
                             styled(printable(example->explanation), Style::bold));
+    auto const steps = expected_steps(example->scenario, report.declared, example->replied);
+    if (!steps.mistake.empty()) text += fmt::format("    {}\n", visible(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));
-    return text + "\n" + expected_steps_text(expected_steps(example->scenario, report.declared), summary);
+    return text + "\n" + expected_steps_text(steps, summary);
 }
 
 std::string examples_text(Report const& report) {
@@ -84,9 +86,8 @@ std::string examples_text(Report const& report) {
         if (fails(report, one)) ++failing;
     }
     if (failing == 0) return "";
-    return fmt::format(
-        "{} of the {} cases transcribed from Microsoft's examples fail. Start with --filter 'examples/*'.\n",
-        failing, examples);
+    return fmt::format("{} of the {} cases transcribed from Microsoft's examples fail.{}\n", failing,
+                       examples, report.is_partial ? "" : " Start with --filter 'examples/*'.");
 }
 
 std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
