@@ -14,13 +14,12 @@
 namespace ssbroute::cli {
 namespace {
 
-Error no_decisions_in(std::string const& path) {
+// If the file has one of our other formats, that says more than `error`.
+Error not_a_log(std::string const& path, Error const& error) {
     auto const beginning = formats::read_beginning(path, formats::log_sample_bytes);
     auto const other = formats::other_format(
         beginning.text, {formats::OwnFormat::decision_log, formats::OwnFormat::decision_lines});
-    return other.value_or(Error{"",
-                                "no decisions to judge; a log has one JSON object per line (LF or CRLF), "
-                                "with a valid `scenario` and `outcome`"});
+    return formats::in_source({path, ""}, other.value_or(error));
 }
 
 void check_log(std::string const& path, conformance::OutcomeJudge const& checker, DecisionLogReport& report) {
@@ -28,19 +27,30 @@ void check_log(std::string const& path, conformance::OutcomeJudge const& checker
     if (!stream) return report.add_file_error(stream.error(), ExitStatus::unusable);
     formats::LineReader lines(**stream);
     bool has_decision = false;
+    bool has_layout_error = false;
+    bool is_fragment = false;
     while (auto const* line = lines.next()) {
         auto const record = formats::read_decision_record(*line);
         has_decision = has_decision || record.decision.has_value();
+        if (record.is_whole) {
+            is_fragment = false;
+        } else if (auto const error = formats::log_layout_error(*line)) {
+            if (!has_layout_error) report.add_file_error(not_a_log(path, *error), ExitStatus::failure);
+            has_layout_error = is_fragment = true;
+        }
         auto const verdict = record.decision.and_then([&](formats::LoggedDecision const& decision) {
             return checker.verdict(decision.scenario, decision.outcome);
         });
-        report.add({path, line->number, record, verdict});
+        report.add({path, line->number, record, verdict, is_fragment});
         if (!report.is_writable()) return;
     }
     if (lines.error())
         report.add_file_error(formats::in_source({path, ""}, *lines.error()), ExitStatus::unusable);
-    else if (!has_decision)
-        report.add_file_error(formats::in_source({path, ""}, no_decisions_in(path)), ExitStatus::failure);
+    else if (!has_decision && !has_layout_error)
+        report.add_file_error(not_a_log(path, {"",
+                                               "no decisions to judge; a log has one JSON object per line "
+                                               "(LF or CRLF), with a valid `scenario` and `outcome`"}),
+                              ExitStatus::failure);
 }
 
 }  // namespace
@@ -61,8 +71,10 @@ ExitStatus CheckDecisions::run() const {
         return complain({"standard input", "can be read only once"});
     auto const profile = options_.profile();
     if (!profile) return complain(profile.error());
-    conformance::OutcomeJudge const checker{profile->decision,
-                                            conformance::conventions_required_if(optional_), limits_};
+    conformance::OutcomeJudge const checker{.profile = profile->decision,
+                                            .conventions = conformance::conventions_required_if(optional_),
+                                            .limits = limits_,
+                                            .has_reading_option = true};
     DecisionLogReport report(checker, json_);
     for (auto const& path : files_)
         if (report.is_writable()) check_log(path, checker, report);

@@ -24,6 +24,56 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
     { record absent.json "$drop"; echo; record precise.json "$drop" '"id": "order-9"'; } >log
     run -1 ssbroute check-decisions log
     contains 'log: line 3, id "order-9": not permitted' time-precision MATCH-2 "1 passed" "1 failed"
+    [[ $output != *depends* ]]
+}
+
+@test "a failure starts from the router's address, in a log and in serve" {
+    record send.json '{"outcome": "send", "address": "TCP://host2.example:4022", "mirror_address": ""}' '"id": 1' >log
+    run -1 ssbroute check-decisions log
+    [[ $output == *"mirror_address ''"*"That is the address of"*"no mirror address"*"Expected steps"* ]]
+    run -0 ssbroute serve <log
+    contains "That is the address of"
+}
+
+@test "contested records are counted by reading, and hide no other failure" {
+    { yes "$(record absent.json "$delay")" | head -n 120; record send.json "$drop" '"id": "last"'; } >log
+    run -1 ssbroute check-decisions log
+    [[ $output == *'id "last": not permitted'*"Expected steps"* && $output != *profile* ]]
+    contains "120 contested records would pass with --reading absent-service-incoming=delay" "121 failed (120 contested)"
+}
+
+@test "the scenario for decide is whole, or replaced by its line number" {
+    record send.json "$drop" >log
+    ssbroute check-decisions log | grep '"databases"' >offered.json
+    prints "$sent" ssbroute decide --json offered.json
+    sed "s/\"databases\": *\[/&$(printf '{"name": "Branch%d"}, ' {1..200})/" log >long
+    run -1 ssbroute check-decisions long
+    [[ $output == *"too long to show"*"line 1"* && $output != *'"databases"'* ]]
+}
+
+@test "each kind of zero value gets one note, even if every record passes" {
+    echo '{"now": "2026-01-01T00:00:00Z", "message": {"to_service_name": "S"}, "instance": {"databases": [{"name": "msdb", "routes": [
+        {"name": "R", "address": "LOCAL", "mirror_address": "", "lifetime": "0001-01-01T00:00:00",
+         "broker_instance": "00000000-0000-0000-0000-000000000000"}]}]}}' >zero.json
+    { record absent.json "$drop" '"logger": ""'; record zero.json "$delay"; record zero.json "$delay"; } >log
+    run -0 --separate-stderr ssbroute check-decisions --json log
+    [ "$(wc -l <<<"$stderr")" -eq 3 ]
+    for note in "mirror_address is an empty string" "lifetime is a time in the year 1" "broker_instance is the zero GUID"; do
+        [[ $stderr == *"log: line 2: note: /scenario/instance/databases/0/routes/0/$note"* ]]
+    done
+}
+
+@test "indented JSON and gzip get one message, and later records are still judged" {
+    record absent.json "$drop" >log
+    python3 -m json.tool log >indented
+    run -1 --separate-stderr ssbroute check-decisions - < <(cat indented log indented log; echo '{"id": 9, "scen')
+    [[ $stderr == *"one record per line"* && $stderr != *$'\n'* ]]
+    [ "${#lines[@]}" -eq 2 ]
+    contains "id 9: invalid" "2 passed"
+    { cat log; seq 1000; } | gzip >packed
+    run -1 --separate-stderr ssbroute check-decisions packed
+    [[ $stderr == *gzip* && $stderr != *$'\n'* ]]
+    [ "${#lines[@]}" -eq 1 ]
 }
 
 @test "a tolerated drop passes unless --optional is given" {

@@ -13,8 +13,8 @@
 namespace ssbroute::cli {
 namespace {
 
+// Each kind of failure has its own limits, so that none hides another.
 constexpr std::uint64_t max_explained_records = 5;
-// Failures and invalid lines each have this limit, so that neither hides the other.
 constexpr std::uint64_t max_listed_records = 100;
 
 std::string record_heading(JudgedRecord const& judged, std::string_view verdict) {
@@ -23,8 +23,13 @@ std::string record_heading(JudgedRecord const& judged, std::string_view verdict)
     return visible(place) + ": " + styled(verdict, Style::bad);
 }
 
-std::string indented_explanation(std::string const& explanation) {
+std::string indented_explanation(std::string explanation, JudgedRecord const& judged) {
     constexpr std::size_t max_length = 2000;
+    // A truncated scenario would be useless.
+    if (auto const scenario = explanation.rfind('\n') + 1; explanation.size() - scenario > max_length)
+        explanation.replace(
+            scenario, std::string::npos,
+            fmt::format("(too long to show; it is the member `scenario` on line {})", judged.line));
     std::string text;
     std::istringstream lines(explanation);
     for (std::string line; std::getline(lines, line);)
@@ -34,14 +39,37 @@ std::string indented_explanation(std::string const& explanation) {
 
 }  // namespace
 
-void DecisionLogReport::add(JudgedRecord const& judged) {
-    if (judged.verdict) {
-        ++(judged.verdict->passed() ? passed_ : failed_);
-        if (judged.verdict->kind == conformance::OutcomeVerdict::Kind::tolerated) ++tolerated_;
-        if (judged.verdict->kind == conformance::OutcomeVerdict::Kind::contested) ++contested_;
+void DecisionLogReport::count(JudgedRecord const& judged) {
+    using Kind = conformance::OutcomeVerdict::Kind;
+    if (!judged.verdict) {
+        ++(judged.is_fragment ? fragments_ : invalid_);
+    } else if (judged.verdict->kind == Kind::contested) {
+        ++contested_;
+        ++contested_by_reading_[conformance::as_reading_options(judged.verdict->permitted_under)];
     } else {
-        ++invalid_;
+        ++(judged.verdict->passed() ? passed_ : not_permitted_);
+        if (judged.verdict->kind == Kind::tolerated) ++tolerated_;
     }
+}
+
+void DecisionLogReport::note_zero_values(JudgedRecord const& judged) {
+    for (auto const& value : judged.record.zero_values)
+        if (noted_zero_values_.insert(value.kind).second)
+            print_diagnostic({fmt::format("{}: line {}", formats::known_as(judged.path), judged.line),
+                              fmt::format("note: {} is {}, which counts as a value and can change verdicts; "
+                                          "if it means \"not set\", write null",
+                                          shortened(value.member), value.kind)});
+}
+
+void DecisionLogReport::print_diagnostic(Error const& diagnostic) {
+    progress_.reset();
+    output_.flush();
+    complain(diagnostic);
+}
+
+void DecisionLogReport::add(JudgedRecord const& judged) {
+    count(judged);
+    note_zero_values(judged);
     if (auto const text = as_json_ ? json_line(judged) : text_lines(judged); !text.empty()) {
         if (is_on_terminal_) progress_.reset();
         output_.write(text);
@@ -53,20 +81,21 @@ void DecisionLogReport::add(JudgedRecord const& judged) {
 }
 
 void DecisionLogReport::add_file_error(Error const& error, ExitStatus status) {
-    progress_.reset();
-    output_.flush();
-    complain(error);
+    print_diagnostic(error);
     status_ = std::max(status_, status);
 }
 
 ExitStatus DecisionLogReport::finish() {
     progress_.reset();
     if (!as_json_ && total() > 0) {
-        if (failed_ > max_explained_records || invalid_ > max_listed_records)
-            output_.line("Only the first failures are shown in full; --json explains all of them.");
+        if (std::max(not_permitted_, contested_) > max_explained_records || invalid_ > max_listed_records)
+            output_.line(
+                "Only the first failures of each kind are shown in full; --json explains all of them.");
+        for (auto const& [options, records] : contested_by_reading_)
+            output_.line(fmt::format("{} would pass with {}", counted(records, "contested record"), options));
         output_.line(fmt::format("{}: {} passed ({} tolerated), {} failed ({} contested), {} invalid",
-                                 counted(total(), "record"), passed_, tolerated_, failed_, contested_,
-                                 invalid_));
+                                 counted(total(), "record"), passed_, tolerated_, not_permitted_ + contested_,
+                                 contested_, invalid_ + fragments_));
     }
     return std::max({status_, passed_ == total() ? ExitStatus::done : ExitStatus::failure, output_.finish()});
 }
@@ -92,18 +121,20 @@ std::string DecisionLogReport::json_line(JudgedRecord const& judged) const {
 std::string DecisionLogReport::text_lines(JudgedRecord const& judged) const {
     auto const& verdict = judged.verdict;
     if (!verdict) {
-        if (invalid_ > max_listed_records) return "";
+        if (judged.is_fragment || invalid_ > max_listed_records) return "";
         return record_heading(judged, "invalid") + ": " +
                visible(formats::place_and_message(verdict.error())) + "\n";
     }
-    if (verdict->passed() || failed_ > max_listed_records) return "";
+    auto const of_this_kind =
+        verdict->kind == conformance::OutcomeVerdict::Kind::contested ? contested_ : not_permitted_;
+    if (verdict->passed() || of_this_kind > max_listed_records) return "";
     auto heading = record_heading(judged, conformance::verdict_name(verdict->kind));
     if (verdict->permitted_under.fixed != 0)
         heading += " (needs " + conformance::text(verdict->permitted_under) + ")";
-    if (failed_ > max_explained_records) return heading + "\n";
+    if (of_this_kind > max_explained_records) return heading + "\n";
     auto const& decision = *judged.record.decision;
-    return heading + "\n" + indented_explanation(judge_.explanation(decision.scenario, decision.outcome)) +
-           "\n";
+    return heading + "\n" +
+           indented_explanation(judge_.explanation(decision.scenario, decision.outcome), judged) + "\n";
 }
 
 }  // namespace ssbroute::cli

@@ -2,8 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 
 #include "cli/exit_status.hpp"
 #include "cli/text/output.hpp"
@@ -19,6 +22,8 @@ struct JudgedRecord {
     formats::DecisionRecord const& record;
     /// An Error if the record is invalid or exceeds a limit.
     Expected<conformance::OutcomeVerdict> const& verdict;
+    /// Whether an error about the whole file already explains why this line is invalid.
+    bool is_fragment = false;
 };
 
 class DecisionLogReport {
@@ -34,7 +39,12 @@ public:
     ExitStatus finish();
 
 private:
-    [[nodiscard]] std::uint64_t total() const { return passed_ + failed_ + invalid_; }
+    void count(JudgedRecord const& judged);
+    void print_diagnostic(Error const& diagnostic);
+    void note_zero_values(JudgedRecord const& judged);
+    [[nodiscard]] std::uint64_t total() const {
+        return passed_ + not_permitted_ + contested_ + invalid_ + fragments_;
+    }
     [[nodiscard]] std::string json_line(JudgedRecord const& judged) const;
     /// Empty for a record that is only counted.
     [[nodiscard]] std::string text_lines(JudgedRecord const& judged) const;
@@ -47,9 +57,13 @@ private:
     ExitStatus status_ = ExitStatus::done;
     std::uint64_t passed_ = 0;
     std::uint64_t tolerated_ = 0;
-    std::uint64_t failed_ = 0;
+    std::uint64_t not_permitted_ = 0;
     std::uint64_t contested_ = 0;
     std::uint64_t invalid_ = 0;
+    std::uint64_t fragments_ = 0;
+    /// By the options that would accept the records.
+    std::map<std::string, std::uint64_t> contested_by_reading_;
+    std::set<std::string_view> noted_zero_values_;
 };
 
 }  // namespace ssbroute::cli
