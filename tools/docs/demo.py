@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A one-screen tour, with every result computed by the program: demo.py PROGRAM"""
+"""A short tour, with every result computed by the program: demo.py PROGRAM"""
 import json
 import os
 import shlex
@@ -44,6 +44,13 @@ def show_steps() -> None:
         print(f"  {number}  {step}")
 
 
+def show_invariant(title: str, case: str, rules: tuple[str, ...]) -> None:
+    print(f"\n{title}")
+    steps = dict(line.split(maxsplit=1) for line in run(f"ssbroute decide --case {case}").splitlines() if line.startswith("    "))
+    for rule in rules:
+        print(f"     {rule:<12}{steps[rule]}")
+
+
 def show(title: str, command: str, only_lines_with: str = "") -> None:
     print(f"\n{title}: {command}")
     for line in run(command).splitlines():
@@ -55,6 +62,8 @@ def main(program: Path) -> None:
     os.environ["PATH"] = f"{program.resolve().parent}{os.pathsep}{os.environ['PATH']}"
     show_examples()
     show_steps()
+    show_invariant("An expired route is ignored", "rules/expiry/outgoing-earlier-today", ("EXPIRY-1", "MATCH-2", "MATCH-5"))
+    show_invariant("Identical routes count as one", "choices/identical-routes/outgoing-names-differ", ("MATCH-2", "CHOOSE-0", "CHOOSE-3"))
     show("Conformance", "ssbroute conform --no-derived --impl 'python3 conformance/implementations/python/router.py'", " cases, ")
     has_diagnosis = "For DBAs" in run("ssbroute help")
     if has_diagnosis:
