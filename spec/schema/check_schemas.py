@@ -179,7 +179,7 @@ def check_schemas(tap, schemas, specification, validator_of):
     faults = [] if others == expected else [f"{others}", f"expected {expected}"]
     tap.check("the corpus knows every reading, without its preferred answer", faults)
 
-    # Rules have an anchor each in routing.md; readings have a row each in the first table of readings.md.
+    # Rules have an anchor each in routing.md; readings have an entry each in readings.md.
     definitions = schemas["answer"]["$defs"]
     known = definitions["decision_rule"]["enum"] + definitions["rule"]["anyOf"][1]["enum"]
     text = (specification / "routing.md").read_text(encoding="utf-8")
@@ -187,11 +187,11 @@ def check_schemas(tap, schemas, specification, validator_of):
     faults = [f"only here or only there: {rule}" for rule in sorted(set(known) ^ set(told))]
     tap.check("the schemas know the rules of routing.md", faults)
 
-    # Readings over time have a table of their own, behind that of decisions.
+    # Readings over time follow those of decisions.
     over_time = schemas["timeline-group"]["$defs"]["readings_over_time"]["properties"]
     known = [(reading, answers["enum"]) for reading, answers in (*readings.items(), *over_time.items())]
     text = (specification / "readings.md").read_text(encoding="utf-8")
-    rows = re.findall(r"^\| \[([a-z-]+)\]\(#[a-z-]+\) \| (`.*?`) \|", text, re.MULTILINE)
+    rows = re.findall(r"^### ([a-z-]+)\n(?:.+\n)+\n- \*\*Answers:\*\* (.*)", text, re.MULTILINE)
     told = [(reading, re.findall(r"`([a-z-]+)`", answers)) for reading, answers in rows]
     faults = [] if known == told else [f"{known}", f"expected {told}"]
     tap.check("the schemas know the readings of readings.md, in their order", faults)

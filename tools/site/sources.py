@@ -1,7 +1,7 @@
-"""Reads Microsoft's documents from spec/sources.md, which has a table of them by key and a link definition for each key."""
+"""Reads Microsoft's documents from spec/sources.md, which lists them with a link definition for each."""
 import re
 
-DOCUMENT = re.compile(r"^\| ([A-Z0-9-]+) \| .*?\[\*([^*]+)\*\]\[\1\]", re.M)
+DOCUMENT = re.compile(r"^[|-] .*?\[\*([^*]+)\*\]\[([A-Z0-9-]+)\]", re.M)
 ADDRESS = re.compile(r"^\[([A-Z0-9-]+)\]: <?([^\s>]+)>?$", re.M)
 # The key of each list of error messages, by the thousands of the error number.
 MESSAGES = {"8": "ERR8", "9": "ERR9", "11": "ERR11", "28": "ERR28"}
@@ -16,7 +16,7 @@ class Sources:
     def documents(self) -> dict[str, str]:
         """Returns {title: URL}. If a document has several editions, the first one wins."""
         found: dict[str, str] = {}
-        for key, title in DOCUMENT.findall(self._markdown):
+        for title, key in DOCUMENT.findall(self._markdown):
             found.setdefault(title, self._addresses[key])
         return found
 
