@@ -55,7 +55,7 @@ foreach name, part : {'decision-properties': decision_properties, 'law-and-timel
         executable(name, link_whole: [property_runner, part], kwargs: property_options),
         protocol: 'gtest',
         env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
-        suite: name == 'decision-properties' ? ['property-tests', 'specification'] : 'property-tests',
+        suite: name == 'decision-properties' ? ['property-tests', 'specification', 'routing', 'oracle'] : 'property-tests',
         timeout: 900,
     )
 endforeach

@@ -2,6 +2,7 @@
 conformance_command_tests = files(
     '../sql_server/tests/sql_server.bats',
     '../testing/tests/testing.bats',
+    'adapter_processes.bats',
     'conform.bats',
     'conform_deduplication.bats',
     'conform_derived.bats',

@@ -115,6 +115,11 @@ estateTest(
 
 test('the page is smaller than 2 MiB', { skip }, () => assert.ok(statSync(pageFile).size < 2 * 2 ** 20));
 
+test('the page comes with the licenses of its libraries', { skip }, () => {
+    const licenses = readFileSync(resolve(pageFolder, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
+    for (const name of ['d3-dsv', 'emscripten', 'htm', 'libpugixml-dev', 'preact']) assert.ok(licenses.includes(`===== ${name} `), name);
+});
+
 estateTest('two exports, one of them UTF-16, are two servers', async ({ choose, row, assertSameAsCommand }) => {
     const names = [
         write('shop.json', exportOf('SHOP01', 'Shop', 'Orders', ['Stock'])),
