@@ -74,7 +74,7 @@ Add your router's "outcome" to a request to get a verdict on it. The handshake
                 "Check what your broker recorded, allowing two seconds of latency\n"
                 "--tolerance 2 recorded.json\n"
                 "Check the logs of several instances on a real network\n"
-                "--merge-logs --network-timeout 25 recorded.json"},
+                "--strict --merge-logs --network-timeout 25 recorded.json"},
     CommandHelp{"report", for_implementers,
                 "Combine the reports of two shards\n"
                 "merge shard1.json shard2.json --report junit=all.xml"},
