@@ -54,6 +54,7 @@ if not for_browsers
         'text/history_text.cpp',
         'text/impact_text.cpp',
         'text/message_summary.cpp',
+        'text/recording_report.cpp',
         'text/report_text.cpp',
     )
     cli_dependencies += [conformance_dep, sql_server_dep]

@@ -2,7 +2,6 @@
 
 #include <cerrno>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <fstream>
 #include <functional>
 #include <iostream>
@@ -13,48 +12,20 @@
 #include "cli/options/case_input.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/options/timing_options.hpp"
-#include "cli/text/history_text.hpp"
 #include "cli/text/output.hpp"
-#include "conformance/results/report.hpp"
+#include "cli/text/recording_report.hpp"
 #include "conformance/verdicts/reading_fit.hpp"
 #include "delivery/judge/log_merge.hpp"
 #include "formats/json/decision_log.hpp"
 #include "formats/json/own_formats.hpp"
-#include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/recording_json.hpp"
 #include "io/files.hpp"
-#include "text/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
 using delivery::Check;
 using delivery::Level;
-using formats::Account;
-using formats::OrderedJson;
-
-std::string_view word(Check::Verdict verdict) {
-    switch (verdict) {
-        case Check::Verdict::permitted: return "permitted";
-        case Check::Verdict::not_permitted: return "not permitted";
-        case Check::Verdict::incomplete: return "incomplete";
-    }
-    return "";
-}
-
-struct JudgedRecording {
-    delivery::Check check;
-    /// Set if the history is permitted.
-    std::optional<delivery::Coverage> coverage = std::nullopt;
-    /// The step that is not permitted.
-    std::optional<delivery::Observation> wrong = std::nullopt;
-    /// The fewest other answers to readings under which a rejected history is permitted, if there are any.
-    conformance::PartialProfile permitted_under = {};
-    /// Longer times, each of which permits a history that has a wrong step.
-    std::vector<delivery::Timing> permitted_with = {};
-    /// The position of a later step that may have sent the copy that the wrong step lacks.
-    std::optional<std::size_t> later_cause = std::nullopt;
-};
 
 // Longer histories are only streamed, so no readings or times are named for them.
 constexpr std::size_t most_kept_steps = 20'000;
@@ -163,91 +134,6 @@ Expected<JudgedRecording> judge_merged(std::istream& stream, delivery::ProfileOv
     };
     if (logs.size() <= most_kept_steps) add_alternatives(judged, *timeline, merged, profile, options);
     return judged;
-}
-
-std::string merge_hint(std::size_t cause) {
-    return fmt::format(
-        "the step may precede its send at /history/{}; if each instance has its own log, use --merge-logs",
-        cause);
-}
-
-// Longer times also hide real bugs, so the hint states when they are justified.
-std::string timing_hint(delivery::Timing longer, delivery::Timing given) {
-    std::string options;
-    std::vector<std::string_view> conditions;
-    if (longer.tolerance != given.tolerance) {
-        options += fmt::format(" --tolerance {}", longer.tolerance);
-        conditions.emplace_back("your clocks can differ that much");
-    }
-    if (longer.network_timeout != given.network_timeout) {
-        options += fmt::format(" --network-timeout {}", longer.network_timeout);
-        conditions.emplace_back("your broker can take that long to notice a dead connection");
-    }
-    return fmt::format("the history passes with{}; use that only if {}", options,
-                       fmt::join(conditions, " and "));
-}
-
-OrderedJson timing_json(delivery::Timing timing) {
-    return {{"tolerance", timing.tolerance}, {"network_timeout", timing.network_timeout}};
-}
-
-OrderedJson coverage_json(delivery::Coverage const& coverage) {
-    OrderedJson value = {{"sent", coverage.sent}, {"undelivered", coverage.undelivered}};
-    if (auto const& early = coverage.early_end)
-        value["too_short"] = {{"message", early->message}, {"record_until", early->record_until.text()}};
-    return value;
-}
-
-std::string coverage_lines(delivery::Coverage const& coverage) {
-    auto lines =
-        fmt::format("{} sent, {} not delivered\n", counted(coverage.sent, "message"), coverage.undelivered);
-    if (auto const& early = coverage.early_end)
-        lines += fmt::format(
-            "warning: the recording is too short to tell whether {} is lost; record until {}, and end the "
-            "timeline with an `advance` event at that time\n",
-            visible(early->message), early->record_until.text());
-    return lines;
-}
-
-OrderedJson recording_json(JudgedRecording const& judged, delivery::JudgeOptions const& options) {
-    auto const& check = judged.check;
-    OrderedJson value = {{"verdict", word(check.verdict)}};
-    if (options.level == Level::deliveries) value["level"] = "deliveries";
-    if (options.timing != delivery::Timing()) value.update(timing_json(options.timing));
-    if (judged.coverage) value.update(coverage_json(*judged.coverage));
-    if (check.verdict == Check::Verdict::permitted) return value;
-    value["place"] = fmt::format("/history/{}", check.place);
-    value["instead"] = formats::write_history(check.instead, Account::observable);
-    value["rules"] = check.rules;
-    value["reason"] = check.reason;
-    if (judged.later_cause) value["hint"] = merge_hint(*judged.later_cause);
-    for (auto const timing : judged.permitted_with) value["permitted_with"].push_back(timing_json(timing));
-    for (auto const& reading : conformance::all_readings)
-        if ((judged.permitted_under.fixed & reading.mask) != 0)
-            value["permitted_under"][std::string(reading.id)] =
-                reading.answer_in(judged.permitted_under.answers);
-    return value;
-}
-
-std::string recording_text(JudgedRecording const& judged, delivery::JudgeOptions const& options) {
-    auto const& check = judged.check;
-    std::string const text(word(check.verdict));
-    std::string scope = options.level == Level::deliveries ? " (deliveries only)" : "";
-    if (options.timing != delivery::Timing())
-        scope += fmt::format(" ({})", conformance::timing_text(options.timing));
-    if (judged.coverage) return styled(text, Style::good) + scope + "\n" + coverage_lines(*judged.coverage);
-    auto lines = styled(text, Style::bad) + fmt::format(" at /history/{}{}\n", check.place, scope);
-    if (judged.wrong) lines += message_line(*judged.wrong);
-    lines += fmt::format("{}: {}\n", fmt::join(check.rules, ", "), visible(check.reason));
-    if (!check.instead.empty())
-        lines += check.verdict == Check::Verdict::incomplete ? "missing:\n" : "permitted there:\n";
-    for (auto const& one : check.instead) lines += message_line(one);
-    if (judged.later_cause) lines += fmt::format("hint: {}\n", merge_hint(*judged.later_cause));
-    for (auto const timing : judged.permitted_with)
-        lines += fmt::format("hint: {}\n", timing_hint(timing, options.timing));
-    if (judged.permitted_under.fixed != 0)
-        lines += fmt::format("permitted only under {}\n", conformance::text(judged.permitted_under));
-    return lines;
 }
 
 // A file in another format fails at a member that recordings do not have. Other errors are the reader's to
