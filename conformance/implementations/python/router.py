@@ -24,7 +24,7 @@ from types import SimpleNamespace
 
 IMPLEMENTATION, VERSION = "python router", "1.0"
 
-# spec/readings.md: the table of readings in its order, the preferred answer first.
+# spec/readings.md: the readings of a decision in their order, the preferred answer first.
 READINGS = {
     "expiry-instant": ("expired", "live"),
     "expired-route-existing-conversation": ("ignored", "kept"),
