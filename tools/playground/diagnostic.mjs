@@ -35,7 +35,7 @@ export function Diagnostic({ diagnostic: { id, severity, instance, location, mes
 /** The assumptions behind an answer, the age of its messages, the server's own transmission_status, and what was not checked. */
 export function Caveats({ answer: { assumptions, waiting, transmission_status: status, not_checked: notChecked } }) {
     return html`${assumptions.map(({ sentence }) => html`<p class="assumed">Assumption: ${sentence}</p>`)}
-        ${waiting && waiting.state !== 'backlog' && html`<p class="aside">${waiting.sentence}</p>`}
+        ${waiting && (waiting.state !== 'backlog' || !status) && html`<p class="aside">${waiting.sentence}</p>`}
         ${status && html`<p class="aside"><code>transmission_status</code>: ${status.sentence}</p>`}
         ${notChecked && html`<p class="aside">${notChecked}</p>`}`;
 }

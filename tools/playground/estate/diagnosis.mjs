@@ -32,11 +32,11 @@ function ask(ssbroute, estate, defaults) {
  * Returns {result, where, lint}, {problem} if the input is invalid, or {} if there are no files. `where` and `lint` run
  * further queries on the same input.
  */
-export function diagnose(ssbroute, estate, now) {
+export function diagnose(ssbroute, estate) {
     if (estate.files.length === 0) return {};
-    const asGiven = ask(ssbroute, estate, { now });
+    const asGiven = ask(ssbroute, estate, {});
     if (asGiven.result) return asGiven;
     // A plain SELECT * FROM sys.routes does not name its database.
-    const named = ask(ssbroute, estate, { now, database: 'MyDatabase' });
+    const named = ask(ssbroute, estate, { database: 'MyDatabase' });
     return named.result ? named : asGiven;
 }

@@ -4,7 +4,6 @@ import { Disclosure, Paged } from '../controls.mjs';
 import { Diagnostic } from '../diagnostic.mjs';
 import { useAnswer } from '../hooks.mjs';
 import { html } from '../html.mjs';
-import { today } from '../values.mjs';
 import { countText } from '../words.mjs';
 import { diagnose } from './diagnosis.mjs';
 import { exampleEstate } from './example.mjs';
@@ -54,7 +53,7 @@ function Answer(props) {
 
 export function EstateView({ ssbroute, past, onChange, onExplore }) {
     const estate = past.present;
-    const { given: diagnosis, of: settled } = useAnswer(past, (asked) => diagnose(ssbroute, asked, today()));
+    const { given: diagnosis, of: settled } = useAnswer(past, (asked) => diagnose(ssbroute, asked));
     const intake = useIntake((files) => onChange(withFiles(estate, files)));
     return html`<div class="estate" ...${intake.dropTarget}>
         <section class="stack" aria-labelledby="files-heading">
