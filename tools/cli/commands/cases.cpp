@@ -68,11 +68,12 @@ ExitStatus print_case_lines(Expected<std::vector<Case>> const& cases) {
 Cases::Cases(CLI::App& program)
     : command_(program.add_subcommand("cases",
                                       "Print the conformance cases for a test harness or for SQL Server")) {
-    auto* filter =
-        command_->add_option("--filter", globs_, "Print only cases whose id matches; * also matches /")
-            ->type_name("GLOB")
-            ->take_all()
-            ->expected(1);
+    auto* filter = command_
+                       ->add_option("--filter", globs_,
+                                    "Print only this group, or the cases whose id matches; * also matches /")
+                       ->type_name("GLOB")
+                       ->take_all()
+                       ->expected(1);
     command_
         ->add_option(
             "--format", format_,

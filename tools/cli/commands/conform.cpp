@@ -135,7 +135,9 @@ Conform::Conform(CLI::App& program)
         ->type_name("PATH")
         ->take_all()
         ->expected(1);
-    command_->add_option("--filter", globs_, "Run only cases whose id matches; * matches / too")
+    command_
+        ->add_option("--filter", globs_,
+                     "Run only this group, or the cases whose id matches; * also matches /")
         ->type_name("GLOB")
         ->take_all()
         ->expected(1);
