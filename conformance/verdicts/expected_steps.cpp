@@ -1,6 +1,5 @@
 #include "conformance/verdicts/expected_steps.hpp"
 
-#include <algorithm>
 #include <fmt/format.h>
 #include <unordered_set>
 
@@ -18,15 +17,15 @@ Outcome const* worst_outcome(Scenario const& scenario, Profile const& profile,
     auto const all =
         answer(process, profile, replied.size() > 1 ? OtherReadings::explored : OtherReadings::left_out);
     std::unordered_set<Outcome, OutcomeHash> const permitted(all.permitted.begin(), all.permitted.end());
-    Outcome const* contested = nullptr;
+    std::unordered_set<Outcome, OutcomeHash> contested;
+    for (auto const& one : all.contested) contested.insert(one.outcome);
+    Outcome const* worst = nullptr;
     for (auto const& outcome : replied) {
         if (permitted.contains(outcome)) continue;
-        if (std::none_of(all.contested.begin(), all.contested.end(),
-                         [&](auto const& one) { return one.outcome == outcome; }))
-            return &outcome;
-        contested = &outcome;
+        worst = &outcome;
+        if (!contested.contains(outcome)) break;
     }
-    return contested;
+    return worst;
 }
 
 std::vector<std::string> routes_not_taken(PermittedPaths& paths, Route const* already_named) {

@@ -27,9 +27,8 @@ std::string indented_explanation(std::string explanation, JudgedRecord const& ju
     constexpr std::size_t max_length = 2000;
     // A truncated scenario would be useless.
     if (auto const scenario = explanation.rfind('\n') + 1; explanation.size() - scenario > max_length)
-        explanation.replace(
-            scenario, std::string::npos,
-            fmt::format("(too long to show; it is the member `scenario` on line {})", judged.line));
+        explanation = explanation.substr(0, scenario) +
+                      fmt::format("(too long to show; it is the member `scenario` on line {})", judged.line);
     std::string text;
     std::istringstream lines(explanation);
     for (std::string line; std::getline(lines, line);)

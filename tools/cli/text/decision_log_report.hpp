@@ -18,7 +18,7 @@ namespace ssbroute::cli {
 
 struct JudgedRecord {
     std::string const& path;
-    std::uint64_t line;
+    std::uint64_t line = 0;
     formats::DecisionRecord const& record;
     /// An Error if the record is invalid or exceeds a limit.
     Expected<conformance::OutcomeVerdict> const& verdict;
