@@ -43,7 +43,7 @@ def faults(identifier: str, entry: str) -> Iterator[str]:
     if sum(len(case["permitted"]) + len(case["contested"]) for case in group["cases"]) < 2:
         yield f"{path} has only one outcome"
 
-    if "```console" in entry and not re.search(rf"^\$ ssbroute decide --case '?{group['group']}/", entry, re.M):
+    if "```console" in entry and not re.search(rf"^\$ ssbroute decide --case {group['group']}\b", entry, re.M):
         yield f"the command does not decide {path}"
     routes = [{"database": one["name"], **route} for one in group["instance"]["databases"] for route in one.get("routes", [])]
     if "```" in entry and routes_in_table(entry) + routes_in_script(entry) != routes:

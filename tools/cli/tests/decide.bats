@@ -485,7 +485,7 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     prints "$(ssbroute decide --case "$group/*")" ssbroute decide --case "$group"
     prints "$(ssbroute conform --list --filter "$group/*")" ssbroute conform --list --filter "$group"
     prints "$(ssbroute decide --json group.json)" ssbroute decide --json --case rules/matching group.json
-    refused "no such built-in case" ssbroute decide --case readings/absent-service
+    refused "--case readings/absent-service: no such built-in case" ssbroute decide --case readings/absent-service
 }
 
 @test "a trace names identical routes, a picked identifier and alternative outcomes" {
@@ -498,7 +498,7 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
         {"name": "Gone", "remote_service_name": "S", "broker_instance": "3", "address": "LOCAL", "lifetime": "2026-01-01T00:00:00Z"}
       ]}]}}' >balanced.json
     run -0 ssbroute decide balanced.json
-    contains $'CHOOSE-0    Old is identical to North\n' "East (identifier picked among 2)" "one of 3 alternative outcomes"
+    contains "one of 3 alternative outcomes" "East (identifier picked among 2)" $'CHOOSE-0    Old is identical to North\n'
     sed /East/d balanced.json >one-identifier.json
     run -0 ssbroute decide --sample 1 one-identifier.json
     [[ $output != *picked* && $output != *alternative* ]]

@@ -78,7 +78,7 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     [ "$status" -eq 0 ]
     [ "${lines[0]}" = "C-1" ]
     [ "${lines[1]}" = "Example 1 drops a message that five other examples delay" ]
-    contains "ssbroute decide --case 'errata/c-1/*'" "Proposed wording." "absent-service-outgoing"
+    contains $'$ ssbroute decide --case errata/c-1\n' "Proposed wording." "absent-service-outgoing"
     [[ $output != *'```'* && $output != *C-6* ]]
 }
 
