@@ -75,9 +75,9 @@ std::string OutcomeJudge::explanation(Scenario const& scenario, Outcome const& o
         judge(golden, Expectation(scenario, conventions), fully_declared(profile), OneOutcome{outcome});
     if (auto const convention = convention_in(scenario); is_failure(judgement.verdict) && !convention.empty())
         judgement.explanation += convention_remark(convention);
-    if (has_reading_option)
-        if (auto const found = verdict(scenario, outcome); found && found->permitted_under.fixed != 0)
-            judgement.explanation += "; to accept it, give " + as_reading_options(found->permitted_under);
+    if (auto const found = verdict(scenario, outcome); found && found->permitted_under.fixed != 0)
+        judgement.explanation +=
+            "; to accept it, use a profile or " + as_reading_options(found->permitted_under);
     return explanation_of(golden, judgement, profile);
 }
 

@@ -30,8 +30,6 @@ struct OutcomeJudge {
     Profile profile = {};
     Conventions conventions = Conventions::optional;
     Limits limits = no_limits;
-    /// Whether the caller has the option `--reading`, which an explanation can then suggest.
-    bool has_reading_option = false;
 
     /// Returns an Error only if the scenario exceeds the limits.
     [[nodiscard]] Expected<OutcomeVerdict> verdict(Scenario const& scenario, Outcome const& outcome) const;

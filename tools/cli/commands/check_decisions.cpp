@@ -71,10 +71,8 @@ ExitStatus CheckDecisions::run() const {
         return complain({"standard input", "can be read only once"});
     auto const profile = options_.profile();
     if (!profile) return complain(profile.error());
-    conformance::OutcomeJudge const checker{.profile = profile->decision,
-                                            .conventions = conformance::conventions_required_if(optional_),
-                                            .limits = limits_,
-                                            .has_reading_option = true};
+    conformance::OutcomeJudge const checker{profile->decision,
+                                            conformance::conventions_required_if(optional_), limits_};
     DecisionLogReport report(checker, json_);
     for (auto const& path : files_)
         if (report.is_writable()) check_log(path, checker, report);

@@ -28,10 +28,7 @@ OrderedJson reply(formats::Question const& question, QuestionOptions const& opti
     RoutingProcess process(question.scenario);
     auto line = formats::answer_to(question.id);
     if (question.outcome) {
-        conformance::OutcomeJudge const checker{.profile = profile,
-                                                .conventions = conventions,
-                                                .limits = options.limits,
-                                                .has_reading_option = true};
+        conformance::OutcomeJudge const checker{profile, conventions, options.limits};
         auto const verdict = checker.verdict(question.scenario, *question.outcome);
         if (!verdict) return formats::write_error({question.id, verdict.error()});
         checker.write(line, *verdict, question.scenario, *question.outcome);

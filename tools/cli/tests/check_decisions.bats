@@ -38,7 +38,7 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
 @test "contested records are counted by reading, and hide no other failure" {
     { yes "$(record absent.json "$delay")" | head -n 120; record send.json "$drop" '"id": "last"'; } >log
     run -1 ssbroute check-decisions log
-    [[ $output == *'id "last": not permitted'*"Expected steps"* && $output != *profile* ]]
+    [[ $output == *'id "last": not permitted'*"Expected steps"* && $output != *declares* ]]
     contains "120 contested records would pass with --reading absent-service-incoming=delay" "121 failed (120 contested)"
 }
 
