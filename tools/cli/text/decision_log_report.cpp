@@ -26,9 +26,10 @@ std::string record_heading(JudgedRecord const& judged, std::string_view verdict)
 std::string indented_explanation(std::string explanation, JudgedRecord const& judged) {
     constexpr std::size_t max_length = 2000;
     // A truncated scenario would be useless.
-    if (auto const scenario = explanation.rfind('\n') + 1; explanation.size() - scenario > max_length)
-        explanation = explanation.substr(0, scenario) +
-                      fmt::format("(too long to show; it is the member `scenario` on line {})", judged.line);
+    if (auto const scenario = explanation.rfind('\n') + 1; explanation.size() - scenario > max_length) {
+        explanation.resize(scenario);
+        explanation += fmt::format("(too long to show; it is the member `scenario` on line {})", judged.line);
+    }
     std::string text;
     std::istringstream lines(explanation);
     for (std::string line; std::getline(lines, line);)
