@@ -21,11 +21,7 @@ echo 'every statement in Laws.v, including two_routes_are_enough, is proved with
 ocamlopt model.mli model.ml driver.ml -o driver
 
 # Without a profile, a model that followed another reading would pass as contested.
-# shellcheck disable=SC2016 # The backticks are Markdown.
-preferred=$(sed -nE '/^## Readings of a decision/,/^## /s/^\| \[([a-z-]+)\][^|]*\| `([a-z-]+)`.*/"\1": "\2"/p' "$sources/../readings.md" | paste -sd,)
-echo "{\"readings\": {${preferred:?no readings found in readings.md}}}" >preferred.json
-
-conform() { "$program" conform --strict --optional --profile preferred.json --impl './adapter.py ./driver' "$@"; }
+conform() { "$program" conform --strict --optional --profile "$sources/../profiles/preferred.json" --impl './adapter.py ./driver' "$@"; }
 conform --derived
 readonly every=20
 conform --exhaustive --every "$every" --jobs "$(nproc)"
