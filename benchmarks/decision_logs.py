@@ -1,4 +1,4 @@
-"""check-decisions against serve on the same scenarios, and its memory on a long log."""
+"""The throughput of serve, check-decisions and is_permitted on the same scenarios, and the memory that a long log takes."""
 import itertools
 import json
 import statistics
@@ -40,21 +40,39 @@ def write_lines(path: Path, records: list[Record], count: int) -> None:
         out.writelines(itertools.islice(itertools.cycle(texts), count))
 
 
+def serve_command(program: Path, requests: Path) -> list[Any]:
+    return ["sh", "-c", 'exec "$0" serve <"$1"', program, requests]
+
+
+def throughput(build: Path, measure: Measure, count: int = 100_000) -> Iterator[Result]:
+    program, in_process = build / "ssbroute", [build / "benchmarks/in-process-benchmark", "is-permitted"]
+    records = records_by_kind(program)["permitted"]
+    scenarios = "\n".join(json.dumps(record["scenario"]) for record in itertools.islice(itertools.cycle(records), count))
+    with tempfile.TemporaryDirectory(dir=build) as folder:
+        log, requests = Path(folder, "log.jsonl"), Path(folder, "requests.jsonl")
+        write_lines(log, records, count)
+        write_lines(requests, [{"scenario": record["scenario"]} for record in records], count)
+        timers: dict[str, Callable[[], float]] = {
+            "serve": lambda: measure(serve_command(program, requests))[0],
+            "check-decisions": lambda: measure([program, "check-decisions", log])[0],
+            "is_permitted": lambda: float(subprocess.check_output(in_process, input=scenarios, text=True)),
+        }
+        for name, seconds in timers.items():
+            yield f"{name}, thousands of decisions per second", count / statistics.median(seconds() for _ in range(RUNS)) / 1000, None
+
+
 def lines(program: Path, measure: Measure, count: int = 100_000) -> Iterator[Result]:
     kinds = records_by_kind(program)
     # The longest log takes about 1 GB, which is too much for a /tmp in memory.
     with tempfile.TemporaryDirectory(dir=program.parent) as folder:
         log, requests = Path(folder, "log.jsonl"), Path(folder, "requests.jsonl")
-        serve: list[Any] = ["sh", "-c", 'exec "$0" serve <"$1"', program, requests]
+        serve = serve_command(program, requests)
         check: list[Any] = [program, "check-decisions", log]
         for kind, records in kinds.items():
             write_lines(log, records, count)
             write_lines(requests, [{"scenario": record["scenario"]} for record in records], count)
             runs = [[measure(command)[0] for command in (serve, check, [*check, "--json"])] for _ in range(RUNS)]
             served, checked, as_json = (statistics.median(seconds) for seconds in zip(*runs))
-            if kind == "permitted":
-                yield "serve, thousands of requests per second", count / served / 1000, None
-                yield "check-decisions, thousands of records per second", count / checked / 1000, None
             yield f"check-decisions / serve, {kind} outcomes", checked / served, 1.5
             yield f"check-decisions --json / serve, {kind} outcomes", as_json / served, None if kind == "wrong" else 1.5
 

@@ -225,22 +225,14 @@ def oracle_lines(build, package):
 
 def library_lines(build: pathlib.Path) -> list[results.Result]:
     program, benchmark = build / "ssbroute", build / "benchmarks" / "in-process-benchmark"
-    scenarios = [json.dumps(json.loads(line)["scenario"]) for line in subprocess.check_output([program, "cases"]).splitlines()]
-    questions = recorded_questions(build, scenarios, len(scenarios))
     conform = [program, "conform", "--optional", "--impl", shlex.quote(str(build / "conformance" / "cpp-adapter"))]
-    speedups, rates, suites = [], [], []
-    for _ in range(CONFORM_RUNS):
-        seconds = float(subprocess.check_output([benchmark, "is-permitted"], input="\n".join(scenarios), text=True))
-        speedups.append(cpu_seconds([program, "serve"], questions) / seconds)
-        rates.append(len(scenarios) / seconds / 1000)
-        suites.append(elapsed([benchmark, "suite"]) / elapsed(conform))
-    return [("serve / is_permitted, the built-in cases", statistics.median(speedups), None),
-            ("is_permitted, thousands of decisions per second", statistics.median(rates), None),
-            ("elapsed time of the suite, in process / conform with the C++ adapter", statistics.median(suites), None)]
+    ratios = [elapsed([benchmark, "suite"]) / elapsed(conform) for _ in range(CONFORM_RUNS)]
+    return [("elapsed time of the suite, in process / conform with the C++ adapter", statistics.median(ratios), None)]
 
 
 def main():
     groups = {
+        "throughput": lambda: decision_logs.throughput(build, time_and_memory),
         "oracle": lambda: oracle_lines(build, arguments.package),
         "logs": lambda: decision_logs.lines(build / "ssbroute", time_and_memory),
         "library": lambda: library_lines(build) + ctest_example.lines(build),

@@ -21,7 +21,7 @@ def machine() -> str:
 def record(group: str, table: str) -> None:
     begin, end = f"<!-- results: {group} -->", "<!-- end -->"
     before, rest = PAGE.read_text(encoding="utf-8").split(begin)
-    if f"Measured on {machine()}." not in before.partition("<!-- results")[0]:
+    if f"Measured on {machine()}," not in before.partition("<!-- results")[0]:
         table += f"\nThis section was measured on {machine()}.\n"
     PAGE.write_text(f"{before}{begin}\n\n{table}\n{rest[rest.index(end):]}", encoding="utf-8")
 
