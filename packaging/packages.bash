@@ -15,9 +15,9 @@ as_root() {
 # purge_debian_packages [PACKAGE...]: purges the packages of this version, and any others that are named.
 purge_debian_packages() { as_root dpkg --purge libssbroute-dev libssbroute-c1 libssbroute1 ssbroute "$@"; }
 
-# documented TEXT: asserts that the installation page or a library page contains the text.
+# documented TEXT: asserts that the README, the installation page or a library page contains the text.
 documented() {
-    grep -qF -- "$1" "$CHECKOUT"/{docs/installation,docs/library,bindings/c/README}.md || { echo "not documented: $1"; return 1; }
+    grep -qF -- "$1" "$CHECKOUT"/{README,docs/installation,docs/library,bindings/c/README}.md || { echo "not documented: $1"; return 1; }
 }
 
 as_documented() {

@@ -53,18 +53,27 @@ setup_file() {
     decides ./a.out
 }
 
+@test "plain Meson builds and tests the specification alone" {
+    cd "$BATS_FILE_TMPDIR/ssbroute-$VERSION"
+    as_documented 'meson setup build-quick -Dtests=enabled -Ddiagnosis=disabled -Doptimization=0'
+    as_documented 'meson test -C build-quick --suite specification ssbroute:'
+    # Meson also succeeds if it runs no test.
+    .ci/count_tests.py build-quick/meson-logs/testlog
+}
+
 @test "the library can be used with pkg-config" {
     as_documented 'c++ -std=c++20 decide_one.cpp $(pkg-config --cflags --libs ssbroute)'
     decides ./a.out
 }
 
 @test "the library can be used with CMake" {
-    documented 'find_package(ssbroute 0.8 REQUIRED)'
+    documented 'find_package(ssbroute 0.9 REQUIRED)'
     documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
+find_package(ssbroute 0.9 REQUIRED)
 find_package(ssbroute 0.8 REQUIRED)
 find_package(ssbroute 0.7 REQUIRED)
 find_package(ssbroute 0.6 REQUIRED)
