@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Checks preferred.json, and reported.json against "Reported behavior" in sources.md: check_profiles.py PROGRAM. Prints TAP."""
+"""Checks profiles against the pages that define them, and against implementations: check_profiles.py PROGRAM PROFILE...
+
+Prints TAP.
+"""
 import json
 import pathlib
 import re
@@ -8,47 +11,90 @@ import subprocess
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
-PROFILE = HERE / "reported.json"
+PYTHON_EXAMPLE = HERE.parents[1] / "conformance/implementations/python"
 ANSWER = re.compile(r"`([a-z-]+)=([a-z-]+)`")
 
-
-def table_rows() -> list[str]:
-    section = (HERE.parent / "sources.md").read_text(encoding="utf-8").partition("## Reported behavior\n")[2].partition("\n## ")[0]
-    return [line for line in section.splitlines() if line.startswith("|")]
+Answers = dict[str, str]
 
 
-def answers_in(rows: list[str]) -> dict[str, str]:
+def section(page: str, title: str) -> str:
+    return (HERE.parent / page).read_text(encoding="utf-8").partition(f"## {title}\n")[2].partition("\n## ")[0]
+
+
+def answers_in(rows: list[str]) -> Answers:
     return dict(answer for row in rows for answer in ANSWER.findall(row))
 
 
-def preferred_answers() -> dict[str, str]:
+def schema_answers(position: int) -> Answers:
     """The schema lists the preferred answer of each reading first."""
     schema = json.loads((HERE.parent / "schema/profile.schema.json").read_text(encoding="utf-8"))
-    return {reading: answers["enum"][0] for reading, answers in schema["$defs"]["any_readings"]["properties"].items()}
+    return {reading: answers["enum"][position] for reading, answers in schema["$defs"]["any_readings"]["properties"].items()}
 
 
-def exit_status(program: str, answers: dict[str, str]) -> int:
-    """Tests the reference implementation, following `answers`, against the profile."""
-    implementation = shlex.join([program, "serve", *(f"--reading={reading}={answer}" for reading, answer in answers.items())])
-    command = [program, "conform", "--impl", implementation, "--profile", str(PROFILE), "--no-derived", "--filter", "readings/*"]
+def shipped(profile: str) -> Answers:
+    answers: Answers = json.loads((HERE / f"{profile}.json").read_text(encoding="utf-8"))["readings"]
+    return answers
+
+
+def exit_status(program: str, profile: str, implementation: list[str], answers: Answers, *selection: str) -> int:
+    """Tests an implementation, following `answers`, against a profile."""
+    adapter = shlex.join([*implementation, *(f"--reading={reading}={answer}" for reading, answer in answers.items())])
+    command = [program, "conform", "--impl", adapter, "--profile", str(HERE / f"{profile}.json"), "--no-derived", *selection]
     return subprocess.run(command, stdout=subprocess.DEVNULL, check=False).returncode
 
 
-def main(program: str) -> None:
-    profile: dict[str, str] = json.loads(PROFILE.read_text(encoding="utf-8"))["readings"]
-    rows = table_rows()
-    preferred = preferred_answers()
-    differing = {reading: answer for reading, answer in profile.items() if answer != preferred[reading]}
-    marked = answers_in([row for row in rows if "**differs**" in row])
-    shipped = json.loads((HERE / "preferred.json").read_text(encoding="utf-8"))["readings"]
+def preferred_checks(program: str) -> dict[str, bool]:
+    profile = shipped("preferred")
     readings = re.findall(r'^<a id="([^"]+)">', (HERE.parent / "readings.md").read_text(encoding="utf-8"), re.MULTILINE)
-    checks = {
-        "preferred.json has the preferred answer to every reading": shipped == preferred and set(shipped) == set(readings),
-        "the profile has exactly the answers in the table": answers_in(rows) == profile,
+    return {"preferred.json has the preferred answer to every reading": profile == schema_answers(0) and set(profile) == set(readings)}
+
+
+def reported_checks(program: str) -> dict[str, bool]:
+    def status(answers: Answers) -> int:
+        return exit_status(program, "reported", [program, "serve"], answers, "--filter", "readings/*")
+
+    profile = shipped("reported")
+    rows = [line for line in section("sources.md", "Reported behavior").splitlines() if line.startswith("|")]
+    marked = answers_in([row for row in rows if "**differs**" in row])
+    differing = dict(profile.items() - schema_answers(0).items())
+    return {
+        "reported.json has exactly the answers in the table": answers_in(rows) == profile,
         "the table marks exactly the answers that are not preferred": marked == differing,
-        "an implementation with the reported answers passes": exit_status(program, profile) == 0,
-        "an implementation with the preferred answers fails": exit_status(program, {}) == 1,
+        "an implementation with the reported answers passes": status(profile) == 0,
+        "an implementation with the preferred answers fails": status({}) == 1,
     }
+
+
+def literal_checks(program: str) -> dict[str, bool]:
+    def router(answers: Answers, *selection: str) -> int:
+        return exit_status(program, "literal", [sys.executable, str(PYTHON_EXAMPLE / "router.py")], answers, *selection)
+
+    def broker(answers: Answers) -> int:
+        selection = ("--timelines", "--filter", "timelines/fruitless-request/*")
+        return exit_status(program, "literal", [sys.executable, str(PYTHON_EXAMPLE / "broker.py")], answers, *selection)
+
+    preferred, other = schema_answers(0), schema_answers(1)
+    sources_1_and_2 = section("readings.md", "How the preferred answer is selected").partition("\n3. ")[0]
+    decided = {reading: preferred[reading] for reading in re.findall(r"\]\(#([a-z-]+)\)", sources_1_and_2)}
+    departures = section("readings.md", "Departures from Microsoft's text")
+    exceptions = {reading: other[reading] for reading in re.findall(r"^\| \[([a-z-]+)\]", departures, re.MULTILINE)}
+    of_decisions = {reading: answer for reading, answer in exceptions.items() if reading != "fruitless-request"}
+    checks = {
+        "literal.json has the answers of sources 1 and 2, and reverses the exceptions": shipped("literal") == decided | exceptions,
+        "the Python router passes literal.json with the exceptions reversed": router(of_decisions) == 0,
+        "the Python router fails literal.json with the preferred answers": router({}, "--filter", "readings/*") == 1,
+        "the Python broker passes literal.json with fruitless-request reversed": broker(exceptions) == 0,
+        "it also passes if it waits for the timeout, as the page says": broker(of_decisions) == 0,
+    }
+    for reading in sorted(of_decisions):
+        answers = of_decisions | {reading: preferred[reading]}
+        checks[f"the Python router fails literal.json unless {reading} is reversed"] = router(answers, "--filter", "readings/*") == 1
+    return checks
+
+
+def main(program: str, *profiles: str) -> None:
+    checks_of = {"preferred": preferred_checks, "reported": reported_checks, "literal": literal_checks}
+    checks = {name: passed for profile in profiles for name, passed in checks_of[profile](program).items()}
     print(f"1..{len(checks)}")
     for number, (name, passed) in enumerate(checks.items(), 1):
         print(f"{'ok' if passed else 'not ok'} {number} - {name}")

@@ -1,12 +1,21 @@
-install_data('preferred.json', 'reported.json', install_dir: get_option('datadir') / 'ssbroute' / 'profiles')
+install_data('literal.json', 'preferred.json', 'reported.json', install_dir: get_option('datadir') / 'ssbroute' / 'profiles')
 
 if with_tests
     test(
         'profiles',
         python,
-        args: [files('check_profiles.py'), program.full_path()],
+        args: [files('check_profiles.py'), program.full_path(), 'preferred', 'reported'],
         depends: program,
         protocol: 'tap',
         suite: 'spec',
+    )
+    test(
+        'literal profile',
+        python,
+        args: [files('check_profiles.py'), program.full_path(), 'literal'],
+        depends: program,
+        protocol: 'tap',
+        suite: ['spec', 'long'],
+        timeout: 300,
     )
 endif

@@ -46,3 +46,11 @@ compile() {
     [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Deduplication.'* ]]
     ctest --test-dir build --no-tests=error -R 'examples_2_.*outgoing_order_parts$'
 }
+
+@test "every profile is installed" {
+    local folder profile
+    folder=$(find "$BATS_FILE_TMPDIR/root" -path '*/share/ssbroute/profiles')
+    for profile in "$BATS_TEST_DIRNAME"/../../spec/profiles/*.json; do
+        cmp "$profile" "$folder/${profile##*/}"
+    done
+}

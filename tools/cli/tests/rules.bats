@@ -87,8 +87,8 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     contains "An incoming message that matches no route" "reading no-match-incoming" "Cases: readings/no-match-incoming"
 }
 
-@test "each of the 42 conflicts is listed once" {
-    [ "$(ssbroute rules | grep -oE '^C-[0-9]+' | cut -c3- | sort -n)" = "$(seq 42)" ]
+@test "each of the 43 conflicts is listed once" {
+    [ "$(ssbroute rules | grep -oE '^C-[0-9]+' | cut -c3- | sort -n)" = "$(seq 43)" ]
 }
 
 # bats test_tags=long
