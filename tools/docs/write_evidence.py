@@ -2,6 +2,7 @@
 """Runs the commands in the tables of docs/evidence.md and records each result as soon as it is known.
 
 Each command's output is printed. A result is its last line that contains a number, apart from the timing options of a run of timelines.
+Counts of test functions say nothing about what a row checks, so they are recorded as "passes", unless a test was skipped.
 A failure is recorded as such, and the remaining commands still run.
 """
 import argparse
@@ -14,6 +15,7 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "evidence.md"
 ROW = re.compile(r"^(?P<start>\| [^|\n]* \| `(?P<command>[^`\n]+)` \|).*\|$", re.M)
+TEST_COUNTS = re.compile(r"\d+ passed, \d+ failed, (?P<skipped>\d+) skipped")
 
 
 def run(command: str) -> tuple[bool, str]:
@@ -23,6 +25,8 @@ def run(command: str) -> tuple[bool, str]:
     lines = [line.strip("# ") for line in done.stdout.splitlines() if re.search(r"\d", line) and not line.startswith("timing: ")]
     result = lines[-1].replace("|", r"\|") if lines else "no result"
     if done.returncode == 0 and lines:
+        if counts := TEST_COUNTS.fullmatch(result):
+            return (True, "passes") if counts["skipped"] == "0" else (False, f"**incomplete**: {result}")
         return True, result
     return False, f"**failed** (exit status {done.returncode}): {result}"
 
