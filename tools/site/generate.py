@@ -63,7 +63,8 @@ def write_corpus(documents, corpus, timelines):
     for name, title in timelines.titles().items():
         group, _, case = name.rpartition("/")
         groups.setdefault(group, []).append((case, title))
-    parts = [f"# The golden corpus\n\n{len(titles)} decisions and a set of timelines, all derived from the documentation. "
+    parts = [f"# The golden corpus\n\n{len(titles)} decisions and a set of timelines, "
+             "written from our rules or transcribed from Microsoft's examples. "
              "`ssbroute cases` prints each decision as one self-contained line.\n"]
     for group, cases in groups.items():
         file = documents.link(f"golden/{group}.json", "", page)

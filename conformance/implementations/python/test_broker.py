@@ -158,6 +158,9 @@ class PlantedBugs(unittest.TestCase):
                 for case in self.violations(2, "--deviate", name):
                     self.assertIn(case["violated_rule"], deviation.rules, f"{case['id']}: {case['explanation']}")
 
+    def test_the_readme_has_the_number_of_bugs(self):
+        self.assertIn(f" {len(DEVIATIONS)} planted bugs", Path(__file__).with_name("README.md").read_text(encoding="utf-8"))
+
     def test_declared_parameters_hide_only_the_listed_bugs(self):
         for name in DEVIATIONS:
             with self.subTest(name):
