@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <span>
+#include <stdexcept>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -31,10 +32,16 @@ public:
     }
     AnswerNumber answer(Reading reading) override { return log_reply(arbiter_.answer(reading)); }
 
-    /// A view of the result of `compute`, valid until the run ends. `compute` must not ask the arbiter.
+    /// A view of the result of `compute`, valid until the run ends. Throws std::logic_error if `compute` asks
+    /// the arbiter or computes another list, because a later run skips it and would misread the log.
     template <typename Compute>
     auto list(Compute compute) {
-        if (position_ == log_.size()) log_.emplace_back(compute());
+        reject_nested_call();
+        if (position_ == log_.size()) {
+            is_computing_ = true;
+            log_.emplace_back(compute());
+            is_computing_ = false;
+        }
         auto const& result = std::get<decltype(compute())>(log_[position_++]);
         return std::span(result);
     }
@@ -43,8 +50,16 @@ public:
     Log take_log() { return std::move(log_); }
 
 private:
+    void reject_nested_call() const {
+        if (is_computing_)
+            throw std::logic_error(
+                "the condition or key of a cached list asked the arbiter or computed another list; "
+                "do that before calling Decision::filter");
+    }
+
     template <typename Reply>
     Reply log_reply(Reply reply) {
+        reject_nested_call();
         if (position_ == log_.size() || std::get<std::size_t>(log_[position_]) != reply) {
             log_.resize(position_);
             log_.emplace_back(std::size_t{reply});
@@ -56,6 +71,7 @@ private:
     Arbiter& arbiter_;
     Log log_;
     std::size_t position_ = 0;
+    bool is_computing_ = false;
 };
 
 }  // namespace ssbroute::routing

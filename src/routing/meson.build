@@ -12,6 +12,7 @@ routing_sources = files(
 routing_tests = files(
     'choosing_a_route_test.cpp',
     'finding_matching_routes_test.cpp',
+    'list_cache_test.cpp',
     'locating_the_destination_service_test.cpp',
     'reading_test.cpp',
     'route_definition_test.cpp',
