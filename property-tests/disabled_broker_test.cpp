@@ -2,9 +2,51 @@
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
+
+PROPERTY(OnlyAnEnabledDatabaseHasItsServicesAndItsIdentifier, "ENABLED-1", at_least(45)) {
+    auto parts = with_one_matching_route();
+    SeededDice dice(*seeds());
+    parts.searched().routes.front().address = Address("LOCAL");
+    auto const home = place_service(dice, parts);
+    // A restored copy has the same services and identifier. Its name sorts first or last.
+    auto copy = parts.database(home);
+    copy.name = dice.percent(50) ? "0" : "z";
+    copy.broker = Broker::disabled;
+    parts.databases.push_back(copy);
+    shuffle(dice, parts.databases);
+    expect_permitted(parts, Deliver{home});
+
+    if (home == parts.searched().name) return;
+    interest.when(true);
+    parts.database(home).broker = Broker::disabled;
+    expect_permitted(parts, undeliverable(parts));
+}
+
+PROPERTY(OnlyADisabledSenderDelaysAndOnlyADisabledMsdbDrops, "ENABLED-2, ENABLED-3", at_least(30)) {
+    auto parts = with_distinct_addresses(with_one_matching_route());
+    SeededDice dice(*seeds());
+    for (auto& database : parts.databases)
+        if (dice.percent(50)) database.broker = Broker::disabled;
+    if (parts.searched().broker == Broker::enabled) {
+        expect_permitted(parts, passed_on(parts, parts.searched().routes.front().address));
+        return;
+    }
+    interest.when(true);
+    expect_permitted(parts, parts.is_outgoing() ? Outcome(Delay{}) : Outcome(Drop{}));
+}
+
+PROPERTY(ADisabledMsdbDropsRepliesToo, "ENABLED-3, REPLY-1", at_least(45)) {
+    auto parts = with_one_matching_route({.from = From::outside, .identifiers = Identifiers::given});
+    SeededDice dice(*seeds());
+    interest.when(place_service(dice, parts) != "msdb");
+    parts.message.sent_by = SentBy::target;
+    parts.database("msdb").broker = Broker::disabled;
+    expect_permitted(parts, Drop{});
+}
 
 PROPERTY(ADisabledBrokerIsAsIfItsServicesAndItsIdentifierWereGone,
          "ENABLED-1, REPLY-1, MATCH-6, CHOOSE-2, LOCATE-1, LOCATE-3", at_least(11)) {

@@ -5,6 +5,7 @@
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -41,6 +42,138 @@ ScenarioParts matched(ScenarioParts parts) {
     return parts;
 }
 
+// A scenario in which no step before `step` finds a route. Half of them have many routes for the service.
+ScenarioParts reaching(Rule step) {
+    auto parts = reaching_matching();
+    SeededDice dice(*seeds());
+    auto const& message = parts.message;
+    for (auto left = dice.percent(50) ? dice.below(8) : 0; left > 0; --left) {
+        auto route = draw_route(dice, message);
+        if (dice.percent(40))
+            route.broker_instance = message.to_broker_instance.value_or(common_identifier());
+        parts = with_route(parts, route);
+    }
+    bool const is_pending = std::count(parts.pending_route_requests.begin(),
+                                       parts.pending_route_requests.end(), message.to_service_name) > 0;
+    return without_routes(parts, [&](Route const& route) {
+        auto const takes = step_that_takes(route, message);
+        return takes && *takes < step && !(*takes == Rule::match_4 && is_pending);
+    });
+}
+
+// Asserts that `step` ends matching if some route satisfies the predicate, and only then, and that the
+// message can take exactly those routes. Returns whether it can.
+bool expect_to_match(ScenarioParts const& parts, Rule step, RoutePredicate const& matches) {
+    std::set<std::string> expected;
+    for (auto const& route : parts.searched().routes)
+        if (matches(route)) expected.insert(route.name);
+    RC_ASSERT((first_matching_step(parts) == step) == !expected.empty());
+    if (expected.empty()) return false;
+
+    std::set<std::string> found;
+    for (auto const& way : ways(parts))
+        for (auto const& route : way.first_match()->routes) found.insert(route.name);
+    RC_ASSERT(found == expected);
+    auto const distinct = with_distinct_addresses(parts);
+    expect_permitted(distinct, passed_on_by(distinct, matches));
+    return true;
+}
+
+PROPERTY(WithAnIdentifierRoutesWithTheServiceNameAndThatIdentifierMatch, "MATCH-1", at_least(15)) {
+    auto const parts = reaching(Rule::match_1);
+    auto const& message = parts.message;
+    interest.when(expect_to_match(parts, Rule::match_1, [&](Route const& route) {
+        return message.to_broker_instance && route.remote_service_name == message.to_service_name &&
+               route.broker_instance == message.to_broker_instance;
+    }));
+}
+
+PROPERTY(RoutesWithTheServiceNameAndNoIdentifierMatch, "MATCH-2, NULL-1", at_least(45)) {
+    auto const parts = reaching(Rule::match_2);
+    interest.when(expect_to_match(parts, Rule::match_2, [&](Route const& route) {
+        return route.remote_service_name == parts.message.to_service_name && !route.broker_instance;
+    }));
+}
+
+PROPERTY(WithoutAnIdentifierRoutesWithTheServiceNameAndAnyIdentifierMatch, "MATCH-3", at_least(15)) {
+    auto const parts = reaching(Rule::match_3);
+    interest.when(expect_to_match(parts, Rule::match_3, [&](Route const& route) {
+        return !parts.message.to_broker_instance &&
+               route.remote_service_name == parts.message.to_service_name && route.broker_instance;
+    }));
+}
+
+// A mirrored route wins against the routes with its own identifier, but not against those with another.
+PROPERTY(OnlyTheRoutesOfThePickedIdentifierMatch, "MATCH-3, MIRROR-1", at_least(25)) {
+    auto parts = with_distinct_addresses(reaching_matching({.identifiers = Identifiers::none}));
+    SeededDice dice(*seeds());
+    auto& routes = parts.searched().routes;
+    for (auto& route : routes) {
+        route.remote_service_name = parts.message.to_service_name;
+        route.broker_instance = dice.percent(50) ? respelled(dice, common_identifier())
+                                                 : BrokerIdentifier(std::to_string(dice.below(3)));
+    }
+    auto& mirrored = routes[dice.below(routes.size())];
+    mirrored.mirror_address = draw_network_address(dice);
+    auto const expected = passed_on_by(parts, [&](Route const& route) {
+        return route.mirror_address || route.broker_instance != mirrored.broker_instance;
+    });
+    interest.when(expected.size() > 1 && expected.size() < routes.size());
+    expect_permitted(parts, expected);
+}
+
+PROPERTY(ARouteIsRequestedIfTheTableHasADynamicRoutingRouteAndNoRequestIsPending, "MATCH-4", at_least(25)) {
+    auto parts = reaching(Rule::match_4);
+    SeededDice dice(*seeds());
+    auto const& target = parts.message.to_service_name;
+    if (target.text() == dynamic_routing_service) return;
+    for (auto& database : parts.databases) {
+        auto route = draw_route(dice, parts.message);
+        route.remote_service_name = ServiceName(dynamic_routing_service);
+        route.lifetime.reset();
+        if (dice.percent(50)) add_route(database, route);
+    }
+    auto const& routes = parts.searched().routes;
+    auto const& pending = parts.pending_route_requests;
+    if (std::any_of(routes.begin(), routes.end(), is_to_dynamic_routing) &&
+        std::find(pending.begin(), pending.end(), target) == pending.end()) {
+        interest.when(true);
+        expect_permitted(parts, Delay{RouteRequest::made});
+        return;
+    }
+    RC_ASSERT(first_matching_step(parts) > Rule::match_4);
+    auto without_dynamic = parts;
+    for (auto& database : without_dynamic.databases) std::erase_if(database.routes, is_to_dynamic_routing);
+    without_dynamic.pending_route_requests.clear();
+    expect_permitted(parts, without(permitted(without_dynamic), {line(Delay{RouteRequest::made})}));
+}
+
+PROPERTY(RoutesWithNeitherAServiceNameNorAnIdentifierMatch, "MATCH-5, NULL-1", at_least(30)) {
+    interest.when(expect_to_match(reaching(Rule::match_5), Rule::match_5, [](Route const& route) {
+        return !route.remote_service_name && !route.broker_instance;
+    }));
+}
+
+PROPERTY(WithAnIdentifierALocalServiceHasAnImplicitRouteAndOtherwiseTheMessageIsDelayed, "MATCH-6, MATCH-7",
+         at_least(12)) {
+    auto parts = reaching(Rule::match_6);
+    SeededDice dice(*seeds());
+    auto const& message = parts.message;
+    if (dice.percent(25)) remove_service(parts);
+    if (message.to_broker_instance && message.to_broker_instance->is_guid() && dice.percent(30))
+        place_service(dice, parts);
+    bool const is_implicit = message.to_broker_instance && is_offered(parts, message.to_service_name);
+    RC_ASSERT(first_matching_step(parts) == (is_implicit ? Rule::match_6 : Rule::match_7));
+
+    auto const* database = identified(parts);
+    bool const is_found = database != nullptr && offers(*database, message.to_service_name);
+    interest.when(is_found);
+    if (is_implicit)
+        expect_permitted(parts, is_found ? Deliver{database->name} : undeliverable(parts));
+    else
+        expect_permitted(parts, Delay{});
+}
+
 PROPERTY(AMoreExactStepHidesAllLessExactRoutes,
          "MATCH-1, MATCH-2, MATCH-3, MATCH-4, MATCH-5, MATCH-6, NULL-1", at_least(6)) {
     auto const parts = *scenario_parts();
@@ -49,13 +182,14 @@ PROPERTY(AMoreExactStepHidesAllLessExactRoutes,
     auto const takes = step_that_takes(route, parts.message);
     if (!ends || (takes && *takes <= *ends)) return;
 
-    auto without_routes = parts;
-    without_routes.searched().routes.clear();
-    interest.when(permitted(with_route(without_routes, route)) != permitted(without_routes));
+    auto emptied = parts;
+    emptied.searched().routes.clear();
+    interest.when(permitted(with_route(emptied, route)) != permitted(emptied));
     RC_ASSERT(permitted(with_route(parts, route)) == permitted(parts));
 }
 
-PROPERTY(AMoreExactRouteMakesAllOthersIrrelevant, "MATCH-1, MATCH-2, MATCH-3, MATCH-5", at_least(10)) {
+PROPERTY(AMoreExactRouteMakesAllOthersIrrelevant, "MATCH-1, MATCH-2, MATCH-3, MATCH-5, MATCH-6",
+         at_least(10)) {
     auto const parts = matched(*scenario_parts());
     auto const route = *routes(parts.message);
     auto const ends = first_matching_step(parts);
@@ -125,17 +259,6 @@ PROPERTY(TheDynamicRoutingServiceIsAskedBeforeTheLastResort,
     RC_ASSERT(permitted(*parts) == Lines{line(Delay{RouteRequest::made})});
 }
 
-PROPERTY(WhileARequestIsPendingTheDynamicRoutingServiceIsAsIfItHadNoRoute, "MATCH-4", at_least(90)) {
-    auto const drawn = matched(*scenario_parts());
-    auto parts = with_dynamic_routing(drawn, *routes(drawn.message));
-    if (!parts) return;
-    parts->pending_route_requests.push_back(parts->message.to_service_name);
-    auto without_it = *parts;
-    for (auto& database : without_it.databases) std::erase_if(database.routes, is_to_dynamic_routing);
-    interest.when(true);
-    RC_ASSERT(permitted(*parts) == permitted(without_it));
-}
-
 PROPERTY(OnlyTheExactNameIsThatOfTheDynamicRoutingService, "MATCH-4, NAME-1", at_least(12)) {
     auto const parts = *scenario_parts();
     auto route = *routes(parts.message);
@@ -158,6 +281,9 @@ PROPERTY(PendingRequestsMatterOnlyBesideARouteToTheDynamicRoutingService,
     changed.pending_route_requests = {ServiceName("Other"), parts.message.to_service_name};
     interest.when(first_matching_step(without_dynamic) > Rule::match_4);
     RC_ASSERT(spelled_answer(changed) == spelled_answer(without_dynamic));
+    // The position of MATCH-4 is not in question either.
+    for (auto const& way : ways(changed, {}, OtherReadings::explored))
+        RC_ASSERT(!way.deviations.contains(Reading::dynamic_routing_order));
 }
 
 PROPERTY(TheIdentifierOfARouteToTheDynamicRoutingServiceDoesNotMatter, "MATCH-4", at_least(65)) {
@@ -208,17 +334,6 @@ PROPERTY(AConversationWithAnIdentifierFindsAServiceHereAsByALocalRoute, "MATCH-6
     RC_ASSERT(permitted(with_route(parts, local)) == permitted(parts));
 }
 
-PROPERTY(WithoutRoutesOnlyAnIdentifierAndAServiceHereKeepAMessageFromBeingDelayed, "MATCH-6, MATCH-7",
-         at_least(40)) {
-    auto parts = matched(*scenario_parts());
-    parts.searched().routes.clear();
-    bool const supposed =
-        parts.message.to_broker_instance && is_offered(parts, parts.message.to_service_name);
-    interest.when(!supposed);
-    RC_ASSERT(first_matching_step(parts) == (supposed ? Rule::match_6 : Rule::match_7));
-    if (!supposed) RC_ASSERT(permitted(parts) == Lines{line(Delay{})});
-}
-
 PROPERTY(AMirrorAddressDoesNotChangeMatching, "MIRROR-1", at_least(30)) {
     auto parts = *scenario_parts();
     SeededDice dice(*seeds());
@@ -232,6 +347,17 @@ PROPERTY(AMirrorAddressDoesNotChangeMatching, "MIRROR-1", at_least(30)) {
                                                       [](Route const& one) { return one.mirror_address; }));
     }
     RC_ASSERT(first_matches(without_mirrors) == first_matches(parts));
+}
+
+PROPERTY(AMirrorAddressDoesNotMakeARouteMatch, "MIRROR-1", at_least(50)) {
+    auto parts = with_distinct_addresses(reaching_matching());
+    auto const expected = permitted(parts);
+    for (auto& route : parts.searched().routes) {
+        if (is_within({line(passed_on(parts, route.address))}, expected)) continue;
+        interest.when(true);
+        route.mirror_address = Address("TCP://mirror:4022");
+    }
+    expect_permitted(parts, expected);
 }
 
 }  // namespace

@@ -54,8 +54,7 @@ Expiry expiry_under(Profile const& profile, Scenario const& scenario) {
                 profile.preferred(Reading::expired_route_existing_conversation))};
 }
 
-PROPERTY(TheRulesDecideTheSameOnTheWholeTableAsOnTheIndexedRoutes,
-         "MATCH-1, MATCH-2, MATCH-3, MATCH-4, MATCH-5", at_least(25)) {
+PROPERTY(TheRulesDecideTheSameOnTheWholeTableAsOnTheIndexedRoutes, "", at_least(25)) {
     auto const scenario = *scenarios();
     SeededDice dice(*seeds());
     auto const profile = any_profile(dice);
@@ -103,7 +102,7 @@ PROPERTY(TheTraceListsTheRoutesThatExpiryRemovesFromTheWholeTable, "EXPIRY-1", a
 }
 
 // A new process has nothing cached.
-PROPERTY(EarlierRunsOfAProcessDoNotChangeALaterOne, "EXPIRY-1, MATCH-3, CHOOSE-0, LOCATE-4", at_least(35)) {
+PROPERTY(EarlierRunsOfAProcessDoNotChangeALaterOne, "", at_least(35)) {
     auto parts = *scenario_parts();
     SeededDice dice(*seeds());
     if (dice.percent(50)) let_routes_meet(dice, parts);
@@ -136,9 +135,7 @@ routing::Routes candidates_in(RouteSet const& set, Rule step) {
     }
 }
 
-PROPERTY(ARouteSetHoldsTheRoutesThatTheRulesMatchAndChooseAmong,
-         "MATCH-1, MATCH-2, MATCH-3, MATCH-5, CHOOSE-0, CHOOSE-1, CHOOSE-2, CHOOSE-3, CHOOSE-4, LOCATE-4",
-         at_least(30)) {
+PROPERTY(ARouteSetHoldsTheRoutesThatTheRulesMatchAndChooseAmong, "", at_least(30)) {
     auto parts = *scenario_parts();
     SeededDice dice(*seeds());
     let_routes_meet(dice, parts);

@@ -36,10 +36,7 @@ void expect_law(Interest& interest, conformance::Law const& law, From from = Fro
     RC_ASSERT(holds);
 }
 
-PROPERTY(PairsOfRoutesDetermineTheOutcomes,
-         "EXPIRY-1, MATCH-1, MATCH-2, MATCH-3, MATCH-4, MATCH-5, CHOOSE-0, CHOOSE-1, CHOOSE-2, CHOOSE-3, "
-         "CHOOSE-4, CHOOSE-5, LOCATE-4",
-         at_least(30)) {
+PROPERTY(PairsOfRoutesDetermineTheOutcomes, "", at_least(30)) {
     expect_law(interest, conformance::law_named("PAIR"));
 }
 

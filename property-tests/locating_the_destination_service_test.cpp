@@ -1,9 +1,8 @@
 // "Locating the destination service".
-#include <algorithm>
-
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -17,6 +16,91 @@ ScenarioParts with_local_routes(Shape const& shape = {}) {
         if (dice.percent(40)) route.address = Address("LOCAL");
     if (dice.percent(50)) let_services_be_found(dice, parts, 40);
     return parts;
+}
+
+// Every matched route is LOCAL, and most databases list the service.
+ScenarioParts reaching_location(Shape const& shape = {}) {
+    auto parts = with_matching_routes(shape);
+    SeededDice dice(*seeds());
+    let_services_be_found(dice, parts, 45);
+    for (auto& route : parts.searched().routes) route.address = Address("LOCAL");
+    return parts;
+}
+
+ScenarioParts reaching_location_without_identifier(From from) {
+    auto parts = reaching_location({.from = from, .identifiers = Identifiers::none});
+    for (auto& route : parts.searched().routes) route.broker_instance.reset();
+    return parts;
+}
+
+Lines deliveries_wherever_the_service_is(ScenarioParts const& parts) {
+    Lines lines;
+    for (auto const& database : parts.databases)
+        if (offers(database, parts.message.to_service_name))
+            lines = joined(lines, {line(Deliver{database.name})});
+    return lines;
+}
+
+PROPERTY(ASpecifiedIdentifierSelectsItsDatabaseAndNoOtherIsTried, "LOCATE-1, LOCATE-2, LOCATE-3, ENABLED-1",
+         at_least(20)) {
+    auto const parts = reaching_location();
+    auto const identifier = specified_identifier(parts);
+    if (!identifier) return;
+    auto expected = undeliverable(parts);
+    for (auto const& database : parts.databases)
+        if (has_identifier(database, *identifier) && offers(database, parts.message.to_service_name))
+            expected = Deliver{database.name};
+    interest.when(is<Deliver>(expected));
+    expect_permitted(parts, expected);
+}
+
+PROPERTY(WithoutAnIdentifierTheSendingDatabaseComesFirst, "LOCATE-2, LOCATE-3, LOCATE-1", at_least(60)) {
+    auto parts = reaching_location_without_identifier(From::a_database);
+    parts.searched().services.push_back(parts.message.to_service_name);
+    interest.when(deliveries_wherever_the_service_is(parts).size() > 1);
+    expect_permitted(parts, Deliver{parts.searched().name});
+}
+
+PROPERTY(OtherwiseAnyDatabaseWithTheServiceGetsTheMessage, "LOCATE-3, LOCATE-2, LOCATE-1, ENABLED-1",
+         at_least(35)) {
+    auto parts = reaching_location_without_identifier(From::anywhere);
+    if (parts.is_outgoing()) std::erase(parts.searched().services, parts.message.to_service_name);
+    auto const expected = deliveries_wherever_the_service_is(parts);
+    interest.when(expected.size() > 1);
+    expect_permitted(parts, expected.empty() ? Lines{line(undeliverable(parts))} : expected);
+}
+
+PROPERTY(AMessageThatComesBackDoesNotPreferItsSendingDatabase, "LOCATE-2, LOCATE-3, LOOP-1", at_least(60)) {
+    auto parts = reaching_location_without_identifier(From::outside);
+    parts.message.origin_database = std::string("Sender");
+    parts.searched().services = {parts.message.to_service_name};
+    parts.searched().routes = {{.name = "Loop", .address = parts.addresses.front()}};
+    auto const expected = deliveries_wherever_the_service_is(parts);
+    interest.when(expected.size() > 1);
+    expect_permitted(parts, expected);
+}
+
+PROPERTY(IfTheServiceIsNotFoundTheProcessStopsOrChoosesAgainWithoutTheLocalRoutes, "LOCATE-4", at_least(40)) {
+    auto parts = with_matching_routes();
+    SeededDice dice(*seeds());
+    auto& routes = parts.searched().routes;
+    routes.front().address = Address("LOCAL");
+    // The LOCAL route must be a candidate: it is mirrored, or no route is.
+    if (!routes.front().mirror_address)
+        for (auto& route : routes) route.mirror_address.reset();
+    auto const is_local = [](Route const& route) { return route.address.is_local(); };
+
+    auto found =
+        without_routes(parts, [&](Route const& route) { return !is_local(route) && route.mirror_address; });
+    auto const home = place_service(dice, found);
+    expect_permitted(found, Deliver{home});
+
+    misplace_service(dice, parts);
+    Lines expected = {line(undeliverable(parts))};
+    auto const others = without_routes(parts, is_local);
+    if (!others.searched().routes.empty()) expected = joined(expected, permitted(others));
+    interest.when(expected.size() > 1);
+    expect_permitted(with_shadowed_routes(parts), expected);
 }
 
 PROPERTY(ADeliveryGoesToAnEnabledDatabaseThatHasTheService,
@@ -41,30 +125,6 @@ PROPERTY(WithAnIdentifierADeliveryGoesToTheDatabaseThatHasIt, "LOCATE-1, REPLY-1
         interest.when(true);
         RC_ASSERT(has_identifier(parts.database(delivery->database), *parts.message.to_broker_instance));
     }
-}
-
-PROPERTY(WhereTheServiceIsNotFoundTheProcessMayChooseAgainWithoutTheLocalRoutes,
-         "LOCATE-4, CHOOSE-1, CHOOSE-3, CHOOSE-4", at_least(5)) {
-    auto const parts = with_local_routes({.identifiers = Identifiers::given});
-    auto const all_ways = ways(parts);
-    auto const* match = all_ways.front().first_match();
-    auto const chosen = all_ways.front().chosen_first();
-    if (match == nullptr || !chosen || may_search_the_same_table_twice(parts)) return;
-    bool const found = std::none_of(all_ways.begin(), all_ways.end(), [](WaySeen const& way) {
-        auto const first = way.chosen_first();
-        return first && first->address.is_local() && way.passes(Rule::locate_4) && !way.passes(Rule::loop_1);
-    });
-    auto const& matched = match->routes;
-    bool const others = std::any_of(matched.begin(), matched.end(),
-                                    [](Route const& route) { return !route.address.is_local(); });
-    if (found || !others) return;
-
-    interest.when(true);
-    auto without_local = parts;
-    std::erase_if(without_local.searched().routes,
-                  [](Route const& route) { return route.address.is_local(); });
-    auto const stops = Lines{parts.is_outgoing() ? line(Delay{}) : line(Drop{})};
-    RC_ASSERT(permitted(parts) == joined(permitted(without_local), stops));
 }
 
 }  // namespace

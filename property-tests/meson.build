@@ -19,7 +19,14 @@ generators_dep = declare_dependency(
 property_options = {'dependencies': [generators_dep, gtest_without_main], 'override_options': ['optimization=0']}
 property_runner = static_library(
     'property-runner',
-    files('support/asking.cpp', 'support/main.cpp', 'support/odds.cpp', 'support/planted_routes.cpp', 'support/property.cpp'),
+    files(
+        'support/asking.cpp',
+        'support/main.cpp',
+        'support/odds.cpp',
+        'support/planted_routes.cpp',
+        'support/property.cpp',
+        'support/situations.cpp',
+    ),
     kwargs: property_options,
 )
 # One file for each section of spec/routing.md.
@@ -45,7 +52,7 @@ decision_properties = static_library(
 # These need the conformance kit and the simulator, which the suite `specification` does not build.
 further_properties = static_library(
     'law-and-timeline-properties',
-    files('laws_test.cpp', 'over_time_test.cpp'),
+    files('laws_test.cpp', 'mirroring_test.cpp', 'over_time_test.cpp'),
     dependencies: [generators_dep, conformance_dep, gtest_without_main],
     override_options: 'optimization=0',
 )

@@ -12,9 +12,10 @@
 
 #include "conformance/generation/timelines/networks.hpp"
 #include "delivery/judge/judge.hpp"
+#include "delivery/rules/acknowledgement.hpp"
 #include "delivery/rules/dynamic_routing.hpp"
 #include "delivery/rules/forwarding_count.hpp"
-#include "delivery/rules/mirroring.hpp"
+#include "delivery/rules/order.hpp"
 #include "delivery/rules/rule_over_time.hpp"
 #include "delivery/simulation/histories.hpp"
 #include "delivery/simulation/independence.hpp"
@@ -32,80 +33,6 @@ using Script = std::vector<std::uint8_t>;
 
 Script script() { return *rc::gen::container<Script>(rc::gen::arbitrary<std::uint8_t>()); }
 
-// A mirrored pair, and a sender that takes one permitted action after the other.
-struct MirroredPair {
-    std::array<bool, 2> up = {true, true};
-    std::array<bool, 2> principal = {true, false};
-    std::array<bool, 2> has_claimed = {false, false};  // in its last answer
-    Mirroring sender = {};
-    ProfileOverTime profile = {};
-    int sent = 0;
-    int sent_to_silent = 0;
-
-    void change(std::uint8_t what) {
-        auto const side = what % 2U;
-        if (what % 3U == 0)
-            up[side] = !up[side];
-        else
-            principal = {side == 0 && what % 5U != 0, side == 1 && what % 5U != 0};
-    }
-
-    void act(std::uint8_t which) {
-        auto const actions = sender.permitted(profile);
-        auto const action = actions[which % actions.size()];
-        auto const side = static_cast<std::size_t>(action.side);
-        bool const sends = action.kind == MirrorActionKind::send;
-        if (sends && !has_claimed[side]) ++sent_to_silent;
-        auto kind = MirrorEventKind::unreachable;
-        if (up[side] && principal[side]) kind = sends ? MirrorEventKind::delivered : MirrorEventKind::claims;
-        if (up[side] && !principal[side]) kind = MirrorEventKind::denies;
-        if (kind == MirrorEventKind::delivered) ++sent;
-        has_claimed[side] = up[side] && principal[side];
-        sender.happens({kind, action.side}, profile);
-    }
-
-    void run(Script const& steps) {
-        for (auto const step : steps) step % 4U == 0 ? change(step / 4U) : act(step / 4U);
-    }
-};
-
-PROPERTY(NothingIsSentToAnAddressThatHasNotClaimedToBeThePrincipal, "MIRROR-2, MIRROR-3, MIRROR-4, MIRROR-5",
-         at_least(30)) {
-    MirroredPair pair;
-    if (*rc::gen::arbitrary<bool>()) pair.profile.prefer(ReadingOverTime::both_claim, 1);
-    pair.run(script());
-    interest.when(pair.sent > 0);
-    RC_ASSERT(pair.sent_to_silent == 0);
-}
-
-PROPERTY(WhenAPrincipalCanBeReachedAMessageIsSentSoon, "MIRROR-2, MIRROR-4, MIRROR-6", at_least(30)) {
-    MirroredPair pair;
-    pair.run(script());
-    interest.when(pair.sender.principal().has_value());
-    auto const side = *rc::gen::inRange<std::size_t>(0, 2);
-    pair.up[side] = true;
-    pair.principal = {side == 0, side == 1};
-    auto const sent = pair.sent;
-    // Losing the wrong principal, hearing both, and the message itself.
-    for (int i = 0; i < 8 && pair.sent == sent; ++i) pair.act(0);
-    RC_ASSERT(pair.sent > sent);
-}
-
-PROPERTY(TheMirrorIsNotContactedWhileThePrincipalTakesMessages, "MIRROR-3", at_least(30)) {
-    MirroredPair pair;
-    pair.run(script());
-    if (!mirror_3(pair.sender.facts())) return;
-    interest.when(true);
-    auto const principal = *pair.sender.principal();
-    for (int i = 0; i < 3; ++i) {
-        auto const actions = pair.sender.permitted({});
-        RC_ASSERT(actions.size() == 1U);
-        RC_ASSERT(
-            (actions.front() == MirrorAction{MirrorActionKind::send, principal, RuleOverTime::mirror_3}));
-        pair.sender.happens({MirrorEventKind::delivered, principal}, {});
-    }
-}
-
 PROPERTY(AtMostOneRequestForAServiceIsPending, "DYNAMIC-1, fruitless-request", at_least(40)) {
     std::array<ServiceName, 2> const services = {ServiceName("A"), ServiceName("B")};
     auto const reading = *rc::gen::element(FruitlessRequest::after_time_out, FruitlessRequest::at_once);
@@ -118,12 +45,51 @@ PROPERTY(AtMostOneRequestForAServiceIsPending, "DYNAMIC-1, fruitless-request", a
             bool const ended = requests.end(service);
             RC_ASSERT(ended == (open[service] == 1));
             open[service] = 0;
-        } else if (requests.ask(service, occasion, reading) == Asking::asks) {
-            ++open[service];
-            interest.when(true);
+        } else {
+            bool const is_postponed =
+                occasion == Occasion::request_ended && reading == FruitlessRequest::after_time_out;
+            bool const asks = requests.ask(service, occasion, reading) == Asking::asks;
+            RC_ASSERT(asks == (open[service] == 0 && !is_postponed));
+            open[service] += asks ? 1 : 0;
+            interest.when(asks);
         }
         RC_ASSERT(open[service] <= 1);
         RC_ASSERT(requests.is_pending(service) == (open[service] == 1));
+    }
+}
+
+PROPERTY(AMessageIsDeliveredOnceAsSoonAsAllEarlierOnesHaveArrived, "ORDER-1", at_least(60)) {
+    ReceivedMessages received;
+    std::set<std::uint64_t> arrived;
+    std::vector<std::uint64_t> delivered;
+    for (auto const step : script()) {
+        std::uint64_t const number = step % 6U;
+        auto const result = received.receive(number);
+        RC_ASSERT((result == Received::again) == !arrived.insert(number).second);
+        if (result == Received::delivered) delivered.push_back(number);
+        while (received.deliver_next()) delivered.push_back(received.next() - 1);
+        interest.when(result == Received::held);
+
+        std::vector<std::uint64_t> expected;
+        while (arrived.contains(expected.size())) expected.push_back(expected.size());
+        RC_ASSERT(delivered == expected);
+    }
+}
+
+PROPERTY(MessagesCarryTheIdentifierFromTheFirstAcknowledgement, "ACK-1", at_least(60)) {
+    std::array<std::optional<BrokerIdentifier>, 3> const identifiers = {
+        std::nullopt, BrokerIdentifier(guid_of_one), BrokerIdentifier(guid_of_two)};
+    auto const specified = *rc::gen::elementOf(identifiers);
+    auto const reading = *rc::gen::element(SecondAcknowledgement::refused, SecondAcknowledgement::ignored);
+    ConversationIdentifier conversation(specified);
+    RC_ASSERT(conversation.carried() == specified);
+    std::optional<BrokerIdentifier> first;
+    for (auto const step : script()) {
+        auto const& target = identifiers[step % 3U];
+        interest.when(first && target && target != first);
+        conversation.acknowledge(target, reading);
+        if (!first) first = target;
+        RC_ASSERT(conversation.carried() == (first ? first : specified));
     }
 }
 
@@ -147,7 +113,47 @@ History drawn_from(Timeline const& timeline, std::uint64_t seed) {
     return history;
 }
 
-PROPERTY(AnyHistoryThatIsDrawnIsPermittedAndListed, "DELAY-1, ACK-1, DYNAMIC-1, FORWARD-2", at_least(25)) {
+using Times = std::vector<UtcTime>;
+
+// When a message, as opposed to its acknowledgement, took steps of this kind.
+Times times_of(History const& history, std::string const& message, ObservationKind kind) {
+    Times times;
+    for (auto const& one : history)
+        if (one.message == message && one.part == Part::message && one.kind == kind) times.push_back(one.at);
+    return times;
+}
+
+Seconds seconds_up_to(Dice& dice, std::size_t most) { return 1 + static_cast<Seconds>(dice.below(most)); }
+
+Route catch_all_route(std::string const& address) { return {.name = "New", .address = Address(address)}; }
+
+constexpr auto address_of_b = "TCP://b.example:4022";
+constexpr auto address_of_c = "TCP://c.example:4022";
+
+PROPERTY(ADelayedMessageIsMatchedAgainAfterEachTimeout, "DELAY-1", at_least(40)) {
+    SeededDice dice(*seeds());
+    auto parts = draw_network(dice, NetworkFocus::one_target);
+    auto const timeout = parts.parameters.match_again_after = seconds_up_to(dice, 90);
+    // The route is missing at the sender, or at the instance where the message arrives.
+    bool const is_at_sender = dice.percent(50);
+    auto const table = is_at_sender ? Endpoint{at_a, "Shop"} : Endpoint{at_b, "msdb"};
+    set_routes(parts, table, {});
+    auto const start = parts.start;
+    auto const missing_for = seconds_up_to(dice, 200);
+    parts.events = {{start, SendMessage{"m"}},
+                    {start.after_seconds(missing_for),
+                     RouteCreated{table, catch_all_route(is_at_sender ? address_of_b : "LOCAL")}},
+                    {start.after_seconds(300), Advance{}}};
+    auto const history = drawn_from(built(parts), 1);
+
+    auto const attempts = (missing_for + timeout - 1) / timeout;
+    interest.when(attempts > 1);
+    RC_ASSERT(times_of(history, "m", ObservationKind::delay) == Times{start});
+    RC_ASSERT(times_of(history, "m", ObservationKind::deliver) ==
+              Times{start.after_seconds(attempts * timeout)});
+}
+
+PROPERTY(AnyHistoryThatIsDrawnIsPermittedAndListed, "", at_least(25)) {
     SeededDice dice(*seeds());
     auto const timeline = network(dice, any_focus(dice));
     auto const history = drawn_from(timeline, dice.below(1000));
@@ -203,7 +209,7 @@ PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "FORWARD-2, ACK-1, ORDER-1", at
     RC_ASSERT(check(timeline, {}, history).verdict != Check::Verdict::permitted);
 }
 
-PROPERTY(WhatIsIndependentMayBeToldInAnyOrder, "ACK-1, MIRROR-2", at_least(20)) {
+PROPERTY(WhatIsIndependentMayBeToldInAnyOrder, "", at_least(20)) {
     SeededDice dice(*seeds());
     auto const timeline = network(dice, any_focus(dice));
     auto history = drawn_from(timeline, 1);
@@ -243,7 +249,33 @@ PROPERTY(TheApplicationGetsEachMessageOnceAndInOrder, "ORDER-1", at_least(30)) {
     }
 }
 
-PROPERTY(ATimelineIsPrintedAndReadAgainAsTheSame, "DELAY-1", at_least(90)) {
+PROPERTY(OnceTheLinkIsUpEveryMessageOfEachSideHasBeenDeliveredInOrder, "ORDER-1", at_least(25)) {
+    SeededDice dice(*seeds());
+    auto parts = draw_network(dice, NetworkFocus::one_target);
+    parts.parameters.resend_after = {5, 20};
+    auto at = parts.start;
+    parts.events = {{at, SendMessage{"first"}}};
+    std::map<std::string, std::vector<std::string>> sent = {{"b", {"first"}}};  // by receiving instance
+    for (int i = 0; i < 4; ++i) {
+        at = at.after_seconds(seconds_up_to(dice, 3));
+        auto const side = dice.percent(50) ? SentBy::target : SentBy::initiator;
+        auto const message = "m" + std::to_string(i);
+        parts.events.push_back({at, LinkReach{at_a, at_b, dice.percent(50) ? Reach::down : Reach::up}});
+        parts.events.push_back({at, SendMessage{message, 0, side}});
+        sent[side == SentBy::target ? "a" : "b"].push_back(message);
+    }
+    parts.events.push_back({at, LinkReach{at_a, at_b, Reach::up}});
+    parts.events.push_back({at.after_seconds(30), Advance{}});
+
+    std::map<std::string, std::vector<std::string>> delivered;
+    for (auto const& one : drawn_from(built(parts), 1)) {
+        interest.when(one.kind == ObservationKind::hold);
+        if (one.kind == ObservationKind::deliver) delivered[one.instance].push_back(one.message);
+    }
+    RC_ASSERT(delivered == sent);
+}
+
+PROPERTY(ATimelineIsPrintedAndReadAgainAsTheSame, "", at_least(90)) {
     SeededDice dice(*seeds());
     auto const timeline = network(dice, any_focus(dice));
     auto const printed = formats::to_line(formats::write_timeline(timeline));
@@ -268,6 +300,48 @@ PROPERTY(AForwardedMessageEnds, "LOOP-2, FORWARD-2", at_least(50)) {
     }
 }
 
+// Instances b and c forward every message to each other.
+TimelineParts forwarding_loop(Dice& dice) {
+    auto parts = draw_network(dice, NetworkFocus::forwarding);
+    set_routes(parts, {at_b, "msdb"}, {catch_all_route(address_of_c)});
+    set_routes(parts, {at_c, "msdb"}, {catch_all_route(address_of_b)});
+    return parts;
+}
+
+PROPERTY(AMessageInALoopIsForwardedUpToTheLimitAndThenDiscarded, "LOOP-2, FORWARD-2", at_least(90)) {
+    SeededDice dice(*seeds());
+    auto parts = forwarding_loop(dice);
+    auto const limit = parts.parameters.forward_limit = static_cast<std::uint32_t>(1 + dice.below(6));
+    parts.events = {{parts.start, SendMessage{"m"}}};
+    auto const history = drawn_from(built(parts), 1);
+    interest.when(true);
+    RC_ASSERT(times_of(history, "m", ObservationKind::forward).size() == limit);
+    RC_ASSERT(history.back().kind == ObservationKind::discard);
+    RC_ASSERT(history.back().object == "forward count");
+}
+
+PROPERTY(AForwarderDiscardsAMessageThatHasExceededItsLifetime, "LOOP-2", at_least(30)) {
+    SeededDice dice(*seeds());
+    auto parts = forwarding_loop(dice);
+    // The message waits at b until its retry. The lifetime ends shortly before that, or shortly after.
+    auto const retry = parts.parameters.match_again_after;
+    bool const is_exceeded = dice.percent(50);
+    parts.conversations.front().lifetime = retry + (is_exceeded ? -1 : 1) * seconds_up_to(dice, 3);
+    auto const start = parts.start;
+    parts.events = {{start, LinkReach{at_b, at_c, Reach::down}},
+                    {start, SendMessage{"m"}},
+                    {start.after_seconds(1), LinkReach{at_b, at_c, Reach::up}},
+                    {start.after_seconds(2 * retry), Advance{}}};
+    auto const history = drawn_from(built(parts), 1);
+    interest.when(is_exceeded);
+    RC_ASSERT(times_of(history, "m", ObservationKind::forward).empty() == is_exceeded);
+    RC_ASSERT(times_of(history, "m", ObservationKind::discard) == Times{start.after_seconds(retry)});
+
+    ForwardingCount count = 0;
+    RC_ASSERT(loop_2(count, is_exceeded, parts.parameters, ForwardLimit::discards) ==
+              (is_exceeded ? PassingOn::discarded_for_its_age : PassingOn::passed_on));
+}
+
 PROPERTY(AfterTheFirstAcknowledgementMessagesReachItsTargetOrNone, "ACK-1", at_least(40)) {
     SeededDice dice(*seeds());
     auto const timeline = network(dice, NetworkFocus::two_targets);
@@ -281,6 +355,8 @@ PROPERTY(AfterTheFirstAcknowledgementMessagesReachItsTargetOrNone, "ACK-1", at_l
         auto& pin = pinned[conversations.at(one.message)];
         if (!pin) sent_before.insert(one.message);
         if (one.kind == ObservationKind::pin) pin = one.object;
+        if (pin && one.kind == ObservationKind::send && one.part == Part::message)
+            RC_ASSERT(Address(one.object) == Address(*pin == guid_of_one ? address_of_b : address_of_c));
         if (one.kind != ObservationKind::deliver || sent_before.contains(one.message)) continue;
         interest.when(true);
         RC_ASSERT(one.instance == (*pin == guid_of_one ? "b" : "c"));
@@ -309,7 +385,8 @@ PROPERTY(NoMessageGoesToAPartnerThatHasNotClaimed, "MIRROR-2, MIRROR-3, MIRROR-4
         if (one.instance != "a" || one.part != Part::message) continue;
         bool const is_sent = one.kind == ObservationKind::send;
         interest.when(is_sent);
-        RC_ASSERT(!is_sent || claims[one.object]);
+        // Both addresses have been queried before the first message leaves.
+        RC_ASSERT(!is_sent || (claims.size() == 2 && claims[one.object]));
         if (auto const says = claim_in(one)) claims[one.object] = *says;
     }
 }
@@ -327,8 +404,7 @@ TimelineParts settled(TimelineParts parts, InstanceNumber principal) {
     return parts;
 }
 
-PROPERTY(WhenAPrincipalIsThereInTheEndEveryMessageIsSentInTheEnd, "MIRROR-4, MIRROR-6, DELAY-1",
-         at_least(40)) {
+PROPERTY(WhenAPrincipalIsThereInTheEndEveryMessageIsSentInTheEnd, "MIRROR-4, MIRROR-6", at_least(40)) {
     SeededDice dice(*seeds());
     auto parts = draw_network(dice, NetworkFocus::mirroring);
     auto const timeline = built(settled(std::move(parts), dice.below(2) == 0 ? at_b : at_c));
@@ -361,6 +437,27 @@ PROPERTY(ARequestIsMadeAgainOnlyWhenTheLastOneHasEnded, "DYNAMIC-1", at_least(30
         RC_ASSERT(!last || has_ended);
         last = one.at;
     }
+}
+
+PROPERTY(WaitingMessagesShareOneRequestAndAreMatchedAgainWhenItEnds, "DYNAMIC-1", at_least(90)) {
+    SeededDice dice(*seeds());
+    auto parts = draw_network(dice, NetworkFocus::requests);
+    auto const service = parts.conversations.front().to_service_name;
+    auto route = catch_all_route(address_of_b);
+    route.remote_service_name = service;
+    auto const start = parts.start;
+    auto const end = start.after_seconds(seconds_up_to(dice, 200));
+    parts.events = {{start, SendMessage{"m1", 0}},
+                    {start, SendMessage{"m2", 1}},
+                    {end, RouteCreated{{at_a, "Shop"}, route}},
+                    {end, RequestEnded{at_a, service}},
+                    {end.after_seconds(100), Advance{}}};
+    auto const history = drawn_from(built(parts), 1);
+    interest.when(true);
+    RC_ASSERT(times_of(history, "m1", ObservationKind::request_route) == Times{start});
+    RC_ASSERT(times_of(history, "m2", ObservationKind::request_route).empty());
+    for (auto const* message : {"m1", "m2"})
+        RC_ASSERT(times_of(history, message, ObservationKind::deliver) == Times{end});
 }
 
 TEST(Properties, CoverEveryRuleOverTime) {

@@ -39,7 +39,7 @@ Profile with_deviations(Deviations deviations, Profile profile = {}) {
     return profile;
 }
 
-PROPERTY(NoOutcomeStandsTwiceInAnAnswer, "CHOOSE-0, LOCATE-3", at_least(40)) {
+PROPERTY(NoOutcomeStandsTwiceInAnAnswer, "", at_least(40)) {
     auto const answer = answer_of(any_scenario());
     Lines all;
     for (auto const& outcome : answer.permitted) all.push_back(line(outcome));
@@ -49,7 +49,7 @@ PROPERTY(NoOutcomeStandsTwiceInAnAnswer, "CHOOSE-0, LOCATE-3", at_least(40)) {
     RC_ASSERT(std::adjacent_find(all.begin(), all.end()) == all.end());
 }
 
-PROPERTY(AnAnswerIsInOrder, "LOCATE-3, CHOOSE-3", at_least(15)) {
+PROPERTY(AnAnswerIsInOrder, "", at_least(15)) {
     auto const answer = answer_of(any_scenario());
     interest.when(answer.permitted.size() > 1 || answer.contested.size() > 1);
     RC_ASSERT(std::is_sorted(answer.permitted.begin(), answer.permitted.end(), is_spelled_before));
@@ -71,8 +71,7 @@ PROPERTY(OfEqualOutcomesTheFirstSpellingIsGiven, "CHOOSE-0, SEND-1, FORWARD-2", 
         }
 }
 
-PROPERTY(PermittedIsWhatSomeWayWithPreferredAnswersReaches, "MATCH-3, CHOOSE-0, LOCATE-3, LOCATE-4",
-         at_least(10)) {
+PROPERTY(PermittedIsWhatSomeWayWithPreferredAnswersReaches, "", at_least(10)) {
     auto const parts = any_scenario();
     Lines reached;
     for (auto const& way : ways(parts, {}, OtherReadings::explored))
@@ -173,7 +172,7 @@ PROPERTY(WhateverIsPreferredThePermittedAndTheContestedTogetherAreTheSame,
     RC_ASSERT(all_outcomes(any_profile(dice)) == documented);
 }
 
-PROPERTY(EverySampleIsPermitted, "MATCH-3, CHOOSE-3, LOCATE-3, LOCATE-4", at_least(9)) {
+PROPERTY(EverySampleIsPermitted, "", at_least(9)) {
     auto const parts = any_scenario();
     SeededDice dice(*seeds());
     auto const profile = any_profile(dice);
@@ -184,7 +183,7 @@ PROPERTY(EverySampleIsPermitted, "MATCH-3, CHOOSE-3, LOCATE-3, LOCATE-4", at_lea
         RC_ASSERT(is_within({line(sample(process, seed, profile))}, outcomes_permitted));
 }
 
-PROPERTY(EveryPermittedOutcomeIsSampledBySomeSeed, "MATCH-3, CHOOSE-3, LOCATE-3, LOCATE-4", at_least(11)) {
+PROPERTY(EveryPermittedOutcomeIsSampledBySomeSeed, "", at_least(11)) {
     constexpr std::uint64_t enough_seeds = 20000;
     auto const parts = any_scenario();
     auto missing = permitted(parts);
@@ -195,7 +194,7 @@ PROPERTY(EveryPermittedOutcomeIsSampledBySomeSeed, "MATCH-3, CHOOSE-3, LOCATE-3,
     RC_ASSERT(missing.empty());
 }
 
-PROPERTY(TheSameSeedDrawsTheSame, "CHOOSE-3, LOCATE-3", at_least(9)) {
+PROPERTY(TheSameSeedDrawsTheSame, "", at_least(9)) {
     auto const parts = any_scenario();
     auto const seed = *seeds();
     interest.when(permitted(parts).size() > 1);
@@ -209,7 +208,7 @@ PROPERTY(TheSameSeedDrawsTheSame, "CHOOSE-3, LOCATE-3", at_least(9)) {
     RC_ASSERT(!is_spelled_before(again, drawn));
 }
 
-PROPERTY(TheWayOfAnOutcomeLeadsToItAgain, "MATCH-3, CHOOSE-1, LOCATE-4", at_least(35)) {
+PROPERTY(TheWayOfAnOutcomeLeadsToItAgain, "", at_least(35)) {
     auto const parts = any_scenario();
     RoutingProcess process(parts.built());
     auto const found = answer_with_ways(process);

@@ -6,6 +6,7 @@
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -253,7 +254,8 @@ PROPERTY(ReadAsOneRepresentativeNoLessIsPermitted, "identical-routes, CHOOSE-0",
         is_within(permitted(parts), permitted(parts, with_reading(IdenticalRoutes::one_representative))));
 }
 
-PROPERTY(ReadAsTakenAnOnlyRouteLeadsToTheIdentifiedDatabase, "only-route, CHOOSE-5, LOCATE-1", at_least(10)) {
+PROPERTY(ReadAsTakenAnOnlyRouteLeadsToTheIdentifiedDatabase, "only-route, CHOOSE-0, CHOOSE-5, LOCATE-1",
+         at_least(10)) {
     auto parts = scenario_of({.identifiers = Identifiers::given});
     auto const* database = identified(parts);
     if (database == nullptr || parts.searched().broker == Broker::disabled) return;
@@ -314,6 +316,16 @@ PROPERTY(ReadAsSentATransportRouteNeverComesBack, "transport-self-address, LOOP-
     for (auto const& way : ways(parts, with_reading(TransportSelfAddress::outside)))
         if (auto const* send = std::get_if<Send>(&way.outcome))
             RC_ASSERT(send->address != parts.addresses.front());
+}
+
+PROPERTY(ReadAsSentOnlyAMirroredRouteDoesNotComeBack, "mirrored-self-address, LOOP-1", at_least(10)) {
+    auto parts = with_one_matching_route({.from = From::a_database});
+    auto& route = parts.searched().routes.front();
+    route.address = parts.addresses.front();
+    interest.when(route.mirror_address.has_value());
+    RC_ASSERT(
+        permitted(parts, with_reading(MirroredSelfAddress::send)) ==
+        (route.mirror_address ? Lines{line(Send{route.address, route.mirror_address})} : permitted(parts)));
 }
 
 PROPERTY(ReadAsDeliveredTheIdentifiedDatabaseIsAsIfItHadTheService,

@@ -2,6 +2,7 @@
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -21,6 +22,26 @@ std::optional<ScenarioParts> with_identified_database(ScenarioParts parts, Dice&
     return parts;
 }
 
+PROPERTY(OnlyAnIncomingReplyWithALocalIdentifierSkipsMatching, "REPLY-1, REPLY-2", at_least(12)) {
+    SeededDice dice(*seeds());
+    auto parts = with_distinct_addresses(
+        with_one_matching_route({.from = dice.percent(75) ? From::outside : From::a_database,
+                                 .identifiers = dice.percent(85) ? Identifiers::given : Identifiers::none}));
+    auto& message = parts.message;
+    if (dice.percent(40)) place_service(dice, parts);
+    message.sent_by = dice.percent(75) ? SentBy::target : SentBy::initiator;
+
+    auto const* database = identified(parts);
+    if (parts.is_outgoing() || message.sent_by != SentBy::target || database == nullptr) {
+        expect_permitted(parts, passed_on(parts, parts.searched().routes.front().address));
+        return;
+    }
+    interest.when(true);
+    if (dice.percent(50)) parts.message_forwarding = MessageForwarding::disabled;
+    expect_permitted(parts, offers(*database, message.to_service_name) ? Outcome(Deliver{database->name})
+                                                                       : Outcome(Drop{}));
+}
+
 PROPERTY(AReplyIsDeliveredWhereItsIdentifierIsWhateverTheRoutes, "REPLY-1, LOCATE-1, LOCATE-4",
          at_least(40)) {
     auto const drawn = *scenario_parts({.from = From::outside, .identifiers = Identifiers::given});
@@ -30,14 +51,14 @@ PROPERTY(AReplyIsDeliveredWhereItsIdentifierIsWhateverTheRoutes, "REPLY-1, LOCAT
     parts->message.sent_by = SentBy::initiator;
     auto const as_initiator = whole_answer(*parts);
     parts->message.sent_by = SentBy::target;
-    auto without_routes = *parts;
-    for (auto& database : without_routes.databases) database.routes.clear();
+    auto emptied = *parts;
+    for (auto& database : emptied.databases) database.routes.clear();
 
     auto const& database = *identified(*parts);
     bool const found = offers(database, parts->message.to_service_name);
     interest.when(whole_answer(*parts) != as_initiator);
     RC_ASSERT(permitted(*parts) == Lines{found ? line(Deliver{database.name}) : line(Drop{})});
-    RC_ASSERT(whole_answer(*parts) == whole_answer(without_routes));
+    RC_ASSERT(whole_answer(*parts) == whole_answer(emptied));
 }
 
 PROPERTY(AnyOtherMessageOfATargetIsRoutedLikeAnInitiators, "REPLY-2, SCOPE-1", at_least(60)) {

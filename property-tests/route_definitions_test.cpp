@@ -1,4 +1,6 @@
 // "Route definitions": what a routing table may hold.
+#include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -11,18 +13,90 @@
 namespace ssbroute::testing {
 namespace {
 
-PROPERTY(ARouteIsTakenWhenItIsWellFormedAndOnlyThen,
-         "DEFINE-1, DEFINE-3, DEFINE-4, DEFINE-5, DEFINE-6, DEFINE-7, DEFINE-9, DEFINE-10", at_least(20)) {
+PROPERTY(ARouteIsTakenWhenItIsWellFormedAndOnlyThen, "", at_least(20)) {
     auto const route = *routes(*messages());
     interest.when(is_well_formed(route));
     RC_ASSERT(refusals(definition_of(route)).empty() == is_well_formed(route));
 }
 
-PROPERTY(AServiceNameFitsItsColumnOrIsRefused, "DEFINE-2", at_least(20)) {
-    auto const length = *rc::gen::element<std::size_t>(1, 255, 256, 257, 300);
-    interest.when(length > 256);
-    RouteDefinition const definition{.service_name = std::string(length, 'x'), .address = "LOCAL"};
-    RC_ASSERT(refusals(definition).empty() == (length <= 256));
+using OptionText = std::optional<std::string>;
+
+RouteDefinition any_definition() {
+    auto const addresses =
+        rc::gen::element<OptionText>(std::nullopt, std::nullopt, "", "LOCAL", "transport", "TCP://a:4022",
+                                     "tcp://A:4022", "TCP://b:4022", "TCP://a");
+    return {.service_name = *rc::gen::element<OptionText>(std::nullopt, "", "Svc", dynamic_routing_service),
+            .broker_instance = *rc::gen::element<OptionText>(std::nullopt, std::nullopt, "", "identifier"),
+            .address = *addresses,
+            .mirror_address = *addresses};
+}
+
+// Asserts that the rule rejects the definition if and only if `is_broken`, and returns that.
+bool expect_rejection(RouteDefinition const& definition, DefinitionRule rule, bool is_broken) {
+    auto const all = refusals(definition);
+    RC_ASSERT(std::any_of(all.begin(), all.end(), [&](Refusal const& one) { return one.rule == rule; }) ==
+              is_broken);
+    return is_broken;
+}
+
+PROPERTY(AnEmptyOptionIsRejected, "DEFINE-1", at_least(30)) {
+    auto const one = any_definition();
+    std::set const options = {one.service_name, one.broker_instance, one.address, one.mirror_address};
+    interest.when(expect_rejection(one, DefinitionRule::define_1, options.contains("")));
+}
+
+PROPERTY(AnOptionThatExceedsItsColumnIsRejected, "DEFINE-2", at_least(20)) {
+    auto one = any_definition();
+    std::vector const options = {&one.broker_instance, &one.service_name, &one.address, &one.mirror_address};
+    auto const place = *rc::gen::element<std::size_t>(0, 1, 2, 3);
+    auto const length = *rc::gen::element<std::size_t>(1, 128, 129, 256, 257);
+    *options[place] = std::string(length, 'x');
+    interest.when(expect_rejection(one, DefinitionRule::define_2, length > (place == 0 ? 128U : 256U)));
+}
+
+PROPERTY(AMirrorAddressRequiresAServiceNameAndAnIdentifier, "DEFINE-3", at_least(30)) {
+    auto const one = any_definition();
+    interest.when(expect_rejection(one, DefinitionRule::define_3,
+                                   one.mirror_address && !(one.service_name && one.broker_instance)));
+}
+
+PROPERTY(AnIdentifierRequiresAServiceName, "DEFINE-4", at_least(5)) {
+    auto const one = any_definition();
+    interest.when(expect_rejection(one, DefinitionRule::define_4, one.broker_instance && !one.service_name));
+}
+
+PROPERTY(AMirroredRouteIsNeitherLocalNorTransport, "DEFINE-5", at_least(20)) {
+    auto const one = any_definition();
+    auto const is_keyword = [](OptionText const& text) { return text == "LOCAL" || text == "transport"; };
+    interest.when(
+        expect_rejection(one, DefinitionRule::define_5,
+                         one.mirror_address && (is_keyword(one.address) || is_keyword(one.mirror_address))));
+}
+
+PROPERTY(AMalformedAddressIsRejected, "DEFINE-6", at_least(25)) {
+    auto const one = any_definition();
+    std::set const addresses = {one.address, one.mirror_address};
+    interest.when(expect_rejection(one, DefinitionRule::define_6,
+                                   addresses.contains("") || addresses.contains("TCP://a")));
+}
+
+PROPERTY(ATransportRouteHasNoServiceName, "DEFINE-7", at_least(3)) {
+    auto const one = any_definition();
+    interest.when(
+        expect_rejection(one, DefinitionRule::define_7, one.address == "transport" && one.service_name));
+}
+
+PROPERTY(TheAddressAndTheMirrorAddressDiffer, "DEFINE-9", at_least(4)) {
+    auto const one = any_definition();
+    interest.when(expect_rejection(
+        one, DefinitionRule::define_9,
+        one.address && one.mirror_address && Address(*one.address) == Address(*one.mirror_address)));
+}
+
+PROPERTY(ARouteToTheDynamicRoutingServiceHasNoIdentifier, "DEFINE-10", at_least(5)) {
+    auto const one = any_definition();
+    interest.when(expect_rejection(one, DefinitionRule::define_10,
+                                   one.service_name == dynamic_routing_service && one.broker_instance));
 }
 
 PROPERTY(ALifetimeIsPositiveAndInRangeOrRefused, "DEFINE-8", at_least(20)) {

@@ -5,6 +5,7 @@
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -25,6 +26,19 @@ bool other_tables_would_differ(ScenarioParts parts, std::string const& searched)
         if (whole_answer(parts) != answer) return true;
     }
     return false;
+}
+
+PROPERTY(AnOutgoingMessageUsesItsDatabasesTableAndAnIncomingOneUsesMsdbs, "SCOPE-1, SCOPE-2", at_least(90)) {
+    auto parts = with_one_matching_route();
+    auto const routes = parts.searched().routes;
+    for (auto& database : parts.databases) database.routes = routes;
+    parts = with_distinct_addresses(parts);
+    auto const& origin = parts.message.origin_database;
+    interest.when(true);
+    if (origin)
+        expect_permitted(parts, Send{parts.database(*origin).routes.front().address});
+    else
+        expect_permitted(parts, Forward{parts.database("msdb").routes.front().address});
 }
 
 PROPERTY(AnOutgoingMessageLooksAtNoOtherTable, "SCOPE-1, LOOP-1", at_least(55)) {
@@ -68,6 +82,41 @@ PROPERTY(MatchingIsTheSameForOutgoingAndIncomingMessages, "SCOPE-3", at_least(50
     if (!incoming.build() || !outgoing.build()) return;  // enabled databases may now share an identifier
     interest.when(first_matching_step(incoming) < Rule::match_6);
     RC_ASSERT(first_matches(outgoing) == first_matches(incoming));
+}
+
+PROPERTY(AnIncomingMessageIsForwardedWhereAnOutgoingOneIsSent, "SCOPE-3", at_least(50)) {
+    auto const incoming = with_distinct_addresses(reaching_matching({.from = From::outside}));
+    auto outgoing = incoming;
+    outgoing.message.origin_database = std::string("Sender");
+    outgoing.searched().routes = incoming.searched().routes;
+    outgoing.database("msdb").routes.clear();
+    if (first_matching_step(outgoing) == Rule::match_6) return;  // Locating does depend on the direction.
+    Lines expected;
+    for (auto const& way : ways(outgoing)) {
+        auto const* send = std::get_if<Send>(&way.outcome);
+        interest.when(send != nullptr);
+        expected = joined(expected, {line(send != nullptr ? Forward{send->address} : way.outcome)});
+    }
+    expect_permitted(incoming, expected);
+}
+
+PROPERTY(ExactlyTheRoutesWhoseLifetimeHasNotPassedAreUsed, "EXPIRY-1", at_least(45)) {
+    auto parts = with_distinct_addresses(with_matching_routes());
+    SeededDice dice(*seeds());
+    std::vector<std::optional<UtcTime>> const lifetimes = {std::nullopt,
+                                                           seconds_after_noon(-86400),
+                                                           seconds_after_noon(-1),
+                                                           *UtcTime::parse("2026-01-01T11:59:59.999Z"),
+                                                           *UtcTime::parse("2026-01-01T12:00:00.001Z"),
+                                                           seconds_after_noon(86400)};
+    // An expired route has no effect on a live one that is identical to it.
+    add_route(parts.searched(), parts.searched().routes.back());
+    for (auto& route : parts.searched().routes) route.lifetime = lifetimes[dice.below(lifetimes.size())];
+    auto const is_live = [](Route const& route) { return !route.lifetime || noon() < *route.lifetime; };
+    auto const expected = passed_on_by(parts, is_live);
+    if (expected.empty()) return;
+    interest.when(expected != passed_on_by(parts, [](Route const& /*route*/) { return true; }));
+    expect_permitted(parts, expected);
 }
 
 PROPERTY(ARouteThatHasNotExpiredIsAsIfItHadNoLifetime, "EXPIRY-1", at_least(20)) {
@@ -175,6 +224,30 @@ PROPERTY(CaseOfServiceNamesMatters, "NAME-1, MATCH-1, MATCH-2, MATCH-3, LOCATE-2
     for (auto& database : with_other.databases) database.services.push_back(other);
     interest.when(whole_answer(with_target) != whole_answer(parts));
     RC_ASSERT(whole_answer(with_other) == whole_answer(parts));
+}
+
+PROPERTY(OnlyTheSameBytesNameTheSameService, "NAME-1", at_least(40)) {
+    auto parts = with_distinct_addresses(reaching_matching({.identifiers = Identifiers::none}));
+    SeededDice dice(*seeds());
+    auto const& target = parts.message.to_service_name;
+    if (target.text() == dynamic_routing_service) return;
+    auto const name = dice.percent(25) ? target : ServiceName(near_miss(dice, target.text()));
+    bool const is_same = name.text() == target.text();
+    interest.when(!is_same);
+    Address const address("TCP://host:4022");
+    auto& routes = parts.searched().routes;
+
+    routes = {{"ForTheName", name, {}, {}, address, {}}};
+    expect_permitted(parts, is_same ? passed_on(parts, address) : Delay{});
+
+    routes = {{"Dynamic", ServiceName(dynamic_routing_service), {}, {}, address, {}}};
+    parts.pending_route_requests = {name};
+    expect_permitted(parts, Delay{is_same ? RouteRequest::none : RouteRequest::made});
+
+    routes = {{"Local", {}, {}, {}, Address("LOCAL"), {}}};
+    remove_service(parts);
+    parts.searched().services.push_back(name);
+    expect_permitted(parts, is_same ? Deliver{parts.searched().name} : undeliverable(parts));
 }
 
 }  // namespace

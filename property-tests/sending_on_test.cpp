@@ -1,12 +1,133 @@
 // "Sending and forwarding".
 #include <algorithm>
+#include <utility>
 
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/situations.hpp"
 
 namespace ssbroute::testing {
 namespace {
+
+// One matching route to a service that is also local. TRANSPORT has properties of its own.
+ScenarioParts with_chosen_route(Shape const& shape = {}) {
+    auto parts = with_one_matching_route(shape);
+    SeededDice dice(*seeds());
+    auto& route = parts.searched().routes.front();
+    if (route.address.is_transport()) route.address = draw_network_address(dice);
+    if (dice.percent(30)) route.mirror_address = draw_network_address(dice);
+    if (route.address.is_local() || dice.percent(50)) place_service(dice, parts);
+    return parts;
+}
+
+template <typename Kind>
+bool always(ScenarioParts const& parts) {
+    auto const all_ways = ways(parts);
+    return std::all_of(all_ways.begin(), all_ways.end(),
+                       [](WaySeen const& way) { return is<Kind>(way.outcome); });
+}
+
+// Asserts that the outcome is of this kind and has both addresses as the route spells them, unless the route
+// is LOCAL. Returns whether the message leaves.
+template <typename Kind>
+bool expect_to_leave(ScenarioParts const& parts) {
+    auto const& route = parts.searched().routes.front();
+    if (route.address.is_local()) {
+        RC_ASSERT(always<Deliver>(parts));
+        return false;
+    }
+    expect_permitted(parts, Kind{route.address, route.mirror_address});
+    auto const outcome = std::get<Kind>(ways(parts).front().outcome);
+    RC_ASSERT(outcome.address.text() == route.address.text());
+    if (route.mirror_address) RC_ASSERT(outcome.mirror_address->text() == route.mirror_address->text());
+    return true;
+}
+
+PROPERTY(AnOutgoingMessageIsSentToTheChosenAddressUnlessItIsLocal, "SEND-1, FORWARD-1, FORWARD-2",
+         at_least(50)) {
+    interest.when(expect_to_leave<Send>(with_chosen_route({.from = From::a_database})));
+}
+
+PROPERTY(WithForwardingAnIncomingMessageIsForwardedToTheChosenAddressUnlessItIsLocal, "FORWARD-2, FORWARD-1",
+         at_least(50)) {
+    auto parts = with_chosen_route({.from = From::outside});
+    parts.message_forwarding = MessageForwarding::enabled;
+    interest.when(expect_to_leave<Forward>(parts));
+}
+
+PROPERTY(WithoutForwardingAnIncomingMessageIsDroppedUnlessTheChosenAddressIsLocal, "FORWARD-1, FORWARD-2",
+         at_least(50)) {
+    auto parts = with_chosen_route({.from = From::outside});
+    parts.message_forwarding = MessageForwarding::disabled;
+    auto route = parts.searched().routes.front();
+    if (route.address.is_local()) {
+        RC_ASSERT(always<Deliver>(parts));
+        return;
+    }
+    interest.when(true);
+    if (*rc::gen::arbitrary<bool>()) parts.searched().routes.front().address = Address("TRANSPORT");
+    // A LOCAL route that lost to a mirrored one is not tried afterward.
+    bool const is_mirrored = std::exchange(route.mirror_address, std::nullopt).has_value();
+    route.address = Address("LOCAL");
+    if (is_mirrored) add_route(parts.searched(), route);
+    expect_permitted(with_shadowed_routes(parts), Drop{});
+}
+
+PROPERTY(AMessageToAnOwnAddressIsRoutedAgainAsIncoming, "LOOP-1", at_least(45)) {
+    auto parts = with_one_matching_route({.from = From::a_database});
+    SeededDice dice(*seeds());
+    auto& route = parts.searched().routes.front();
+    if (!route.address.is_network()) route.address = draw_network_address(dice);
+    parts.addresses = {draw_network_address(dice), draw_network_address(dice)};
+    if (dice.percent(50)) parts.addresses[dice.below(2)] = respelled(dice, route.address);
+    if (dice.percent(50)) parts.message.sent_by = SentBy::target;
+    if (std::find(parts.addresses.begin(), parts.addresses.end(), route.address) == parts.addresses.end()) {
+        expect_permitted(parts, Send{route.address, route.mirror_address});
+        return;
+    }
+    auto incoming = parts;
+    incoming.message.to_broker_instance = specified_identifier(parts);
+    incoming.message.origin_database.reset();
+    interest.when(true);
+    expect_permitted(parts, permitted(incoming));
+}
+
+PROPERTY(ATransportRouteIsAsIfItHadTheAddressInTheName, "LOOP-1, TRANSPORT-1", at_least(25)) {
+    auto parts = with_one_matching_route({.from = From::a_database});
+    SeededDice dice(*seeds());
+    auto& route = parts.searched().routes.front();
+    route.address = Address("TCP://named:4022");
+    route.mirror_address.reset();
+    rename_service(parts, parts.message.to_service_name, ServiceName("tcp://NAMED:4022/Svc"));
+    if (dice.percent(50)) parts.addresses.push_back(route.address);
+    interest.when(may_pass(parts, Rule::loop_1));
+    auto const expected = permitted(parts);
+    route.address = Address("TRANSPORT");
+    expect_permitted(parts, expected);
+}
+
+// The outcome `send` does not show the identifier, so the message comes back to a table that does.
+PROPERTY(AMessageLeavesWithItsOwnIdentifierOrElseThatOfItsRoute, "SEND-1, LOOP-1, route-identifier",
+         at_least(8)) {
+    auto parts = with_distinct_addresses(with_one_matching_route({.from = From::a_database}));
+    if (parts.searched().name == "msdb") return;
+    parts.message.sent_by = SentBy::initiator;
+    parts.addresses = {parts.searched().routes.front().address};
+    auto const& service = parts.message.to_service_name;
+    auto const identifier = specified_identifier(parts);
+    Address const with("TCP://with-identifier:4022");
+    Address const plain("TCP://without-identifier:4022");
+    auto& msdb = parts.database("msdb");
+    enable(parts, msdb);
+    msdb.routes = {{"With", service, identifier.value_or(common_identifier()), {}, with, {}},
+                   {"Plain", service, {}, {}, plain, {}}};
+    bool const has_own = parts.message.to_broker_instance.has_value();
+    interest.when(identifier && !has_own);
+    expect_permitted(parts, Forward{identifier ? with : plain});
+    RC_ASSERT(permitted(parts, with_reading(RouteIdentifier::not_carried)) ==
+              Lines{line(Forward{has_own ? with : plain})});
+}
 
 PROPERTY(OutgoingIsNeverDroppedOrForwardedUnlessItComesBack, "SEND-1, CHOOSE-5, MATCH-7, LOOP-1",
          at_least(65)) {

@@ -166,7 +166,7 @@ PROPERTY(OnlyTheOrderOfTimesMatters, "EXPIRY-1, expiry-instant, expired-route-ex
     RC_ASSERT(spelled_answer(changed) == spelled_answer(parts));
 }
 
-PROPERTY(PrintingAndParsingReturnsTheSameScenario, "NAME-1", at_least(55)) {
+PROPERTY(PrintingAndParsingReturnsTheSameScenario, "", at_least(55)) {
     auto const parts = *scenario_parts();
     auto const written = formats::to_line(formats::write_scenario(parts.built()));
     auto const json = formats::parse_json(written);
@@ -195,7 +195,7 @@ bool exchange_null_and_absence(Dice& dice, formats::Json& object,
     return changed;
 }
 
-PROPERTY(AbsentAndNullMeanTheSame, "NULL-1", at_least(95)) {
+PROPERTY(AbsentAndNullMeanTheSame, "", at_least(95)) {
     auto const parts = *scenario_parts();
     SeededDice dice(*seeds());
     auto const written = formats::to_line(formats::write_scenario(parts.built()));

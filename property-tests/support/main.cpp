@@ -1,5 +1,6 @@
 // Runs the properties as tests, or lists them with the rules that they are about.
 #include <algorithm>
+#include <cstdlib>
 #include <gtest/gtest.h>
 #include <iostream>
 #include <map>
@@ -21,6 +22,9 @@ namespace {
 // Below this number of runs a share says nothing.
 constexpr int fewest_runs_for_a_share = 100;
 
+// The mutation tests set this variable, so that only a false assertion counts as killing a mutant.
+bool ignores_shares() { return std::getenv("SSBROUTE_IGNORE_SHARES") != nullptr; }
+
 class PropertyTest : public ::testing::Test {
 public:
     explicit PropertyTest(Property const& property) : property_(property) {}
@@ -38,7 +42,7 @@ public:
         ASSERT_NO_FATAL_FAILURE(judge(result));
         RecordProperty("runs", runs);
         RecordProperty("case_occurred", occurred);
-        if (runs < fewest_runs_for_a_share) return;
+        if (runs < fewest_runs_for_a_share || ignores_shares()) return;
         EXPECT_GE(occurred * 100, property_.share.percent * runs)
             << "the case that the property is about occurred in " << occurred << " of " << runs << " runs";
     }
@@ -82,11 +86,9 @@ bool is_known(std::string_view id) {
 class PropertiesNameTheirRules : public ::testing::Test {
 public:
     void TestBody() override {
-        for (auto const& property : properties()) {
-            EXPECT_FALSE(property.about.empty()) << property.name;
+        for (auto const& property : properties())
             for (auto const& id : property.rules_and_readings())
                 EXPECT_TRUE(is_known(id)) << property.name << ": " << id;
-        }
     }
 };
 

@@ -79,6 +79,8 @@ rc::Gen<ScenarioParts> scenarios_with_competing_routes() {
         auto const kind = dice.percent(50) ? PlantedRoute::mirrored : PlantedRoute::network;
         auto route = draw_route_of_kind(dice, scenario.message, kind);
         route.lifetime.reset();
+        // With a mirror address, LOCAL and TRANSPORT compete with network addresses.
+        if (route.mirror_address && dice.percent(50)) route.address = draw_address(dice);
         if (dice.percent(75)) {
             route.remote_service_name = scenario.message.to_service_name;
             route.broker_instance = scenario.message.to_broker_instance;

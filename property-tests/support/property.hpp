@@ -28,7 +28,7 @@ consteval AtLeast at_least(int percent) { return {percent}; }
 /// One property.
 struct Property {
     std::string_view name;
-    /// Ids of rules and readings, separated by `, `.
+    /// Ids of rules and readings, separated by `, `. Empty if it states none, as for a round trip.
     std::string_view about;
     AtLeast share;
     std::string_view file;
