@@ -228,8 +228,8 @@ PROPERTY(ATransportRouteUsesTheAddressAtTheStartOfTheServiceName, "TRANSPORT-1, 
     RC_ASSERT(used.text() == address);
 }
 
-PROPERTY(WithoutAnAddressInTheNameATransportRouteIsUndeliverable, "TRANSPORT-2, TRANSPORT-1, CHOOSE-5",
-         at_least(90)) {
+PROPERTY(WithoutAnAddressInTheNameATransportRouteIsUndeliverable,
+         "TRANSPORT-2, TRANSPORT-1, CHOOSE-4, CHOOSE-5", at_least(90)) {
     auto const name = *rc::gen::element<std::string>(
         "Svc", "", "TCP://a", "TCP://a:65536/x", "TCP://a:0/x", " TCP://a:1", "TCP://a:4022x", "TCP:/a:4022",
         "HTTP://a:4022", "TCP://:4022", "TCP://a b:4022", "TCP://a:+22", "TCP://a:", "x/TCP://a:4022",
@@ -248,6 +248,7 @@ PROPERTY(WithoutAnAddressInTheNameATransportRouteIsUndeliverable, "TRANSPORT-2, 
         parts.searched().routes.clear();
     add_route(parts.searched(), transport);
     interest.when(true);
+    RC_ASSERT(may_pass(parts, Rule::transport_2));
     expect_permitted(with_shadowed_routes(parts), undeliverable(parts));
     RC_ASSERT(permitted(parts, with_reading(AbsentServiceOutgoing::drop)) == Lines{line(Drop{})});
     RC_ASSERT(permitted(parts, with_reading(AbsentServiceIncoming::delay)) == Lines{line(Delay{})});

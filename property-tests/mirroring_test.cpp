@@ -132,6 +132,7 @@ PROPERTY(WhileThePrincipalIsKnownItGetsEveryMessageAndTheMirrorIsNotContacted, "
     auto const principal = any_side();
     auto sender = after_delivery_to(principal);
     interest.when(true);
+    RC_ASSERT(sender.permitted({}).front().rule == RuleOverTime::mirror_3);
     for (int i = 0; i < 3; ++i)
         expect_only(sender, MirrorActionKind::send, principal, MirrorEventKind::delivered);
 }

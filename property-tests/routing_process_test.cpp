@@ -182,6 +182,13 @@ PROPERTY(AnOldConversationKeepsItsRoutesOnlyIfThatIsHowItIsRead,
     interest.when(permitted(ignored) != permitted(kept));
     RC_ASSERT(permitted(parts, with_reading(Existing::ignored)) == permitted(ignored));
     RC_ASSERT(permitted(parts, with_reading(Existing::kept)) == permitted(kept));
+
+    // For a route that expired just as the conversation began, expiry-instant decides.
+    auto also_live = with_reading(Existing::kept);
+    also_live.prefer(Reading::expiry_instant, static_cast<AnswerNumber>(ExpiryInstant::live));
+    auto begun_earlier = parts;
+    begun_earlier.message.conversation_begun_at = UtcTime::parse("2026-01-01T11:59:57.5Z");
+    RC_ASSERT(permitted(parts, also_live) == permitted(begun_earlier, with_reading(Existing::kept)));
 }
 
 PROPERTY(ARouteForAnotherServiceIsAsIfItWereNotThere, "NAME-1, MATCH-1, MATCH-2, MATCH-3", at_least(15)) {
