@@ -7,6 +7,7 @@ behind a question `ssbroute_mutant(N)`, so that one build holds them all and an 
 A function belongs to a rule if its comment states the rule, or begins with "Part of" and the rule's id.
 """
 import dataclasses
+import pathlib
 import re
 
 import clang.cindex
@@ -259,10 +260,14 @@ def _apply(source, mutants, begin, end):
     return result + source[at:end].decode()
 
 
+def rule_ids(root: pathlib.Path) -> list[str]:
+    tables = ("src/routing/rule.hpp", "src/routing/route_definition.cpp", "src/delivery/rules/rule_over_time.hpp")
+    return sorted({id for table in tables for id in re.findall(r'"([A-Z]+-\d+)"', (root / table).read_text())})
+
+
 def find(root, folders, arguments):
     """The files below `folders` that have mutants, numbered through from 1."""
-    tables = ("src/routing/rule.hpp", "src/routing/route_definition.cpp", "src/delivery/rules/rule_over_time.hpp")
-    ids = sorted({id for table in tables for id in re.findall(r'"([A-Z]+-\d+)"', (root / table).read_text())})
+    ids = rule_ids(root)
     files, number = [], 0
     for folder in folders:
         for path in sorted((root / folder).rglob("*.[ch]pp")):

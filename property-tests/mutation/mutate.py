@@ -1,12 +1,13 @@
 #!/usr/bin/python3
-"""Measures what notices a wrong rule: mutate.py [--only PATH] [--survivors FILE] [--required] [--jobs N]
+"""Measures what notices a wrong rule: mutate.py [--only PATH] [--survivors FILE] [--jobs N]
 
 Runs each mutant of a rule's code (see mutants.py) against the golden cases, the properties that name the rule, and the declarative
 model. Prints for each rule how many mutants each of the three kills; `-` means that the model does not cover the rule. Mutants that
 all three miss, mostly changes to explanations, go to the unit tests and then to all properties. A survivor needs an entry in
-equivalent.json that explains why it is equivalent. The last line has the totals.
+equivalent.json that explains why it is equivalent.
 
---required only measures the outcomes of the required golden decisions, and lists the mutants that they miss.
+The run also fails if a rule's own properties miss a mutant that skips the rule or one of its filters, or that changes the outcomes
+of a required golden decision. It lists the rules that have no mutant of the first kind. The last line has the totals.
 """
 import argparse
 import collections
@@ -53,6 +54,7 @@ UNIT_TESTS = ["src/unit-tests", "src/delivery/delivery-tests"]
 PROPERTY_TESTS = "property-tests/property-tests"
 PROGRAMS = ["ssbroute", "golden/checks/corpus-test", "golden/checks/timeline-test", "tools/diagnosis/tests/definition-test",
             "conformance/generation/random-scenarios", PROPERTY_TESTS, *UNIT_TESTS]
+SKIPS = ("skipped", "skipped filter")
 # A mutant that needs this many times the program's normal time is in an endless loop.
 SLOWDOWN_LIMIT = 5
 
@@ -132,9 +134,9 @@ def limit_resources(seconds: int) -> None:
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
 
 
-def output_of(number: int, command: list[str], given: str = "") -> str | None:
+def output_of(number: int, command: list[str], given: str = "", **variables: str) -> str | None:
     """What a program with a mutant prints; nothing if it fails, crashes or does not come to an end."""
-    environment = {**os.environ, "RC_PARAMS": "max_success=200 noshrink=1 seed=20260101", "SSBROUTE_MUTANT": str(number)}
+    environment = {**os.environ, "RC_PARAMS": "max_success=200 noshrink=1 seed=20260101", "SSBROUTE_MUTANT": str(number), **variables}
     seconds = 1 + math.ceil(SLOWDOWN_LIMIT * normal_seconds[command[0]]) if number else 600
     start = time.monotonic()
     try:
@@ -147,8 +149,9 @@ def output_of(number: int, command: list[str], given: str = "") -> str | None:
     return done.stdout if done.returncode == 0 else None
 
 
-def fails(*command: str) -> Judge:
-    return lambda number: output_of(number, [str(BUILD / command[0]), *command[1:], "--gtest_brief=1", "--gtest_fail_fast"]) is None
+def fails(program: str, *arguments: str, **variables: str) -> Judge:
+    command = [str(BUILD / program), *arguments, "--gtest_brief=1", "--gtest_fail_fast"]
+    return lambda number: output_of(number, command, **variables) is None
 
 
 def differs_from_model() -> Judge:
@@ -178,9 +181,9 @@ def listed_properties() -> list[dict[str, str]]:
 
 
 def breaks_a_property_about(rules: Iterable[str]) -> Judge:
-    """Runs only the properties that name one of the rules. Running all of them for every mutant would dominate the cost."""
+    """Runs only the properties that name one of the rules. An assertion must fail: too few interesting runs do not count."""
     names = [f"{one['section']}.{one['name']}" for one in listed_properties() if any(rule in one["about"] for rule in rules)]
-    return fails(PROPERTY_TESTS, f"--gtest_filter={':'.join(names)}")
+    return fails(PROPERTY_TESTS, f"--gtest_filter={':'.join(names)}", SSBROUTE_IGNORE_SHARES="1")
 
 
 def fails_a_unit_test(number: int) -> bool:
@@ -205,25 +208,12 @@ def subject_of(file: str) -> str:
     return "time" if file.startswith("src/delivery/") else "decisions"
 
 
-def measure_required(chosen: list[mutants.Mutant], jobs: int) -> int:
-    judge = fails("golden/checks/corpus-test", str(ROOT / "golden"), "--required")
-    if judge(0):
-        sys.exit("without a mutant, the required cases fail")
-    decisions = [mutant for mutant in chosen if subject_of(mutant.file) == "decisions"]
-    with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        killed = list(pool.map(judge, [mutant.number for mutant in decisions]))
-    for mutant, is_killed in zip(decisions, killed):
-        if not is_killed:
-            print(f"missed: {mutant.file}:{mutant.line}: {mutant.operator}: {mutant.original} -> {mutant.text}")
-    print(f"{len(decisions)} mutants of decisions: the outcomes of required golden cases kill {sum(killed)}")
-    return 0 if decisions else 1
-
-
 def put_to_all(chosen: list[mutants.Mutant], jobs: int) -> dict[int, set[str]]:
     """For each mutant who notices it."""
     asked = judges()
     fallbacks = {"unit tests": fails_a_unit_test, "other properties": fails(PROPERTY_TESTS)}
-    for subject in [*asked.values(), fallbacks]:
+    required = fails("golden/checks/corpus-test", str(ROOT / "golden"), "--required")
+    for subject in [*asked.values(), fallbacks, {"required cases": required}]:
         for name, judge in subject.items():
             if judge(0):
                 sys.exit(f"without a mutant, the {name} fail")
@@ -231,6 +221,9 @@ def put_to_all(chosen: list[mutants.Mutant], jobs: int) -> dict[int, set[str]]:
     def noticed_by(mutant: mutants.Mutant) -> set[str]:
         own = {**asked[subject_of(mutant.file)], "properties": breaks_a_property_about(mutant.rules)}
         if names := {name for name, judge in own.items() if judge(mutant.number)}:
+            # The required cases are among the golden ones.
+            if "golden" in names and subject_of(mutant.file) == "decisions" and required(mutant.number):
+                names.add("required")
             return names
         return next(({name} for name, judge in fallbacks.items() if judge(mutant.number)), set())
 
@@ -262,35 +255,51 @@ def table(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]]) -> Iterab
         yield f"| {rule} | {len(members)} | {' | '.join(counts)} |"
 
 
+def described(mutant: mutants.Mutant) -> str:
+    return f"{mutant.file}:{mutant.line}: {mutant.operator}: {mutant.original} -> {mutant.text}"
+
+
+def check_own_properties(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]]) -> tuple[bool, str]:
+    """Lists the mutants that a rule's own properties must kill but miss. Returns whether there are none, and the counts."""
+    skipping = [mutant for mutant in chosen if mutant.operator in SKIPS]
+    changing = [mutant for mutant in chosen if "required" in verdicts[mutant.number]]
+    missed = [mutant for mutant in chosen if mutant in skipping + changing and "properties" not in verdicts[mutant.number]]
+    for mutant in missed:
+        print(f"missed by the properties of {', '.join(mutant.rules)}: {described(mutant)}")
+
+    def share(group: list[mutants.Mutant]) -> str:
+        return f"{sum(mutant in missed for mutant in group)} of the {len(group)}"
+
+    return not missed, (f"A rule's own properties miss {share(skipping)} that skip a rule or a filter, "
+                        f"and {share(changing)} that change the outcomes of a required golden decision")
+
+
 def totals(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]], unexplained: int) -> str:
-    killed = collections.Counter(name for verdict in verdicts.values() for name in verdict)
-    modeled = sum(subject_of(mutant.file) != "time" for mutant in chosen)
-    equivalent = sum(not verdict for verdict in verdicts.values()) - unexplained
-    return (f"{len(chosen)} mutants, {unexplained} survive, {equivalent} are equivalent. "
-            f"Golden cases kill {killed['golden']}, the rule's properties {killed['properties']}, "
-            f"the model {killed['model']} of the {modeled} that it covers; "
-            f"only other tests kill {killed['unit tests'] + killed['other properties']}")
+    subjects = collections.Counter(subject_of(mutant.file) for mutant in chosen)
+    killed = sum(bool(verdict) for verdict in verdicts.values())
+    return (f"Of {len(chosen)} mutants ({subjects['decisions']} of decisions, {subjects['definitions']} of route definitions, "
+            f"{subjects['time']} of rules over time), {killed} are killed, {len(chosen) - killed - unexplained} are equivalent "
+            f"and {unexplained} survive")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", default="src", metavar="PATH", help="only the mutants of this file, or of the files below this folder")
     parser.add_argument("--survivors", type=pathlib.Path, metavar="FILE", help="write the survivors there, as equivalent.json has them")
-    parser.add_argument("--required", action="store_true", help="measure only the required golden decisions")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), metavar="N", help="number of parallel processes")
     arguments = parser.parse_args()
 
-    folders = [folder for folder in FOLDERS if not arguments.required or subject_of(folder + "/") == "decisions"]
-    files = mutants.find(ROOT, folders, ["-std=c++20", f"-I{ROOT / 'src'}"])
-    if empty := [folder for folder in folders if not any(file.name.startswith(folder) for file in files)]:
+    files = mutants.find(ROOT, FOLDERS, ["-std=c++20", f"-I{ROOT / 'src'}"])
+    if empty := [folder for folder in FOLDERS if not any(file.name.startswith(folder) for file in files)]:
         sys.exit(f"no rules found in {', '.join(empty)}")
-    disabled = build(files, ["golden/checks/corpus-test"] if arguments.required else PROGRAMS, arguments.jobs)
-    chosen = [mutant for file in files if pathlib.PurePath(file.name).is_relative_to(arguments.only)
-              for mutant in file.mutants if mutant.number not in disabled]
-    if arguments.required:
-        return measure_required(chosen, arguments.jobs)
+    disabled = build(files, PROGRAMS, arguments.jobs)
+    built = [mutant for file in files for mutant in file.mutants if mutant.number not in disabled]
+    chosen = [mutant for mutant in built if pathlib.PurePath(mutant.file).is_relative_to(arguments.only)]
     verdicts = put_to_all(chosen, arguments.jobs)
     print("\n".join(table(chosen, verdicts)))
+    never_skipped = set(mutants.rule_ids(ROOT)) - {rule for mutant in built if mutant.operator in SKIPS for rule in mutant.rules}
+    print(f"rules without a `skipped` or `skipped filter` mutant: {', '.join(sorted(never_skipped, key=in_order)) or 'none'}")
+    properties_suffice, property_counts = check_own_properties(chosen, verdicts)
 
     fields = ("file", "function", "operator", "original", "text")
     explained = collections.Counter(tuple(entry[field] for field in fields) for entry in json.loads(EQUIVALENT.read_text()))
@@ -300,14 +309,14 @@ def main() -> int:
     unexplained = [mutant for mutant in survivors if mutant.key() in alive - explained]
     noticed = [key for key in explained - alive if pathlib.PurePath(key[0]).is_relative_to(arguments.only)]
     for mutant in unexplained:
-        print(f"noticed by none: {mutant.file}:{mutant.line}: {mutant.operator}: {mutant.original} -> {mutant.text}")
+        print(f"noticed by none: {described(mutant)}")
     for key in noticed:
         print(f"called equivalent, yet noticed or gone: {key}")
     if arguments.survivors:
         entries = [dict(zip(fields, mutant.key()), why="") for mutant in unexplained]
         arguments.survivors.write_text(json.dumps(entries, indent=2) + "\n")
-    print(totals(chosen, verdicts, len(unexplained)))
-    return 1 if unexplained or noticed or not chosen else 0
+    print(f"{totals(chosen, verdicts, len(unexplained))}. {property_counts}")
+    return 1 if unexplained or noticed or not properties_suffice or not chosen else 0
 
 
 if __name__ == "__main__":
