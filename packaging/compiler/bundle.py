@@ -2,7 +2,8 @@
 """Generates data to embed: bundle.py corpus GOLDEN|editions FOLDER|rules ROOT|properties ROOT OUTPUT DEPFILE.
 
 `corpus` writes two lines for each golden file: its path and its minified JSON. `rules` writes a JSON object that maps each rule id to
-the source locations of the comments that begin with it. `properties` maps each rule or reading id to its property tests.
+the source locations of the comments that begin with it, and `Part of ID` to the functions whose comments begin with that.
+`properties` maps each rule or reading id to its property tests.
 `editions` writes a line for each released edition, with the ids in its file.
 """
 import json
@@ -11,6 +12,7 @@ import re
 import sys
 
 RULE_COMMENT = re.compile(r"^\s*///? ([A-Z]+-\d+)\. ")
+HELPER = re.compile(r"^ *///? Part of ([A-Z]+-\d+(?: and [A-Z]+-\d+)*)\..*\n(?: *//.*\n)*[^(;]*?([\w:]+)\(", re.MULTILINE)
 PROPERTY = re.compile(r'^PROPERTY\(\s*(\w+),((?:\s*"[^"]*")+),', re.MULTILINE)
 CODE = ("src", "tools/diagnosis")
 
@@ -43,9 +45,14 @@ def edition_lines(folder: pathlib.Path) -> list[str]:
 def places_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
     locations: dict[str, list[str]] = {}
     for path in (path for folder in CODE for path in contents(root / folder) if path.suffix in (".cpp", ".hpp")):
-        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
+        text, name = path.read_text(encoding="utf-8"), path.relative_to(root).as_posix()
+        for number, line in enumerate(text.splitlines(), 1):
             if found := RULE_COMMENT.match(line):
-                locations.setdefault(found[1], []).append(f"{path.relative_to(root).as_posix()}:{number}")
+                locations.setdefault(found[1], []).append(f"{name}:{number}")
+        for helper in HELPER.finditer(text):
+            number = text.count("\n", 0, helper.start()) + 1
+            for rule in helper[1].split(" and "):
+                locations.setdefault(f"Part of {rule}", []).append(f"{helper[2]} ({name}:{number})")
     return locations
 
 

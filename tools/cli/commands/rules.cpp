@@ -28,14 +28,44 @@ namespace {
 using api::CatalogueEntry;
 using api::parse_catalogue;
 
+struct CatalogSection {
+    std::string heading;
+    std::vector<CatalogueEntry> entries;
+};
+
+// The sections of the specification that have rules, readings or conflicts.
+std::vector<CatalogSection> catalog_sections() {
+    constexpr std::string_view marker = "\n## ";
+    std::vector<CatalogSection> sections;
+    for (auto const& page :
+         {embedded::routing(), embedded::readings(), embedded::errata(), embedded::sources()})
+        for (auto start = page.find(marker); start != std::string::npos;) {
+            start += marker.size();
+            auto const end = page.find(marker, start);
+            auto const text = std::string_view(page).substr(start, end - start);
+            if (auto entries = parse_catalogue(text); !entries.empty())
+                sections.push_back(
+                    {std::string(text.substr(0, text.find_first_of("\r\n"))), std::move(entries)});
+            start = end;
+        }
+    return sections;
+}
+
 std::vector<CatalogueEntry> rules_readings_and_conflicts() {
     std::vector<CatalogueEntry> entries;
-    for (auto const& page :
-         {embedded::routing(), embedded::readings(), embedded::errata(), embedded::sources()}) {
-        auto const of_page = parse_catalogue(page);
-        entries.insert(entries.end(), of_page.begin(), of_page.end());
-    }
+    for (auto const& section : catalog_sections())
+        entries.insert(entries.end(), section.entries.begin(), section.entries.end());
     return entries;
+}
+
+std::string catalog_text() {
+    std::string text;
+    for (auto const& section : catalog_sections()) {
+        text += fmt::format("{}{}:\n", text.empty() ? "" : "\n", section.heading);
+        for (auto const& entry : section.entries)
+            text += fmt::format("{}  {}\n", styled(fmt::format("{:<12}", entry.id), Style::bold), entry.text);
+    }
+    return text;
 }
 
 // Whether the decision applies the rule, or has an outcome that the reading contests.
@@ -123,6 +153,7 @@ std::string listed(std::string_view title, std::vector<std::string> const& value
 std::string text_of(CatalogueEntry const& entry, bool all) {
     auto text = fmt::format("{}\n{}\n\n{}\n", styled(entry.id, Style::bold), entry.text, entry.details);
     text += listed("Code", code_for(entry.id));
+    text += listed("Helper functions", bundled_for("Part of " + entry.id, embedded::code_of_rules()));
 
     auto const& decisions = conformance::golden_decisions();
     auto const timelines = golden_timelines();
@@ -178,18 +209,16 @@ Rules::Rules(CLI::App& program, std::vector<CatalogueEntry> (*findings)())
 }
 
 ExitStatus Rules::run() const {
-    auto entries = rules_readings_and_conflicts();
     Output output;
+    if (id_.empty() && !impact_) {
+        output.write(catalog_text());
+        return output.finish();
+    }
+    auto entries = rules_readings_and_conflicts();
     if (impact_) {
         output.write(impact_table(conformance::impact_of(conformance::all_readings,
                                                          conformance::golden_decisions(), golden_timelines()),
                                   reported_to_differ(entries)));
-        return output.finish();
-    }
-    if (id_.empty()) {
-        for (auto const& entry : entries)
-            output.line(
-                fmt::format("{}  {}", styled(fmt::format("{:<12}", entry.id), Style::bold), entry.text));
         return output.finish();
     }
 

@@ -14,7 +14,7 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     [ -z "$stderr" ]
     local known listed
     known=" $(ids_of routing.md | tr '\n' ' ') $(ids_of readings.md | tr '\n' ' ') "
-    listed=$(awk -v known="$known" 'index(known, " " $1 " ") && !seen[$1]++ { print $1 }' <<<"$output")
+    listed=$(awk -v known="$known" 'NF && index(known, " " $1 " ") && !seen[$1]++ { print $1 }' <<<"$output")
     [ "$listed" = "$(ids_of routing.md; ids_of readings.md)" ]
     [ "$(wc -l <<<"$listed")" -gt 60 ]
 }
@@ -23,6 +23,18 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     run ssbroute rules
     contains "MATCH-2 " "A route matches if it has the conversation's service name and no broker identifier." \
         "expiry-instant " "Is a route expired at the exact instant its lifetime ends?"
+}
+
+@test "the list has the headings of the specification" {
+    run -0 ssbroute rules
+    contains $'\n\nFinding matching routes:\nMATCH-1 ' $'\n\nReadings over time:\n'
+    [[ ${lines[0]} == *: && $output != *"Index of rules"* ]]
+}
+
+@test "a rule lists the functions that are part of it" {
+    local source=src/routing/choosing_a_route.cpp
+    run -0 ssbroute rules CHOOSE-0
+    contains "Code (1):" "Helper functions ($(grep -c '// Part of CHOOSE-0' "$specification/../$source")):" "  identity_of ($source:"
 }
 
 @test "a rule is shown with text, explanation, source, code and cases" {
