@@ -94,7 +94,17 @@ Add your router's "outcome" to a request to get a verdict on it. The handshake
 
 A database has only the routes that you list; AutoCreatedLocal is not added.
 A message without "origin_database" arrived from outside the instance.
-If any route has a "lifetime", set the scenario's "now" to the time of the decision.
+A route's "lifetime" is the time of expiry, such as "2026-01-01T00:00:00Z", not a
+number of seconds. If any route has one, set the scenario's "now" to the time of the decision.
+
+Microsoft's examples are built in as the groups 'examples/1-*' to 'examples/7-*':
+  1  Default configuration
+  2  Network route to a specific service
+  3  Network route to a mirrored database
+  4  Network route to all external services
+  5  Network routes to different instances of a service (load balancing)
+  6  Message forwarding for a specific service
+  7  Message forwarding for all external services
 
 )"},
     CommandHelp{"rules", for_reviewers,

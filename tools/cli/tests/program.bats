@@ -162,6 +162,11 @@ misused() {
     prints '{"permitted":[{"outcome":"send","address":"TCP://parts01:4022"}],"contested":[]}' ssbroute decide --json minimal.json
 }
 
+@test "the help of decide lists the topic of every group of examples" {
+    ssbroute help decide | sed -n 's/ (.*)$//; s/^  \([0-9]\)  /\1 /p' | tr 'A-Z ' 'a-z-' >listed
+    diff listed <(basename -s .json "$BATS_TEST_DIRNAME"/../../../golden/examples/*.json)
+}
+
 @test "an unknown command is refused" {
     misused "route" ssbroute route
     misused "decid" ssbroute decid send.json
