@@ -56,7 +56,7 @@ void find_zero_values(Key const& key, Json const& value, std::vector<ZeroValue>&
         if (!kind.empty() && std::none_of(found.begin(), found.end(), is_same_kind))
             found.push_back({kind, ""});
     }
-    for (auto i = known; i < found.size(); ++i) found[i].member.insert(0, fmt::format("/{}", key));
+    for (auto i = known; i < found.size(); ++i) found[i].member.insert(0, pointer_token(fmt::to_string(key)));
 }
 
 }  // namespace

@@ -63,17 +63,24 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
     done
 }
 
+@test "the note about a zero value escapes its JSON pointer" {
+    record absent.json '{"outcome": "drop", "a/b~c": ""}' >log
+    run --separate-stderr ssbroute check-decisions log
+    [[ $stderr == *"note: /outcome/a~1b~0c is an empty string"* ]]
+}
+
 @test "indented JSON and gzip get one message, and later records are still judged" {
     record absent.json "$drop" >log
     python3 -m json.tool log >indented
     run -1 --separate-stderr ssbroute check-decisions - < <(cat indented log indented log; echo '{"id": 9, "scen')
     [[ $stderr == *"one record per line"* && $stderr != *$'\n'* ]]
     [ "${#lines[@]}" -eq 2 ]
-    contains "id 9: invalid" "2 passed"
+    contains "id 9: invalid" "3 records: 2 passed" "1 invalid; $((2 * $(wc -l <indented))) lines skipped"
+    run -1 --separate-stderr ssbroute check-decisions indented
+    [[ -z $output && $stderr == *"one record per line"* ]]
     { cat log; seq 1000; } | gzip >packed
     run -1 --separate-stderr ssbroute check-decisions packed
-    [[ $stderr == *gzip* && $stderr != *$'\n'* ]]
-    [ "${#lines[@]}" -eq 1 ]
+    [[ -z $output && $stderr == *gzip* && $stderr != *$'\n'* ]]
 }
 
 @test "a tolerated drop passes unless --optional is given" {

@@ -93,9 +93,10 @@ ExitStatus DecisionLogReport::finish() {
                 "Only the first failures of each kind are shown in full; --json explains all of them.");
         for (auto const& [options, records] : contested_by_reading_)
             output_.line(fmt::format("{} would pass with {}", counted(records, "contested record"), options));
-        output_.line(fmt::format("{}: {} passed ({} tolerated), {} failed ({} contested), {} invalid",
+        output_.line(fmt::format("{}: {} passed ({} tolerated), {} failed ({} contested), {} invalid{}",
                                  counted(total(), "record"), passed_, tolerated_, not_permitted_ + contested_,
-                                 contested_, invalid_ + fragments_));
+                                 contested_, invalid_,
+                                 fragments_ == 0 ? "" : "; " + counted(fragments_, "line") + " skipped"));
     }
     return std::max({status_, passed_ == total() ? ExitStatus::done : ExitStatus::failure, output_.finish()});
 }

@@ -42,9 +42,7 @@ private:
     void count(JudgedRecord const& judged);
     void print_diagnostic(Error const& diagnostic);
     void note_zero_values(JudgedRecord const& judged);
-    [[nodiscard]] std::uint64_t total() const {
-        return passed_ + not_permitted_ + contested_ + invalid_ + fragments_;
-    }
+    [[nodiscard]] std::uint64_t total() const { return passed_ + not_permitted_ + contested_ + invalid_; }
     [[nodiscard]] std::string json_line(JudgedRecord const& judged) const;
     /// Empty for a record that is only counted.
     [[nodiscard]] std::string text_lines(JudgedRecord const& judged) const;
@@ -60,6 +58,7 @@ private:
     std::uint64_t not_permitted_ = 0;
     std::uint64_t contested_ = 0;
     std::uint64_t invalid_ = 0;
+    /// Lines that are not counted as records, because an error about the file covers them.
     std::uint64_t fragments_ = 0;
     /// By the options that would accept the records.
     std::map<std::string, std::uint64_t> contested_by_reading_;
