@@ -157,8 +157,8 @@ private:
 
         if (!route.remote_service_name) {
             if (!route.broker_instance || !round_.last_resort_was_tried) return earlier_step_ended(route);
-            // Some do where the reading identifier-only-route says last-resort.
-            if (!identifier_only_match_)
+            // Under identifier-only-route = last-resort, a message with the route's identifier would match.
+            if (!identifier_only_match_ && (!given || given == route.broker_instance))
                 return because(route, Rule::match_5,
                                "it has an identifier and no service name: no message can match it");
             return another_identifier(route, Rule::match_5);

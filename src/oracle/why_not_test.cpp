@@ -249,6 +249,16 @@ TEST(WhyNot, WhereARouteWithOnlyAnIdentifierIsTakenAnotherDiffersInItsIdentifier
                 ElementsAre("A.Q MATCH-5: an identifier other than Broker was picked"));
 }
 
+TEST(WhyNot, DoesNotCallALastResortRouteUnmatchableForAnotherIdentifier) {
+    Profile last_resort;
+    last_resort.prefer(Reading::identifier_only_route,
+                       static_cast<AnswerNumber>(IdentifierOnlyRoute::last_resort));
+    auto const scenario =
+        outgoing("A", "Svc").with(guid_1).in({database("A").routing_by({route("R").with("Broker")})});
+    EXPECT_THAT(why(scenario, "delay", last_resort),
+                ElementsAre(::testing::StartsWith("A.R MATCH-5: this route is for the identifier Broker")));
+}
+
 TEST(WhyNot, ARouteOfLastResortWasTriedWhereTheDynamicRoutingServiceIsAskedLast) {
     auto const scenario =
         outgoing("A", "Svc")
