@@ -116,6 +116,7 @@ conformance_tests = executable(
         'verdicts/reading_fit_test.cpp',
         'verdicts/verdict_test.cpp',
         'verdicts/wrong_outcome_test.cpp',
+        'verdicts/wrong_outcome_truth_test.cpp',
     ),
     dependencies: [conformance_dep, gtest_without_main, gmock],
     override_options: 'optimization=0',

@@ -1,11 +1,14 @@
 #include "conformance/verdicts/expected_steps.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <unordered_set>
 
+#include "conformance/verdicts/suspects.hpp"
 #include "conformance/verdicts/wrong_outcome.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "oracle/decision_words.hpp"
+#include "text/escape.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -28,22 +31,23 @@ Outcome const* worst_outcome(Scenario const& scenario, Profile const& profile,
     return worst;
 }
 
-std::vector<std::string> routes_not_taken(PermittedPaths& paths, Route const* already_named) {
+std::vector<std::string> routes_not_taken(PermittedPaths& paths, std::vector<Route const*> const& explained) {
     constexpr std::size_t max_routes = 3;
     std::vector<TableRoute> routes;
     for (auto const relevance : {Relevance::this_service, Relevance::any_service})
         for (auto const* table : paths.searched_tables())
             for (auto const* route : table->routes.as_given())
-                if (routes.size() < max_routes && route != already_named &&
-                    relevance_of(*route, paths.scenario().message()) == relevance &&
+                if (routes.size() < max_routes &&
+                    std::find(explained.begin(), explained.end(), route) == explained.end() &&
+                    relevance_of(*route, paths.scenario().message().to_service_name) == relevance &&
                     paths.choosing(*route) == nullptr)
                     routes.push_back({table, route});
 
     std::vector<std::string> sentences;
     for (auto const one : routes) {
         auto const reason = paths.exclusion(one).reason;
-        sentences.push_back(fmt::format("Route {} is not taken: {} ({}).", route_label(paths, one),
-                                        reason.because, id(reason.rule)));
+        sentences.push_back(visible(fmt::format("Route {} is not taken: {} ({}).", route_label(paths, one),
+                                                reason.because, id(reason.rule))));
     }
     return sentences;
 }
@@ -64,14 +68,14 @@ ExpectedSteps expected_steps(formats::OrderedJson const& scenario_json, PartialP
 
     auto const path = paths.traced(wrong.way);
     auto const& trace = path.steps;
-    auto const results = picture::in_words(*scenario, trace);
-    ExpectedSteps steps{wrong.sentence, by_members(path.outcome)};
+    auto const results = picture::in_words(paths.scenario(), trace);
+    ExpectedSteps steps{visible(wrong.sentence), visible(by_members(path.outcome))};
     for (std::size_t i = 0; i < trace.size(); ++i) {
         bool const fails_to_locate = i + 1 < trace.size() && trace[i + 1].rule == Rule::locate_4;
         if (trace[i].passing == Passing::passed || fails_to_locate)
-            steps.applied.push_back({id(trace[i].rule), results[i]});
+            steps.applied.push_back({id(trace[i].rule), visible(results[i])});
     }
-    steps.not_taken = routes_not_taken(paths, wrong.route);
+    steps.not_taken = routes_not_taken(paths, wrong.routes);
     return steps;
 }
 

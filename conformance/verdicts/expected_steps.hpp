@@ -17,6 +17,7 @@ struct ExpectedStep {
     std::string result;
 };
 
+/// Each text is one line, with control characters escaped.
 struct ExpectedSteps {
     /// The route or database that the router used, and the rule against it. Empty if its reply names neither.
     std::string mistake = {};

@@ -5,6 +5,7 @@
 
 #include "model/match.hpp"
 #include "model/outcome_words.hpp"
+#include "text/escape.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
 
@@ -32,7 +33,7 @@ std::string_view missing_member(Outcome const& outcome, Outcome const& permitted
 std::string text(std::span<Outcome const> outcomes) {
     std::vector<std::string> parts;
     for (auto const& outcome : outcomes.first(std::min(outcomes.size(), most_outcomes)))
-        parts.push_back(by_members(outcome));
+        parts.push_back(visible(by_members(outcome)));
     auto const more = outcomes.size() - parts.size();
     auto const list = fmt::format("{}", fmt::join(parts, ", "));
     return more == 0 ? list : fmt::format("{} and {} more", list, more);
@@ -40,7 +41,7 @@ std::string text(std::span<Outcome const> outcomes) {
 
 std::string text(Response const& response) {
     return std::visit(
-        Match{[](OneOutcome const& one) { return by_members(one.outcome); },
+        Match{[](OneOutcome const& one) { return visible(by_members(one.outcome)); },
               [](WholeSet const& set) {
                   return fmt::format("permitted: {}", text(std::span<Outcome const>(set.outcomes)));
               },

@@ -7,10 +7,22 @@
 #include <utility>
 #include <variant>
 
+#include "conformance/generation/scenario_parts.hpp"
 #include "oracle/why_not.hpp"
 
 namespace ssbroute::conformance {
 namespace {
+
+Scenario with_sorted_rows(Scenario const& scenario) {
+    auto parts = generation::ScenarioParts::of(scenario);
+    auto const by_name = [](auto const& a, auto const& b) { return a.name < b.name; };
+    std::sort(parts.databases.begin(), parts.databases.end(), by_name);
+    for (auto& database : parts.databases) {
+        std::sort(database.routes.begin(), database.routes.end(), by_name);
+        std::sort(database.services.begin(), database.services.end());
+    }
+    return parts.built();
+}
 
 // Live routes that are equal in these columns are interchangeable.
 using RouteColumns =
@@ -22,6 +34,8 @@ RouteColumns columns_of(Route const& route) {
 
 struct TableSearch {
     Database const* table = nullptr;
+    /// The position in the trace at which the search starts.
+    std::size_t start = 0;
     bool matches_watched_route = false;
     /// With the position of each choice in the trace.
     std::vector<std::pair<RouteColumns, std::size_t>> chosen = {};
@@ -44,11 +58,11 @@ public:
         auto const position = path_.steps++;
         if (step.rule >= Rule::locate_1 && step.rule <= Rule::locate_4) path_.locates = true;
         if (auto const* scope = std::get_if<TableFound>(&step.finding))
-            path_.rounds.push_back({&scope->database});
+            path_.rounds.push_back({&scope->database, position});
         if (path_.rounds.empty()) return;
         auto& search = path_.rounds.back();
         if (auto const* found = std::get_if<RoutesExpired>(&step.finding);
-            found != nullptr && !has_expired(*found->routes.front()))
+            found != nullptr && !expired_.contains(found->routes.front()))
             expired_.insert(found->routes.begin(), found->routes.end());
         if (auto const* choice = std::get_if<RouteChosen>(&step.finding))
             search.chosen.emplace_back(columns_of(choice->route), position);
@@ -57,7 +71,7 @@ public:
 
     PathOutline take() { return std::exchange(path_, {}); }
     /// The same routes expire on every path.
-    [[nodiscard]] bool has_expired(Route const& route) const { return expired_.contains(&route); }
+    std::set<Route const*> take_expired() { return std::exchange(expired_, {}); }
 
 private:
     [[nodiscard]] bool matches_watched_route(Step const& step) const {
@@ -81,27 +95,32 @@ private:
 }  // namespace
 
 PermittedPaths::PermittedPaths(Scenario const& decided, Profile const& answers)
-    : process_(decided), profile_(answers) {
+    : process_(with_sorted_rows(decided)), profile_(answers) {
     std::map<Database const*, std::map<RouteColumns, PathStep>> choices;
     PathOutliner outliner;
     explore(process_, profile_, OtherReadings::left_out, outliner, [&](WayTaken const& taken) {
         auto const path = outliner.take();
         if (path.locates && !locating_) locating_ = taken.way;
         for (auto const& search : path.rounds) {
-            if (!searches(*search.table)) searched_.push_back(search.table);
+            if (!searches(*search.table)) {
+                searched_.push_back(search.table);
+                searches_.emplace(search.table, PathStep{taken.way, search.start});
+            }
             for (auto const& [columns, step] : search.chosen)
                 choices[search.table].try_emplace(columns, PathStep{taken.way, step});
         }
     });
+    expired_ = outliner.take_expired();
     for (auto const& [table, by_columns] : choices)
         for (auto const* route : table->routes.as_given())
             if (auto const found = by_columns.find(columns_of(*route));
-                found != by_columns.end() && !outliner.has_expired(*route))
+                found != by_columns.end() && !has_expired(*route))
                 chosen_.emplace(route, found->second);
 }
 
-bool PermittedPaths::searches(Database const& table) const {
-    return std::find(searched_.begin(), searched_.end(), &table) != searched_.end();
+PathStep const* PermittedPaths::searching(Database const& table) const {
+    auto const found = searches_.find(&table);
+    return found == searches_.end() ? nullptr : &found->second;
 }
 
 PathStep const* PermittedPaths::choosing(Route const& route) const {

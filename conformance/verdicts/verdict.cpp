@@ -55,7 +55,7 @@ Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
                       std::string const& explanation) {
     if (auto const needed = listed(golden, response)) return contested_under(*needed, explanation);
     return judge_by_readings(expectation.fit(response), declared, explanation)
-        .value_or(Judgement{Verdict::violates, explanation + "; permitted under no reading"});
+        .value_or(Judgement{Verdict::violates, explanation + "; no reading of the documentation permits it"});
 }
 
 Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation,

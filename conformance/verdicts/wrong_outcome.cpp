@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <functional>
 #include <span>
 #include <string_view>
-#include <tuple>
+#include <utility>
 #include <variant>
 
+#include "conformance/verdicts/suspects.hpp"
 #include "model/ascii.hpp"
 #include "oracle/decision_words.hpp"
 #include "text/phrases.hpp"
@@ -19,27 +22,35 @@ std::string citing(Rule rule, std::string_view statement) {
     return fmt::format("{} ({}).", statement, id(rule));
 }
 
-template <typename Condition>
-std::vector<TableRoute> routes_where(Instance const& instance, Condition condition) {
-    std::vector<TableRoute> routes;
-    for (auto const& database : instance.databases())
-        for (auto const* route : database.routes.as_given())
-            if (condition(*route)) routes.push_back({&database, route});
-    return routes;
+// Continues `explanation` with `next`. The first route that is named determines the expected steps.
+void extend(WrongOutcome& explanation, WrongOutcome next) {
+    if (explanation.routes.empty()) explanation.way = std::move(next.way);
+    explanation.sentence += (explanation.sentence.empty() ? "" : " ") + next.sentence;
+    explanation.routes.insert(explanation.routes.end(), next.routes.begin(), next.routes.end());
 }
 
-// Ties go to the service name that a faulty comparison would most easily accept, and then to the first row.
-template <typename Rank>
-TableRoute most_likely(std::vector<TableRoute> const& routes, Message const& message, Rank rank) {
-    auto const key = [&](TableRoute one) {
-        auto const& wanted = message.to_service_name.text();
-        auto const name = one.route->remote_service_name ? one.route->remote_service_name->text() : "";
-        auto const common =
-            std::mismatch(name.begin(), name.end(), wanted.begin(), wanted.end()).first - name.begin();
-        return std::pair(rank(one), common);
-    };
-    return *std::max_element(routes.begin(), routes.end(),
-                             [&](TableRoute a, TableRoute b) { return key(a) < key(b); });
+// Continues `explanation` with a reason for each distinct mistake, and lists the remaining suspects.
+WrongOutcome with_suspects(WrongOutcome explanation, PermittedPaths const& paths,
+                           std::vector<Suspect> const& suspects,
+                           std::function<WrongOutcome(Suspect const&)> const& reason_against) {
+    constexpr std::size_t max_reasons = 5;
+    constexpr std::size_t max_listed = 5;
+    std::vector<RequiredMistakes> explained;
+    std::vector<std::string> listed;
+    for (auto const& one : suspects) {
+        if (explained.size() < max_reasons &&
+            std::find(explained.begin(), explained.end(), one.mistakes) == explained.end()) {
+            explained.push_back(one.mistakes);
+            extend(explanation, reason_against(one));
+        } else if (listed.size() < max_listed) {
+            listed.push_back(route_label(paths, one));
+        }
+    }
+    if (listed.empty()) return explanation;
+    auto const more = suspects.size() - explained.size() - listed.size();
+    explanation.sentence += fmt::format(" The outcome also fits {}{}.", fmt::join(listed, ", "),
+                                        more == 0 ? "" : fmt::format(" and {} more", more));
+    return explanation;
 }
 
 // The rule that keeps a table out of scope. After LOOP-1, that can be one that skips msdb's routes.
@@ -56,10 +67,11 @@ WrongOutcome excluded_route(PermittedPaths& paths, TableRoute one, std::string c
     if (!paths.searches(*one.table)) {
         auto const rule = rule_against_table(paths, *one.table);
         return {opening + ", but that table is not searched. " + citing(rule, picture::sentence(rule)),
-                one.route};
+                {one.route}};
     }
     auto const excluded = paths.exclusion(one);
-    return {opening + ", but " + citing(excluded.reason.rule, excluded.reason.because), one.route,
+    return {opening + ", but " + citing(excluded.reason.rule, excluded.reason.because),
+            {one.route},
             excluded.way};
 }
 
@@ -108,35 +120,47 @@ std::string fault_after_choice(ReportedHop const& hop, Route const& route, Trace
 
 WrongOutcome wrong_hop(PermittedPaths& paths, ReportedHop const& hop) {
     auto const& scenario = paths.scenario();
-    bool const is_in_name = Address::that_begins(scenario.message().to_service_name.text()) == hop.address;
+    auto const& message = scenario.message();
+    bool const is_in_name = Address::that_begins(message.to_service_name.text()) == hop.address;
     auto const role_in = [&](Route const& route) -> std::string_view {
         if (route.address == hop.address) return "the address of";
         if (route.address.is_transport() && is_in_name) return "the address derived for the TRANSPORT route";
         return route.mirror_address == hop.address ? "the mirror address of" : "";
     };
-    auto const routes =
-        routes_where(scenario.instance(), [&](Route const& route) { return !role_in(route).empty(); });
-    if (routes.empty()) {
+    auto const agreement = [&](TableRoute one) {
+        auto const& route = *one.route;
+        if (role_in(route).empty()) return Agreement::none;
+        if (route.address.is_transport())
+            return is_in_name && !hop.mirror_address ? Agreement::exact : Agreement::partial;
+        if (route.address != hop.address || route.mirror_address != hop.mirror_address)
+            return Agreement::partial;
+        return hop.mirror_address ? Agreement::exact_with_mirror : Agreement::exact;
+    };
+    auto const* table = hop.rule == Rule::send_1 ? scenario.origin() : &scenario.instance().msdb();
+    auto const suspects =
+        suspects_of(paths, {message.to_service_name, message.to_broker_instance, agreement, table});
+    if (suspects.empty()) {
         auto const sentence = fmt::format("No route has the address {}.", in_quotes(hop.address.text()));
         if (!is_in_name) return {sentence};
         return {sentence +
                 citing(Rule::transport_1, " Only a TRANSPORT route takes it from the service name")};
     }
 
-    auto const* implied_table = hop.rule == Rule::send_1 ? scenario.origin() : &scenario.instance().msdb();
-    auto const used = most_likely(routes, scenario.message(), [&](TableRoute one) {
-        bool const is_chosen = paths.choosing(*one.route) != nullptr;
-        return std::tuple(is_chosen,
-                          is_chosen ? Relevance::this_service : relevance_of(*one.route, scenario.message()),
-                          paths.searches(*one.table), one.table == implied_table,
-                          one.route->address == hop.address, one.route->mirror_address == hop.mirror_address);
+    bool const are_all_permitted =
+        std::all_of(suspects.begin(), suspects.end(), [](Suspect const& one) { return one.is_permitted; });
+    return with_suspects({}, paths, suspects, [&](Suspect const& one) -> WrongOutcome {
+        auto const opening = fmt::format("{} {} {}", &one == suspects.data() ? "That is" : "It is also",
+                                         role_in(*one.route), route_label(paths, one));
+        if (!one.is_permitted) return excluded_route(paths, one, opening);
+        auto const& choice = *paths.choosing(*one.route);
+        auto const next = step_after_choice(paths, choice);
+        // A reading can exempt another route with the same address from LOOP-1.
+        bool const is_right = are_all_permitted && next.rule != Rule::loop_1;
+        return {opening + (is_right ? ". The route is right, but " : ", which is permitted, but ") +
+                    fault_after_choice(hop, *one.route, next),
+                {one.route},
+                choice.way};
     });
-    auto const opening = fmt::format("That is {} {}", role_in(*used.route), route_label(paths, used));
-    auto const* path = paths.choosing(*used.route);
-    if (path == nullptr) return excluded_route(paths, used, opening);
-    auto const next = step_after_choice(paths, *path);
-    return {opening + ". The route is right, but " + fault_after_choice(hop, *used.route, next), used.route,
-            path->way};
 }
 
 // ---- Delivering
@@ -165,94 +189,116 @@ std::string fault_of_database(PermittedPaths const& paths, Database const& datab
     return fmt::format("Database {} has no service {} (LOCATE-1 to LOCATE-3).", name, in_quotes(wanted));
 }
 
-// `routes` are LOCAL, and no path chooses one. Most databases have such a route, so the searched tables come
-// first.
-WrongOutcome excluded_local_route(PermittedPaths& paths, std::vector<TableRoute> const& routes,
-                                  Database const& database) {
-    auto const& message = paths.scenario().message();
-    auto const used = most_likely(routes, message, [&](TableRoute one) {
-        auto const& identifier = one.route->broker_instance;
-        return std::tuple(paths.searches(*one.table), relevance_of(*one.route, message),
-                          !identifier || identifier == database.service_broker_guid);
-    });
-    return excluded_route(paths, used, "Delivery needs a LOCAL route. There is " + route_label(paths, used));
+// A LOCAL route agrees exactly if its identifier or the message's is the database's, or if neither has one
+// and LOCATE-2 does not find another database first.
+Agreement agreement_with_delivery(Scenario const& scenario, TableRoute one, Database const& database) {
+    auto const& message = scenario.message();
+    if (!one.route->address.is_local() ||
+        relevance_of(*one.route, message.to_service_name) == Relevance::other_service)
+        return Agreement::none;
+    auto const& guid = database.service_broker_guid;
+    if (one.route->broker_instance || message.to_broker_instance) {
+        bool const is_named =
+            guid && (one.route->broker_instance == guid || message.to_broker_instance == guid);
+        return is_named ? Agreement::exact : Agreement::partial;
+    }
+    bool const stays_in_sender = one.table == scenario.origin() &&
+                                 scenario.instance().has_service(*one.table, message.to_service_name);
+    return stays_in_sender && one.table != &database ? Agreement::partial : Agreement::exact;
 }
 
 // No path tries to deliver in this instance.
-WrongOutcome why_not_local(PermittedPaths& paths, Database const& database) {
-    auto const steps = paths.traced({}).steps;
-    if (auto const last = steps.back().rule; last == Rule::enabled_2 || last == Rule::enabled_3)
-        return {citing(last, picture::sentence(last))};
-    auto const routes = routes_where(paths.scenario().instance(),
-                                     [](Route const& route) { return route.address.is_local(); });
-    if (!routes.empty()) return excluded_local_route(paths, routes, database);
-    return {citing(Rule::match_6,
-                   "Delivery needs a LOCAL route, and there is none. One is implied only if the message has "
-                   "an identifier and no route matches")};
+std::string why_not_local(PermittedPaths& paths, std::vector<Suspect> const& suspects) {
+    if (auto const last = paths.traced({}).steps.back().rule;
+        last == Rule::enabled_2 || last == Rule::enabled_3)
+        return citing(last, picture::sentence(last));
+    if (!suspects.empty() && suspects.front().is_in_scope) return "Delivery needs a LOCAL route.";
+    return citing(Rule::match_6,
+                  "Delivery needs a LOCAL route, and none matches. One is implied only if the message has an "
+                  "identifier and no route matches");
 }
 
 // `way` tries to deliver in this instance, but no path reaches this database.
-WrongOutcome why_not_database(PermittedPaths& paths, Database const& database, Way const& way) {
+std::string why_not_database(PermittedPaths& paths, Database const& database, Way const& way) {
     auto const& message = paths.scenario().message();
     auto const name = quoted_if_empty(database.name);
-    auto const fault = [&](Rule rule, std::string const& statement) {
-        return WrongOutcome{citing(rule, statement), nullptr, way};
-    };
     if (message.to_broker_instance)
-        return fault(Rule::locate_1,
-                     fmt::format("The message is for the identifier {}, which database {} does not have",
-                                 quoted_if_empty(message.to_broker_instance->text()), name));
-
-    auto routes = routes_where(paths.scenario().instance(), [&](Route const& route) {
-        return route.address.is_local() && route.broker_instance &&
-               route.broker_instance == database.service_broker_guid &&
-               relevance_of(route, message) != Relevance::other_service;
-    });
-    std::erase_if(routes, [&](TableRoute one) {
-        return !paths.searches(*one.table) || paths.choosing(*one.route) != nullptr;
-    });
-    if (!routes.empty()) return excluded_local_route(paths, routes, database);
-
+        return citing(Rule::locate_1,
+                      fmt::format("The message is for the identifier {}, which database {} does not have",
+                                  quoted_if_empty(message.to_broker_instance->text()), name));
     auto const last = paths.traced(way).steps.back();
     if (last.rule == Rule::locate_2)
-        return fault(last.rule, fmt::format("The sending database {} has the service, so it comes before {}",
-                                            quoted_if_empty(*last.database), name));
+        return citing(last.rule, fmt::format("The sending database {} has the service, so it comes before {}",
+                                             quoted_if_empty(*last.database), name));
     auto const statement =
         paths.scenario().instance().has_service(database, message.to_service_name)
             ? "The chosen route's identifier decides the database, and it is not that of " + name
             : "Database " + name +
                   " has neither the service nor an identifier that the chosen route specifies";
-    return fault(Rule::locate_1, statement);
+    return citing(Rule::locate_1, statement);
 }
 
 WrongOutcome wrong_delivery(PermittedPaths& paths, Deliver const& delivery) {
-    auto const* database = paths.scenario().instance().database(delivery.database);
+    auto const& scenario = paths.scenario();
+    auto const* database = scenario.instance().database(delivery.database);
     if (database == nullptr)
         return {fmt::format("The instance has no database named exactly {}.", in_quotes(delivery.database))};
     if (auto fault = fault_of_database(paths, *database); !fault.empty()) return {std::move(fault)};
-    if (auto const& way = paths.locating()) return why_not_database(paths, *database, *way);
-    return why_not_local(paths, *database);
+
+    auto const agreement = [&](TableRoute one) { return agreement_with_delivery(scenario, one, *database); };
+    auto suspects = suspects_of(
+        paths, {scenario.message().to_service_name, scenario.message().to_broker_instance, agreement});
+    auto const& locating = paths.locating();
+    auto const opening = locating ? WrongOutcome{why_not_database(paths, *database, *locating), {}, *locating}
+                                  : WrongOutcome{why_not_local(paths, suspects)};
+    // If the rules deliver elsewhere or search no table, only an excluded route in scope adds to the opening.
+    if (locating || paths.searched_tables().empty())
+        std::erase_if(suspects, [](Suspect const& one) { return one.is_permitted || !one.is_in_scope; });
+    return with_suspects(opening, paths, suspects, [&](Suspect const& one) {
+        return excluded_route(paths, one, fmt::format("Route {} is LOCAL", route_label(paths, one)));
+    });
 }
 
 // ---- Requesting a route
 
+// Why a route that is for the dynamic routing service, or nearly so, does not cause a request.
+WrongOutcome why_no_request(PermittedPaths& paths, Suspect const& one) {
+    auto const label = route_label(paths, one);
+    if (auto const& service = one.route->remote_service_name->text(); service != dynamic_routing_service)
+        return {citing(Rule::name_1, fmt::format("Route {} is for {}, but the name must be exactly {}", label,
+                                                 in_quotes(service), in_quotes(dynamic_routing_service))),
+                {one.route}};
+    auto const opening = fmt::format("Route {} is for the dynamic routing service", label);
+    auto const* search = paths.searching(*one.table);
+    if (search == nullptr || paths.has_expired(*one.route)) return excluded_route(paths, one, opening);
+
+    auto const steps = paths.traced(search->way).steps;
+    auto const later = std::span(steps).subspan(search->step);
+    auto const& decisive = *std::find_if(later.begin(), later.end(), [](TraceStep const& step) {
+        bool const is_match = step.rule >= Rule::match_1 && step.rule <= Rule::match_7;
+        return step.rule == Rule::match_4 || (is_match && step.passing == Passing::passed);
+    });
+    auto const reason =
+        decisive.rule == Rule::match_4 ? picture::in_words(decisive) : "matching ends at an earlier step";
+    return {opening + ", but " + citing(decisive.rule, reason), {one.route}, search->way};
+}
+
 WrongOutcome wrong_route_request(PermittedPaths& paths) {
-    std::string reason = "matching does not reach that step";
-    for (auto const& step : paths.traced({}).steps)
-        if (step.rule == Rule::match_4) reason = picture::in_words(step);
-    return {citing(Rule::match_4, "No route may be requested here: " + reason)};
+    ServiceName const service(dynamic_routing_service);
+    auto const agreement = [&](TableRoute one) {
+        auto const relevance = relevance_of(*one.route, service);
+        bool const names_it = relevance == Relevance::this_service || relevance == Relevance::similar_service;
+        return names_it ? Agreement::exact : Agreement::none;
+    };
+    auto const suspects = suspects_of(paths, {service, std::nullopt, agreement});
+    if (suspects.empty())
+        return {citing(Rule::match_4,
+                       "No route may be requested here: there is no route to the dynamic routing service")};
+    return with_suspects({citing(Rule::match_4, "No route may be requested here")}, paths, suspects,
+                         [&](Suspect const& one) { return why_no_request(paths, one); });
 }
 
 }  // namespace
-
-Relevance relevance_of(Route const& route, Message const& message) {
-    // Some serializers write an empty name for a catch-all route.
-    if (!route.remote_service_name || route.remote_service_name->text().empty())
-        return Relevance::any_service;
-    return ascii::equal_without_case(route.remote_service_name->text(), message.to_service_name.text())
-               ? Relevance::this_service
-               : Relevance::other_service;
-}
 
 std::string route_label(PermittedPaths const& paths, TableRoute one) {
     auto const name = quoted_if_empty(one.route->name);

@@ -1,12 +1,10 @@
 #include "conformance/verdicts/wrong_outcome.hpp"
 
-#include <algorithm>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <set>
 
-#include "conformance/generation/drawing.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
+#include "conformance/verdicts/outcome_verdict.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "test_support/builders.hpp"
 
@@ -27,8 +25,10 @@ using ::testing::Not;
 constexpr auto north = "TCP://north:4022";
 constexpr auto south = "TCP://south:4022";
 constexpr auto spare = "TCP://spare:4022";
+constexpr auto past = "2026-01-01T00:00:00Z";
 
 auto mentions(auto... words) { return AllOf(HasSubstr(words)...); }
+auto omits(char const* word) { return Not(HasSubstr(word)); }
 
 test::ScenarioBuilder from_shop(std::vector<Route> routes, std::vector<Database> others = {}) {
     others.push_back(database("Shop").routing_by(std::move(routes)));
@@ -48,16 +48,47 @@ Outcome send_to(char const* address) { return Send{Address(address)}; }
 TEST(WrongOutcome, PrefersTheMostRelevantRouteBehindAGateway) {
     std::vector<Route> routes = {route("Main").to("Kiln").at(north)};
     for (int i = 0; i < 30; ++i) routes.push_back(route("Branch" + std::to_string(i)).to("Store").at(south));
+    EXPECT_THAT(mistake(from_shop(routes), send_to(south)), mentions("Branch0", "also fits", "and 24 more"));
     routes.push_back(route("Longer").to("Kilns").at(south));
-    EXPECT_THAT(mistake(from_shop(routes), send_to(south)), mentions("Longer", "'Kilns'"));
+    EXPECT_THAT(mistake(from_shop(routes), send_to(south)),
+                AllOf(mentions("Longer", "'Kilns'"), omits("Branch")));
     routes.push_back(route("Any").at(south));
-    EXPECT_THAT(mistake(from_shop(routes), send_to(south)), mentions("Any", "MATCH-2"));
+    EXPECT_THAT(mistake(from_shop(routes), send_to(south)),
+                AllOf(mentions("Any", "MATCH-2"), omits("Longer")));
     routes.push_back(route("Old").to("kiln").at(south));
     auto const steps = steps_for(from_shop(routes), {send_to("tcp://SOUTH:4022/")});
-    EXPECT_THAT(steps.mistake, mentions("Old", "case-sensitive", "MATCH-2"));
-    EXPECT_THAT(steps.not_taken, ElementsAre(HasSubstr("Any")));
+    EXPECT_THAT(steps.mistake,
+                mentions("That is the address of Old", "case-sensitive", "also the address of Any"));
+    EXPECT_TRUE(steps.not_taken.empty());
+    EXPECT_THAT(steps_for(from_shop(routes), {Drop{}}).not_taken,
+                ElementsAre(HasSubstr("Old"), HasSubstr("Any")));
     routes.push_back(route("Second").to("Kiln").at(south));
     EXPECT_THAT(mistake(from_shop(routes), Forward{Address(south)}), mentions("Second", "send, not forward"));
+}
+
+TEST(WrongOutcome, AnExactAddressAndMirrorOutrankBeingPermitted) {
+    Route const main = route("Main").to("Kiln").with(guid_1).at(north);
+    Route const old = route("Old").to("Kiln").with(guid_1).at(north).mirrored_at(spare).until(past);
+    Route const store = route("Store").to("Store").at(north).mirrored_at(spare);
+    Send const pair{Address(north), Address(spare)};
+    EXPECT_THAT(mistake(from_shop({main, old, store}), pair),
+                AllOf(mentions("Old", "EXPIRY-1"), omits("Main"), omits("Store")));
+    EXPECT_THAT(mistake(from_shop({main, store}), pair), AllOf(HasSubstr("'Store'"), omits("Main")));
+}
+
+TEST(WrongOutcome, NamesBothALostMirrorAndAnExcludedRouteWithoutOne) {
+    Route const pair = route("Pair").to("Kiln").with(guid_1).at(north).mirrored_at(spare);
+    Route const store = route("Store").to("Store").at(north);
+    EXPECT_THAT(mistake(from_shop({pair, store}), send_to(north)),
+                AllOf(mentions("Pair", "The route is right", "missing"), omits("Store")));
+
+    Route const old = route("Old").to("Kiln").at(north).until(past);
+    Route const older = route("Older").to("kiln").at(north).until(past);
+    for (auto const& excluded : {old, older})
+        EXPECT_THAT(mistake(from_shop({pair, store, excluded}), send_to(north)),
+                    AllOf(mentions("That is the address of Old", "EXPIRY-1", "Pair", "missing"),
+                          omits("is right"), omits("Store")));
+    EXPECT_THAT(mistake(from_shop({pair, old, older}), send_to(north)), omits("Older"));
 }
 
 TEST(WrongOutcome, FollowsThePathThatPicksTheRoutesIdentifier) {
@@ -112,17 +143,26 @@ TEST(WrongOutcome, SaysWhyNotThatDatabase) {
     EXPECT_THAT(mistake(from_a.with(guid_2), Deliver{"A"}), mentions(guid_2, "LOCATE-1"));
 
     Route const to_a = route("ToA").to("Kiln").with(guid_1);
-    Route const to_b = route("ToB").to("Kiln").with(guid_2).until("2026-01-01T00:00:00Z");
+    Route const to_b = route("ToB").to("Kiln").with(guid_2).until(past);
     EXPECT_THAT(mistake(from_shop({to_a}, databases), Deliver{"B"}), mentions("identifier", "LOCATE-1"));
     EXPECT_THAT(mistake(from_shop({to_a, to_b}, databases), Deliver{"B"}), mentions("ToB", "EXPIRY-1"));
 }
 
 TEST(WrongOutcome, SaysWhyNotLocal) {
     Database const target = database("A").offering({"Kiln"});
-    EXPECT_THAT(mistake(from_shop({}, {target}), Deliver{"A"}), mentions("LOCAL", "there is none"));
+    EXPECT_THAT(mistake(from_shop({}, {target}), Deliver{"A"}), mentions("LOCAL", "none matches"));
+    EXPECT_THAT(mistake(from_shop({route("Store").to("Store")}, {target}), Deliver{"A"}),
+                AllOf(mentions("none matches", "MATCH-6"), omits("Store")));
+    EXPECT_THAT(mistake(from_shop({}, {target, database("msdb").routing_by({route("Here")})}), Deliver{"A"}),
+                mentions("none matches", "MATCH-6", "Here in msdb", "not searched"));
     EXPECT_THAT(
         mistake(from_shop({route("Here"), route("Main").to("Kiln").at(north)}, {target}), Deliver{"A"}),
         mentions("Here", "MATCH-2"));
+    Database const identified = database("A").identified_by(guid_1).offering({"Kiln"});
+    std::vector<Route> const routes = {route("Here"), route("Other").to("Kiln").with(guid_2),
+                                       route("Main").to("Kiln").at(north)};
+    EXPECT_THAT(mistake(from_shop(routes, {identified}).with(guid_1), Deliver{"A"}),
+                mentions("Route Other", "MATCH-1", "Route Here", "MATCH-2"));
     EXPECT_THAT(mistake(incoming("Kiln").in({target, database("msdb").disabled()}), Deliver{"A"}),
                 HasSubstr("ENABLED-3"));
 }
@@ -132,7 +172,24 @@ TEST(WrongOutcome, SaysWhyNoRouteMayBeRequested) {
     Outcome const request = Delay{RouteRequest::made};
     EXPECT_THAT(mistake(from_shop({dynamic}).pending("Kiln"), request), mentions("pending", "MATCH-4"));
     EXPECT_THAT(mistake(from_shop({dynamic, route("Main").to("Kiln")}), request),
-                HasSubstr("does not reach"));
+                mentions("Ask", "earlier step (MATCH-2)"));
+    EXPECT_THAT(mistake(from_shop({route("Any")}), request),
+                AllOf(HasSubstr("there is no route"), omits("Any")));
+}
+
+TEST(WrongOutcome, NamesAnExcludedRouteToTheDynamicRoutingService) {
+    auto const reason = [](std::vector<Route> own, std::vector<Route> in_msdb) {
+        auto text = mistake(from_shop(std::move(own), {database("msdb").routing_by(std::move(in_msdb))}),
+                            Delay{RouteRequest::made});
+        EXPECT_THAT(text, omits("there is no"));
+        return text;
+    };
+    Route const dynamic = route("Ask").to(dynamic_routing_service);
+    EXPECT_THAT(reason({route("Old").to(dynamic_routing_service).until(past)}, {dynamic}),
+                AllOf(mentions("Old", "EXPIRY-1"), omits("Ask")));
+    EXPECT_THAT(reason({}, {dynamic}), mentions("Ask in msdb", "SCOPE-1"));
+    EXPECT_THAT(reason({route("Lower").to("sql/servicebroker/brokerconfiguration")}, {}),
+                mentions("Lower", "NAME-1"));
 }
 
 TEST(WrongOutcome, ExplainsOnlyTheWrongMemberOfASet) {
@@ -141,68 +198,12 @@ TEST(WrongOutcome, ExplainsOnlyTheWrongMemberOfASet) {
     EXPECT_THAT(steps_for(scenario, {send_to(north), send_to(south)}).mistake, mentions(south, "Any"));
 }
 
-// Read from full traces, independently of PermittedPaths.
-std::set<Route const*> routes_ever_chosen(Scenario const& scenario, Profile const& profile) {
-    RoutingProcess process(scenario);
-    TraceRecorder recorder;
-    explore(process, profile, OtherReadings::left_out, recorder, [](WayTaken const&) {});
-    std::set<Route const*> chosen;
-    std::vector<Route const*> table;
-    for (auto const& step : recorder.steps()) {
-        if (step.table) table = scenario.instance().database(*step.table)->routes.as_given();
-        for (auto const* one : table)
-            if (step.chosen == one->name) chosen.insert(one);
-    }
-    return chosen;
-}
-
-std::vector<Outcome> wrong_outcomes(Scenario const& scenario, Profile const& profile) {
-    std::vector<Outcome> outcomes;
-    for (auto const& one : scenario.instance().databases()) {
-        outcomes.emplace_back(Deliver{one.name});
-        for (auto const* row : one.routes.as_given()) {
-            outcomes.emplace_back(Send{row->address, row->mirror_address});
-            outcomes.emplace_back(Forward{row->mirror_address.value_or(row->address)});
-        }
-    }
-    RoutingProcess process(scenario);
-    for (auto const& permitted : answer(process, profile, OtherReadings::left_out).permitted)
-        std::erase(outcomes, permitted);
-    return outcomes;
-}
-
-TEST(WrongOutcome, AnExcludedRouteIsChosenOnNoPermittedPath) {
-    generation::SeededDice dice(20260101);
-    int excluded = 0;
-    int right = 0;
-    for (int run = 0; run < 500; ++run) {
-        auto parts = generation::draw_scenario(dice);
-        if (dice.percent(60)) let_routes_meet(dice, parts);
-        if (dice.percent(40)) let_services_be_found(dice, parts, 60);
-        if (dice.percent(30)) point_to_itself(dice, parts);
-        auto const scenario = parts.built();
-        auto const answers = static_cast<Answers>(dice.percent(50) ? 0 : dice.below(1U << readings.size()));
-        SCOPED_TRACE(formats::to_line(formats::write_scenario(scenario)) + " " +
-                     text(PartialProfile{answers, answers}));
-
-        PermittedPaths paths(scenario, profile_of(answers));
-        auto const chosen = routes_ever_chosen(scenario, paths.profile());
-        for (auto const& outcome : wrong_outcomes(scenario, paths.profile())) {
-            auto const wrong = explain_wrong_outcome(paths, outcome);
-            ASSERT_THAT(wrong.sentence, AllOf(Not(""), Not(HasSubstr("picked"))));
-            if (wrong.route == nullptr) continue;
-            if (wrong.sentence.find("The route is right") == std::string::npos) {
-                ++excluded;
-                ASSERT_FALSE(chosen.contains(wrong.route)) << wrong.sentence;
-            } else {
-                ++right;
-                auto const is_copy = [&](Route const* one) { return are_identical(*one, *wrong.route); };
-                ASSERT_TRUE(std::any_of(chosen.begin(), chosen.end(), is_copy)) << wrong.sentence;
-            }
-        }
-    }
-    EXPECT_GT(excluded, 1000);
-    EXPECT_GT(right, 200);
+TEST(WrongOutcome, EscapesLineBreaks) {
+    auto const scenario =
+        outgoing("Shop", "Kiln\n").in({database("Shop").routing_by({route("Ma\nin").to("Kiln").at(north)})});
+    auto const text = OutcomeJudge{}.explanation(scenario, send_to("TCP://north:4022/\n"));
+    EXPECT_THAT(text, mentions("got send to TCP://north:4022/\\u000a (", "Ma\\u000ain", "'Kiln\\u000a'"));
+    EXPECT_THAT(OutcomeJudge{}.explanation(scenario, send_to(south)), Not(HasSubstr("Ma\nin")));
 }
 
 }  // namespace
