@@ -142,6 +142,7 @@ PROPERTY(WhenThePrincipalIsLostTheOtherPartnerGetsMessagesIfItClaimsTheRole, "MI
     auto const principal = any_side();
     auto sender = after_delivery_to(principal);
     expect_only(sender, MirrorActionKind::send, principal, any_failure());
+    RC_ASSERT(!mirror_4(sender.facts()));  // The other partner has not claimed the role yet.
     bool const claims = *rc::gen::arbitrary<bool>();
     expect_only(sender, MirrorActionKind::ask, other(principal),
                 claims ? MirrorEventKind::claims : any_failure());
@@ -157,6 +158,8 @@ PROPERTY(WithoutAClaimNothingIsSentAndBothAddressesAreRetriedUntilOneClaims, "MI
     auto const principal = any_side();
     auto sender = after_delivery_to(principal);
     expect_only(sender, MirrorActionKind::send, principal, any_failure());
+    // Neither rule applies before the other partner has been queried.
+    RC_ASSERT(!mirror_5(sender.facts()) && !mirror_6(sender.facts()));
     expect_only(sender, MirrorActionKind::ask, other(principal), any_failure());
     auto next = principal;
     for (auto retries = *rc::gen::element(0, 1, 2, 3, 6); retries > 0; --retries) {
