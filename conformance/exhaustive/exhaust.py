@@ -105,7 +105,7 @@ def results_of_cases(program: str, every: int) -> Iterator[bool]:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description="Compares three implementations of the rules on every scenario of the scope.")
+    parser = argparse.ArgumentParser(description="Compares three implementations of the rules on the scope, and two on its group `sets`.")
     parser.add_argument("--every", type=int, default=1, metavar="N", help="only one of every N scenarios")
     parser.add_argument("--cases", action="store_true", help="the golden and derived cases instead of the scope")
     parser.add_argument("--program", default=str(PROJECT / "build" / "ssbroute"), help="the program (build/ssbroute)")

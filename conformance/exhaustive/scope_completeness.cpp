@@ -1,7 +1,7 @@
-// Checks that the scope contains every reduced scenario, up to order and renaming.
+// Checks that the scope contains every valid reduced scenario, as ScenarioShape compares them.
 //
-// The enumeration follows `is_reduced` in spec/proof/Laws.v, and shares no code with the construction of the
-// scope. It leaves out what is not valid input, such as two databases with one identifier.
+// The enumeration follows `is_valid` and `is_reduced` in spec/proof/Laws.v, and its comments name their
+// clauses. It shares no code with the construction of the scope.
 #include <algorithm>
 #include <cstddef>
 #include <fmt/format.h>
@@ -56,7 +56,7 @@ public:
         // has_no_routes_if_reply, and at most two routes.
         auto const count = parts_.message.sent_by == SentBy::target ? 0 : choices_->below(3);
         for (std::size_t i = 0; i < count; ++i) generation::add_route(parts_.searched(), any_route(), i);
-        // has_nothing_unrelated.
+        // has_nothing_unrelated: only a request for the target, and only with a request route.
         if (has_route(generation::is_to_dynamic_routing) && choices_->flag())
             parts_.pending_route_requests = {target()};
         choose_databases();
@@ -79,11 +79,13 @@ private:
     }
     BrokerIdentifier any_identifier() { return generation::numbered_guid(old_or_new(identifiers_)); }
     Address any_host() { return Address(fmt::format("TCP://host{}:1", old_or_new(hosts_))); }
+    // has_nothing_unrelated: no other service.
     std::vector<ServiceName> target_or_nothing() {
         return choices_->flag() ? std::vector{target()} : std::vector<ServiceName>();
     }
 
     // has_only_user_databases: msdb neither sends nor has a service or an identifier.
+    // contains_sender and has_unique_names: exactly one database is the sender of an outgoing message.
     void choose_direction() {
         if (choices_->flag()) {
             parts_.message.origin_database = "Sender";
@@ -94,7 +96,8 @@ private:
         if (choices_->flag()) parts_.message.sent_by = SentBy::target;
     }
 
-    // A request route, or a related route. By RENAMING, LOCAL and TRANSPORT are ordinary as mirror addresses.
+    // has_only_request_routes and has_nothing_unrelated: the request route, or a route for the target or for
+    // any service. By RENAMING, LOCAL and TRANSPORT are ordinary as mirror addresses.
     Route any_route() {
         Route route{.name = "", .address = Address("LOCAL")};
         if (choices_->flag()) {
@@ -108,7 +111,8 @@ private:
         return route;
     }
 
-    // Each identifier in play belongs to no database, to the sender or to a database of its own.
+    // all_enabled and has_unique_identifiers: each identifier in play belongs to no database, to the sender
+    // or to one other database. has_nothing_unrelated: no database has any other identifier.
     void choose_databases() {
         auto const in_play = parts_.message.to_broker_instance ? 1 : identifiers_;
         for (std::size_t i = 0; i < in_play; ++i) {
@@ -154,7 +158,7 @@ bool is_scope_complete() {
         if (is_new && !index.contains(parts) && ++missing <= most_shown)
             fmt::print("not in the scope: {}\n", formats::to_line(request_json(parts)));
     } while (choices.advance());
-    fmt::print("{} reduced scenarios, {} not in the scope\n", distinct.size(), missing);
+    fmt::print("{} valid reduced scenarios, {} not in the scope\n", distinct.size(), missing);
     return missing == 0;
 }
 

@@ -227,6 +227,6 @@ End Bystander.
 
 Theorem bystander : BYSTANDER permitted.
 Proof.
-  intros s Own o. rewrite in_flat_map. unfold permitted. simpl.
+  intros s _ Own o. rewrite in_flat_map. unfold permitted. simpl.
   destruct (origin_database s) as [sender |] eqn:E; [exact (outgoing_splits s sender Own E o) | exact (incoming_splits s o)].
 Qed.

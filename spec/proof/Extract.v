@@ -1,5 +1,5 @@
-(** Writes the model as OCaml, for driver.ml. *)
+(** Writes the model and the validity check as OCaml, for driver.ml. *)
 From Coq Require Import ExtrOcamlBasic.
-From Routing Require Import Model.
+From Routing Require Import Validity.
 
-Extraction "model.ml" permitted.
+Extraction "model.ml" permitted check_validity.

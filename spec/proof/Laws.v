@@ -6,6 +6,29 @@ From Routing Require Export Model.
 Definition same_set {A} (a b : list A) := forall x, In x a <-> In x b.
 Infix "==" := same_set (at level 70).
 
+(** * Valid scenarios
+
+    Every scenario that ssbroute accepts is valid. These are the conditions of Instance::create and Scenario::create in
+    src/model that the enumeration of the reduced scenarios relies on. A valid scenario need not list msdb. *)
+
+Definition has_unique_names dbs := NoDup (map database_name dbs).
+
+(** [has_identifier] is false for a disabled database, so such a database can share an identifier with any other. *)
+Definition has_unique_identifiers dbs := forall a b id,
+  In a dbs -> In b dbs -> has_identifier id a = true -> has_identifier id b = true -> database_name a = database_name b.
+
+Definition contains_sender origin dbs := forall sender, origin = Some sender -> In sender (map database_name dbs).
+
+Definition is_valid s :=
+  has_unique_names (databases s) /\ has_unique_identifiers (databases s) /\ contains_sender (origin_database s) (databases s).
+
+(** Database 1 sends a message to service 2 in database 2. Database 3 is a disabled copy with the same identifier. *)
+Definition example :=
+  Scenario 0 (Build_target 2 (Some 7) None) []
+    [Build_database msdb None true []; Build_database 1 (Some 6) true [];
+     Build_database 2 (Some 7) true [2]; Build_database 3 (Some 7) false [2]]
+    (Some 1) [Build_row (Build_route None None Local None) None] [] [] false false.
+
 (** * Variations of a scenario *)
 
 Inductive table_owner := OfSender | OfMsdb.
@@ -65,7 +88,7 @@ Definition nothing_is_forwarded_while_forwarding_is_off := forall s h mirror,
 
 (** * The laws of ../two-routes.md
 
-    Each law is a property of an arbitrary implementation [f]. *)
+    Each law is a property of an arbitrary implementation [f], and says nothing about invalid scenarios. *)
 
 Definition implementation := scenario -> list outcome.
 
@@ -78,7 +101,7 @@ Definition without_lifetimes s :=
   Scenario 0 (message_target s) (pending_route_requests s) (databases s) (origin_database s)
     (live (sender_routes s)) (live (msdb_routes s)) (own_addresses s) (is_forwarding_enabled s) (is_sent_by_target s).
 
-Definition LIFETIME (f : implementation) := forall s, f s == f (without_lifetimes s).
+Definition LIFETIME (f : implementation) := forall s, is_valid s -> f s == f (without_lifetimes s).
 
 (** ** CARRIED *)
 
@@ -88,7 +111,8 @@ Definition candidate_identifiers s :=
   if negb (is_null (origin_database s)) && is_empty (matching MATCH_2) then map broker_instance (matching MATCH_3) else [].
 
 Definition CARRIED (f : implementation) := forall s,
-  candidate_identifiers s <> [] -> f s == flat_map (fun id => f (with_identifier s id)) (candidate_identifiers s).
+  is_valid s -> candidate_identifiers s <> [] ->
+  f s == flat_map (fun id => f (with_identifier s id)) (candidate_identifiers s).
 
 (** ** ARRIVAL *)
 
@@ -99,7 +123,7 @@ Definition after_departure (f : implementation) s o :=
   end.
 
 Definition ARRIVAL (f : implementation) := forall s,
-  candidate_identifiers s = [] ->
+  is_valid s -> candidate_identifiers s = [] ->
   f s == if is_null (origin_database s) then f (as_incoming s) else flat_map (after_departure f s) (f (departure_only s)).
 
 (** ** PAIR *)
@@ -107,7 +131,7 @@ Definition ARRIVAL (f : implementation) := forall s,
 Definition searched_first s := if is_null (origin_database s) then OfMsdb else OfSender.
 
 Definition PAIR (f : implementation) := forall s table o,
-  table <> [] ->
+  is_valid s -> table <> [] ->
   let permits routes := In o (f (with_table s (searched_first s) routes)) in
   permits table <-> exists r, In r table /\ forall other, In other table -> permits [r; other].
 
@@ -132,7 +156,7 @@ Definition reduced_instances s :=
   or_else (map (fun d => d :: involved) bystanders) [involved].
 
 Definition BYSTANDER (f : implementation) := forall s,
-  own_addresses s = [] -> f s == flat_map (fun dbs => f (with_databases s dbs)) (reduced_instances s).
+  is_valid s -> own_addresses s = [] -> f s == flat_map (fun dbs => f (with_databases s dbs)) (reduced_instances s).
 
 (** ** Lookups
 
@@ -170,6 +194,7 @@ Definition stopped (is_incoming : bool) :=
     (if is_incoming then Incoming false false else Outgoing 1) [local_route None].
 
 Definition DISABLED (f : implementation) := forall q : lookup,
+  is_valid q ->
   f q == f (if is_stopped q then stopped (is_null (origin_database q))
             else with_instance q (filter is_broker_enabled (instance q))).
 
@@ -186,12 +211,12 @@ Definition as_user_databases q :=
 Definition with_original_name o := match o with Deliver d => Deliver (pred d) | _ => o end.
 
 Definition MSDB (f : implementation) := forall q : lookup,
-  all_enabled q -> f q == map with_original_name (f (as_user_databases q)).
+  is_valid q -> all_enabled q -> f q == map with_original_name (f (as_user_databases q)).
 
 (** ** REPLY *)
 
 Definition REPLY (f : implementation) := forall (q : lookup) forwarding,
-  direction_of q = Incoming forwarding true ->
+  is_valid q -> direction_of q = Incoming forwarding true ->
   f q == f (if is_reply_to_this_instance q then with_routes q [] else with_direction q (Incoming forwarding false)).
 
 (** ** DYNAMIC *)
@@ -211,7 +236,7 @@ Definition with_ordinary_services q :=
     (map ordinary (pending q)) (map renamed (instance q)) (direction_of q)
     (map ordinary_route (routes q) ++ map (fun _ => request_route) (filter is_dynamic (routes q))).
 
-Definition DYNAMIC (f : implementation) := forall q : lookup, f q == f (with_ordinary_services q).
+Definition DYNAMIC (f : implementation) := forall q : lookup, is_valid q -> f q == f (with_ordinary_services q).
 
 (** ** UNRELATED *)
 
@@ -228,7 +253,7 @@ Definition without_unrelated q :=
   Lookup (message q) (if existsb is_dynamic table then only_target q (pending q) else [])
     (map stripped (instance q)) (direction_of q) table.
 
-Definition UNRELATED (f : implementation) := forall q : lookup, f q == f (without_unrelated q).
+Definition UNRELATED (f : implementation) := forall q : lookup, is_valid q -> f q == f (without_unrelated q).
 
 (** ** TRANSPORT *)
 
@@ -248,20 +273,38 @@ Definition with_original_address q unused o :=
   end.
 
 Definition TRANSPORT (f : implementation) := forall (q : lookup) unused,
-  is_unused q unused -> f q == map (with_original_address q unused) (f (with_address_in_name q unused)).
+  is_valid q -> is_unused q unused -> f q == map (with_original_address q unused) (f (with_address_in_name q unused)).
 
 (** ** ORDER *)
 
 Definition reordered q dbs table := with_routes (with_instance q dbs) table.
 
 Definition ORDER (f : implementation) := forall (q : lookup) dbs table,
-  Permutation (instance q) dbs -> Permutation (routes q) table -> f q == f (reordered q dbs table).
+  is_valid q -> Permutation (instance q) dbs -> Permutation (routes q) table -> f q == f (reordered q dbs table).
 
 (** * Two routes are enough *)
 
 Definition obeys_laws f :=
   LIFETIME f /\ CARRIED f /\ ARRIVAL f /\ DISABLED f /\ MSDB f /\ REPLY f /\ DYNAMIC f /\ PAIR f /\ UNRELATED f /\
   TRANSPORT f /\ BYSTANDER f /\ ORDER f.
+
+(** Each law relates a valid scenario only to valid ones. *)
+Definition reductions_preserve_validity :=
+  (forall s, is_valid s ->
+    (* LIFETIME *) is_valid (without_lifetimes s) /\
+    (* CARRIED *) (forall id, is_valid (with_identifier s id)) /\
+    (* ARRIVAL *) is_valid (as_incoming s) /\ is_valid (departure_only s) /\
+    (* PAIR *) (forall owner table, is_valid (with_table s owner table)) /\
+    (* BYSTANDER *) (forall dbs, In dbs (reduced_instances s) -> is_valid (with_databases s dbs))) /\
+  (forall q : lookup, is_valid q ->
+    (* DISABLED *) (forall is_incoming, is_valid (stopped is_incoming)) /\
+      (is_stopped q = false -> is_valid (with_instance q (filter is_broker_enabled (instance q)))) /\
+    (* MSDB *) is_valid (as_user_databases q) /\
+    (* REPLY *) is_valid (with_routes q []) /\ (forall forwarding, is_valid (with_direction q (Incoming forwarding false))) /\
+    (* DYNAMIC *) is_valid (with_ordinary_services q) /\
+    (* UNRELATED *) is_valid (without_unrelated q) /\
+    (* TRANSPORT *) (forall unused, is_valid (with_address_in_name q unused)) /\
+    (* ORDER *) (forall dbs table, Permutation (instance q) dbs -> is_valid (reordered q dbs table))).
 
 (** Each definition below describes the lookups that remain after one law has been applied. *)
 
@@ -292,17 +335,22 @@ Definition is_reduced q :=
   all_enabled q /\ has_only_user_databases q /\ has_no_routes_if_reply q /\ has_only_request_routes q /\
   length (routes q) <= 2 /\ has_nothing_unrelated q /\ names_only_an_unused_address q /\ has_at_most_one_bystander q.
 
+(** The sender, one database for the identifier of each route, and one bystander. [is_reduced] bounds every other list,
+    so there are finitely many valid reduced scenarios, up to renaming. *)
+Definition four_databases_are_enough := forall q : lookup, is_valid q -> is_reduced q -> length (instance q) <= 4.
+
 (** One order of the databases and routes is enough. *)
 Definition agree_in_some_order (f g : implementation) q := exists dbs table,
   Permutation (instance q) dbs /\ Permutation (routes q) table /\ f (reordered q dbs table) == g (reordered q dbs table).
 
 Definition two_routes_are_enough := forall f g,
   obeys_laws f -> obeys_laws g ->
-  (forall q, is_reduced q -> agree_in_some_order f g q) ->
-  forall s, f s == g s.
+  (forall q : lookup, is_valid q -> is_reduced q -> agree_in_some_order f g q) ->
+  forall s, is_valid s -> f s == g s.
 
-(** The model obeys the laws, so the theorem is not vacuous and [g] can be the model. *)
+(** The theorem is not vacuous: the example is valid, and the model obeys the laws, so [g] can be the model. *)
 Definition all_laws :=
   expired_routes_change_nothing /\ identical_routes_change_nothing /\ route_order_does_not_matter /\
   irrelevant_routes_change_nothing /\ there_is_always_an_outcome /\ nothing_is_forwarded_while_forwarding_is_off /\
-  obeys_laws permitted /\ two_routes_are_enough.
+  is_valid example /\ obeys_laws permitted /\ reductions_preserve_validity /\ four_databases_are_enough /\
+  two_routes_are_enough.

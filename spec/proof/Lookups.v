@@ -3,13 +3,13 @@ From Routing Require Export Simulation.
 
 Theorem lifetimes : LIFETIME permitted.
 Proof.
-  intro s. unfold permitted, outgoing, send, incoming, REPLY_2, search_in. cbn -[search EXPIRY_1 REPLY_1].
+  intros s _. unfold permitted, outgoing, send, incoming, REPLY_2, search_in. cbn -[search EXPIRY_1 REPLY_1].
   now rewrite !permanent_is_live.
 Qed.
 
 Theorem reply : REPLY permitted.
 Proof.
-  intros [m p dbs ? table] forwarding E. simpl in E. subst. unfold is_reply_to_this_instance. simpl.
+  intros [m p dbs ? table] forwarding _ E. simpl in E. subst. unfold is_reply_to_this_instance. simpl.
   destruct (to_broker_instance m) eqn:Id; [destruct (existsb _ dbs) eqn:Held |];
     rewrite !permitted_lookup; unfold is_reply; simpl; now rewrite Id, ?Held.
 Qed.
@@ -82,7 +82,7 @@ Proof. intro E. rewrite is_stopped_eq. apply existsb_none. intros d ->%E. apply 
 
 Theorem disabled : DISABLED permitted.
 Proof.
-  intro q. destruct (is_stopped q) eqn:Stopped.
+  intros q _. destruct (is_stopped q) eqn:Stopped.
   - rewrite permitted_lookup, Stopped. now destruct q as [? ? ? []].
   - apply same_providers.
     + unfold providers. rewrite filter_weaker; [easy |]. now intros d [E _]%andb_prop.
@@ -92,7 +92,7 @@ Qed.
 
 Theorem user_databases : MSDB permitted.
 Proof.
-  intros q Enabled.
+  intros q _ Enabled.
   pose (f d := Build_database (S (database_name d)) (service_broker_guid d) (is_broker_enabled d) (services d)).
   assert (Providers : providers (message q) (map f (instance q)) == map f (providers (message q) (instance q))).
   { unfold providers. now erewrite filter_map. }
@@ -112,7 +112,7 @@ Qed.
 
 Theorem dynamic : DYNAMIC permitted.
 Proof.
-  intro q. set (q' := with_ordinary_services q).
+  intros q _. set (q' := with_ordinary_services q).
   pose (f d := Build_database (database_name d) (service_broker_guid d) (is_broker_enabled d) (map ordinary (services d))).
   assert (Names : forall l, existsb (NAME_1 (ordinary (service q))) (map ordinary l) = existsb (NAME_1 (service q)) l).
   { intro. now apply existsb_map. }
@@ -141,7 +141,7 @@ Proof. destruct q as [? ? ? []]; unfold identifiers_in_play; simpl; now rewrite 
 
 Theorem unrelated : UNRELATED permitted.
 Proof.
-  intro q. set (q' := without_unrelated q). pose (related := with_routes q (filter (is_related q) (routes q))).
+  intros q _. set (q' := without_unrelated q). pose (related := with_routes q (filter (is_related q) (routes q))).
   pose (f d := Build_database (database_name d)
     (if is_in_play related (service_broker_guid d) then service_broker_guid d else None)
     (is_broker_enabled d) (only_target q (services d))).
@@ -170,7 +170,7 @@ Qed.
 
 Theorem transport : TRANSPORT permitted.
 Proof.
-  intros q unused Unused.
+  intros q unused _ Unused.
   assert (forall id, locates_alike q (with_address_in_name q unused) (with_original_address q unused) id).
   { intro. apply locates_alike_by with (f := fun d => d); try easy. now rewrite map_id. }
   apply simulation with (rename := fun n => n); try easy.

@@ -46,7 +46,7 @@ Qed.
 
 Theorem arrival : ARRIVAL permitted.
 Proof.
-  intros s Candidates. unfold permitted at 1 4, outgoing. simpl.
+  intros s _ Candidates. unfold permitted at 1 4, outgoing. simpl.
   destruct (origin_database s) as [sender |] eqn:Origin; [simpl | easy].
   change (ENABLED_2 (departure_only s)) with (ENABLED_2 s). destruct (ENABLED_2 s sender); [easy |].
   rewrite flat_map_flat_map. apply same_set_each. intros [| r | | |] Leaves; try easy.
@@ -79,7 +79,7 @@ End Picked.
 
 Theorem carried : CARRIED permitted.
 Proof.
-  intros s. destruct (to_broker_instance (message_target s)) eqn:Given; [now erewrite no_candidates_if_given by eauto |].
+  intros s _. destruct (to_broker_instance (message_target s)) eqn:Given; [now erewrite no_candidates_if_given by eauto |].
   destruct s as [t [service ? named] pending dbs [sender |] table]; [| easy]. simpl in Given. subst.
   unfold candidate_identifiers, permitted, outgoing, ENABLED_2, is_disabled, search_in, search.
   cbn -[choose EXPIRY_1 pick_identifier send]. rewrite (filter_none (MATCH_1 _)) by easy.

@@ -157,7 +157,7 @@ Proof. destruct b; auto using @ranked_constant. Qed.
 
 Theorem pair : PAIR permitted.
 Proof.
-  intros s table o. apply (ranked_pair (fun l => permitted (with_table s (searched_first s) l))).
+  intros s table o _. apply (ranked_pair (fun l => permitted (with_table s (searched_first s) l))).
   pose (s' := s). destruct s as [? ? ? ? [sender |]].
   - apply (ranked_unless (ENABLED_2 s' sender)).
     exact (ranked_flat_map _ (conclude (Some sender) (send s' (Some sender))) (search_in_ranked s' (Some sender))).

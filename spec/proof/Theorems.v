@@ -1,5 +1,5 @@
 (** The remaining proofs, and the check that no law depends on an axiom or an unfinished proof. *)
-From Routing Require Import Pair Bystander Lookups Reduction.
+From Routing Require Import Pair Bystander Lookups Validity Reduction.
 
 (** * Only the set of live routes matters *)
 
@@ -112,7 +112,7 @@ Qed.
 
 Theorem order : ORDER permitted.
 Proof.
-  intros q dbs table Databases Routes. rewrite (database_order q dbs Databases).
+  intros q dbs table _ Databases Routes. rewrite (database_order q dbs Databases).
   pose proof (route_order (with_instance q dbs) (searched_first (with_instance q dbs)) _ _ (Permutation_map permanent Routes)).
   now destruct q as [? ? ? []].
 Qed.
@@ -126,8 +126,8 @@ Qed.
 Theorem all_laws_hold : all_laws.
 Proof.
   unfold all_laws.
-  auto 9 using expired_routes, identical_routes, route_order, irrelevant_routes, always_an_outcome, forwarding_off,
-    model_obeys_laws, reduction.
+  auto 12 using expired_routes, identical_routes, route_order, irrelevant_routes, always_an_outcome, forwarding_off,
+    example_is_valid, model_obeys_laws, validity_is_preserved, four_databases, reduction.
 Qed.
 
 Print Assumptions all_laws_hold.

@@ -71,7 +71,12 @@ class Codec:
             int(instance["is_message_forwarding_enabled"] is True),
             int(message["sent_by"] == "target"))
 
-    def decode(self, outcome: str) -> Json:
+    def decode(self, line: str) -> Json:
+        if line.strip() == "invalid":
+            return {"error": "ssbroute accepts this scenario, but it does not satisfy is_valid in Laws.v"}
+        return {"permitted": [self._outcome(one) for one in line.split(",")]}
+
+    def _outcome(self, outcome: str) -> Json:
         kind, *numbers = outcome.split()
         if kind == "request":
             return {"outcome": "delay", "route_requested": True}
@@ -101,7 +106,7 @@ def main(program: str) -> None:
             if reply is None:
                 codec = Codec(scenario)
                 print(codec.encode(), file=driver.stdin, flush=True)
-                reply = {"id": request_id, "permitted": [codec.decode(one) for one in driver.stdout.readline().split(",")]}
+                reply = {"id": request_id, **codec.decode(driver.stdout.readline())}
             elif "implementation" in reply:
                 reply["implementation"] = "Coq model"
             print(json.dumps(reply), flush=True)

@@ -1,5 +1,5 @@
 (* Runs the extracted model for adapter.py. It reads each scenario as integers, field by field in the order of Model.v, and
-   prints one line of outcomes. A list or an option is its length followed by its elements. *)
+   prints one line: its outcomes, or "invalid". A list or an option is its length followed by its elements. *)
 open Model
 
 let rec to_nat n = if n = 0 then O else S (to_nat (n - 1))
@@ -57,9 +57,13 @@ let show = function
   | Delay false -> "delay"
   | Drop -> "drop"
 
+let answer scenario =
+  if check_validity scenario then permitted scenario |> List.sort_uniq compare |> List.map show |> String.concat ","
+  else "invalid"
+
 let () =
   try
     while true do
-      permitted (scenario ()) |> List.sort_uniq compare |> List.map show |> String.concat "," |> print_endline
+      print_endline (answer (scenario ()))
     done
   with End_of_file -> ()

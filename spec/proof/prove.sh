@@ -8,7 +8,7 @@ cd "$2"
 cp "$sources"/*.v "$sources/driver.ml" .
 ln -sf "$sources/adapter.py" .
 
-for module in Model Laws Basics Ranking Pair Bystander Simulation Lookups Loops Reduction Extract; do
+for module in Model Laws Basics Ranking Pair Bystander Simulation Lookups Loops Validity Reduction Extract; do
     coqc -Q . Routing "$module.v"
 done
 assumptions=$(coqc -Q . Routing Theorems.v)
@@ -20,6 +20,7 @@ echo 'every statement in Laws.v, including two_routes_are_enough, is proved with
 
 ocamlopt model.mli model.ml driver.ml -o driver
 
+# The adapter answers with an error unless a scenario is valid as Laws.v defines it, so these runs also test that definition.
 # Without a profile, a model that followed another reading would pass as contested.
 conform() { "$program" conform --strict --optional --profile "$sources/../profiles/preferred.json" --impl './adapter.py ./driver' "$@"; }
 conform --derived
