@@ -40,7 +40,7 @@ public:
     [[nodiscard]] bool has_ended();
     /// Whether it has exited with status 0. Call this before `request_termination` or `end`.
     [[nodiscard]] bool has_succeeded();
-    /// Sends SIGTERM to the group. Does nothing on Windows.
+    /// Sends SIGTERM to the group, and resumes its stopped processes. Does nothing on Windows.
     void request_termination();
     /// After `request_termination`, whether a process of the group has yet to exit. Always false on Windows.
     [[nodiscard]] bool is_terminating();

@@ -6,11 +6,15 @@
 #include <cstdlib>
 #include <cstring>
 #include <fcntl.h>
+#include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
+#include <iterator>
 #include <mutex>
 #include <optional>
 #include <poll.h>
 #include <spawn.h>
+#include <sstream>
 #include <sys/ioctl.h>
 #include <sys/utsname.h>
 #include <sys/wait.h>
@@ -20,6 +24,7 @@
 
 #include "io/system/child.hpp"
 #include "io/system/system.hpp"
+#include "text/whole_number.hpp"
 
 // POSIX does not require any header to declare this.
 extern "C" char**
@@ -169,6 +174,33 @@ std::string exit_description(int status) {
     return fmt::format("was terminated by signal {} ({})", number, strsignal(number));
 }
 
+// Whether every thread of a process has exited, according to Linux's /proc/PID/stat.
+bool is_zombie(std::filesystem::path const& process) {
+    std::string line;
+    std::getline(std::ifstream(process / "stat"), line);
+    // The fields are counted from the end of the program's name, which can contain spaces.
+    std::istringstream rest(line.substr(line.rfind(')') + 1));
+    std::vector<std::string> const fields(std::istream_iterator<std::string>(rest), {});
+    constexpr std::size_t state = 0;
+    constexpr std::size_t threads = 17;
+    return fields.size() > threads && fields[state] == "Z" && fields[threads] == "1";
+}
+
+// A zombie stays in its group, and in a container there may be no init process to reap it. Returns false on
+// systems without /proc.
+bool has_only_zombies(pid_t group) {
+    bool has_zombie = false;
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry("/proc", error), end; entry != end;
+         entry.increment(error)) {
+        auto const id = parse_whole_number<pid_t>(entry->path().filename().string());
+        if (!id || getpgid(*id) != group) continue;
+        if (!is_zombie(entry->path())) return false;
+        has_zombie = true;
+    }
+    return has_zombie;
+}
+
 // The process groups of the running children. A signal handler reads the list, so it has no lock, and its
 // entries are reused instead of freed.
 struct RunningChild {
@@ -257,6 +289,8 @@ Expected<Child> Child::start(std::string const& program, std::vector<std::string
     // No other thread may start a child between the creation of a pipe and its FD_CLOEXEC.
     static std::mutex starting;
     std::lock_guard const lock(starting);
+    // If this program inherited an ignored SIGCHLD, the system would discard the child's exit status.
+    std::signal(SIGCHLD, SIG_DFL);
     auto input = open_pipe();
     if (!input) return tl::unexpected(input.error());
     auto output = open_pipe();
@@ -329,12 +363,15 @@ bool Child::has_succeeded() {
     return found == 0 && info.si_code == CLD_EXITED && info.si_status == 0;
 }
 
-void Child::request_termination() { parts_->signal_group(SIGTERM); }
+void Child::request_termination() {
+    parts_->signal_group(SIGTERM);
+    parts_->signal_group(SIGCONT);
+}
 
 bool Child::is_terminating() {
     // The child remains a member of its group until it is reaped.
     parts_->reap(WNOHANG);
-    return parts_->signal_group(0);
+    return parts_->signal_group(0) && !has_only_zombies(parts_->id);
 }
 
 std::string Child::end() { return exit_description(parts_->kill()); }

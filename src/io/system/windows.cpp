@@ -187,6 +187,8 @@ void Child::wait(Writing writing, std::chrono::milliseconds timeout) {
     if (writing == Writing::yes && !parts_->is_writing) return;
     parts_->context.restart();
     parts_->context.run_one_for(timeout);
+    // Other streams may be ready too.
+    parts_->context.poll();
 }
 
 std::size_t Child::write(std::string_view text) {
