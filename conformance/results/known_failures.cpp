@@ -29,6 +29,7 @@ RunStatus status_of(Report const& report) {
     run.was_stricter = [&report](std::size_t place, std::size_t edition) {
         return was_stricter(edition, report.cases[place], report.suite);
     };
+    run.is_whole_run = true;
     return run;
 }
 

@@ -56,8 +56,8 @@ TEST(KnownFailures, AreMarkedAndRatchetBothWays) {
 }
 
 TEST(KnownFailures, IgnoreUnsupportedCasesIfNoneIsListed) {
-    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}});
-    EXPECT_THAT(applied({}, {"a/b"}, report), IsEmpty());
+    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}, {"a/c", Verdict::conforms}});
+    EXPECT_THAT(applied({}, {"a/b", "a/c"}, report), IsEmpty());
     EXPECT_FALSE(report.is_strict);
 }
 
@@ -216,6 +216,21 @@ TEST(KnownFailures, FailARunThatTestsNothingWithoutASectionFromEditionSix) {
     EXPECT_THAT(changes_for("complete decisions edition 6\n", tested), IsEmpty());
     EXPECT_THAT(applied_text("complete decisions edition 5\n", report), IsEmpty());
     EXPECT_THAT(report.notes, ElementsAre(HasSubstr("--update-known")));
+}
+
+TEST(KnownFailures, FailARunThatTestsNothingWithAnEmptyList) {
+    auto const report = report_of_verdicts({{"a/b", Verdict::unsupported}});
+    for (auto const* list : {"", "\r\n# violates a/b\r\n  \r\n"})
+        EXPECT_THAT(changes_for(list, report), ElementsAre(HasSubstr("nothing was tested")));
+    for (auto const* list : {"complete errors\n", "unsupported a/b\n"})
+        EXPECT_THAT(changes_for(list, report), IsEmpty()) << list;
+    EXPECT_THAT(changes_for("", report_of_verdicts({{"a/b", Verdict::conforms}})), IsEmpty());
+}
+
+TEST(KnownFailures, LetOneTestOfTheLibraryDeclineItsCasesWithAnEmptyList) {
+    RunStatus const test{.cases = {{"a/b", Verdict::unsupported}}};
+    auto const exists = [](KnownFailure const&) { return true; };
+    EXPECT_THAT(compare_with_list(test, {}, exists, test_edition).changes, IsEmpty());
 }
 
 TEST(KnownFailures, OnlyNoteAPassingTimelineThatEditionFiveCouldReject) {

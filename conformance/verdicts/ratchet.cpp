@@ -169,7 +169,9 @@ void require_a_tested_case(RunStatus const& run, KnownFailures const& known, Lis
     if (known.complete.contains(run.suite) || run.cases.empty() ||
         !std::all_of(run.cases.begin(), run.cases.end(), is_untested))
         return;
-    if (known.edition() >= first_edition_listing_tolerated)
+    // An empty list has no edition, so it does not get the allowance for older lists.
+    bool const is_empty = known.failures.empty() && known.complete.empty();
+    if (known.edition() >= first_edition_listing_tolerated || (is_empty && run.is_whole_run))
         result.changes.push_back(fmt::format(
             "{}: add the section `{}`: nothing was tested, and the list does not cover this suite",
             known.file, section_header(run.suite, current_edition)));

@@ -35,6 +35,8 @@ struct RunStatus {
     std::vector<CaseStatus> cases = {};
     /// Whether an older edition could give `violates` to the replies that now pass at this index.
     std::function<bool(std::size_t place, std::size_t edition)> was_stricter = {};
+    /// False for a test of the library, which is only part of a run.
+    bool is_whole_run = false;
 
     [[nodiscard]] bool is_required(CaseStatus const& one) const {
         return !one.is_optional || requires_optional;
