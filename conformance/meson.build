@@ -37,6 +37,7 @@ conformance_library = static_library(
         'laws/renaming.cpp',
         'mistakes/mistakes.cpp',
         'protocol/declared_parameters.cpp',
+        'protocol/exit_log.cpp',
         'protocol/implementation.cpp',
         'protocol/process.cpp',
         'protocol/reply.cpp',

@@ -1,44 +1,39 @@
-// Records the processes of a run that did not exit cleanly at the end of their input.
+// Records how the processes of a run failed to exit cleanly.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <mutex>
-#include <set>
 #include <string>
-#include <utility>
+#include <vector>
 
 namespace ssbroute::conformance {
+
+/// In the order in which a warning lists them.
+enum class ExitProblem : std::uint8_t { failure, ignored_end_of_input, ignored_sigterm, late_output };
 
 struct UncleanExit {
     /// Completes the sentence "the implementation ...".
     std::string description;
-    std::string error_tail;
-    bool was_killed = false;
+    std::string error_tail = {};
 };
 
 /// Thread-safe, because all jobs and phases of a run share one log.
 class ExitLog {
 public:
-    void record(std::string const& command, UncleanExit unclean) {
-        std::lock_guard const lock(mutex_);
-        if (unclean.was_killed) killed_.insert(command);
-        first_by_command_.emplace(command, std::move(unclean));
-    }
+    /// Keeps the first instance of each problem of a command.
+    void record(std::string const& command, ExitProblem problem, UncleanExit unclean);
+    [[nodiscard]] bool has(std::string const& command, ExitProblem problem) const;
 
-    [[nodiscard]] bool ignores_end_of_input(std::string const& command) const {
-        std::lock_guard const lock(mutex_);
-        return killed_.contains(command);
-    }
-
-    [[nodiscard]] std::map<std::string, UncleanExit> first_by_command() const {
-        std::lock_guard const lock(mutex_);
-        return first_by_command_;
-    }
+    /// The commands that had a problem.
+    [[nodiscard]] std::vector<std::string> commands() const;
+    /// One line with all problems of a command, followed by the indented end of standard error. The text is
+    /// printable. Empty if the command had no problem.
+    [[nodiscard]] std::string warning(std::string const& command) const;
 
 private:
     mutable std::mutex mutex_;
-    std::set<std::string> killed_;
-    std::map<std::string, UncleanExit> first_by_command_;
+    std::map<std::string, std::map<ExitProblem, UncleanExit>> problems_;
 };
 
 }  // namespace ssbroute::conformance

@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "formats/json/timelines/protocol_json.hpp"
+#include "text/trim.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::conformance {
@@ -16,18 +17,26 @@ using std::chrono::milliseconds;
 constexpr std::size_t most_timeouts = 20;
 constexpr std::size_t most_timeouts_at_first = 3;
 constexpr std::size_t most_failed_starts = 3;
-// For what comes after a fault: a late answer, the rest of a line, words at the end.
+// For what comes after a fault: a late answer, or the rest of a line.
 constexpr milliseconds short_wait{1000};
 constexpr milliseconds next_line_wait{200};
 constexpr milliseconds no_wait{0};
 // An answer that is spread over more lines than that is not recognized as one.
 constexpr int most_lines_of_an_answer = 200;
 
-constexpr std::string_view unknown_request = R"({"id": "unknown-request", "unknown_request": {}})";
-
 double seconds(milliseconds time) { return static_cast<double>(time.count()) / 1000; }
 
 }  // namespace
+
+Exchange Exchange::handshake() {
+    return {fmt::format(R"({{"protocol": {}}})", formats::protocol_version),
+            fmt::format(R"({{"protocol": {}, "implementation": "NAME", "version": "VERSION"}})",
+                        formats::protocol_version)};
+}
+
+std::string Exchange::text() const {
+    return fmt::format("    request: {}\n    expected reply: {}", request, expected_reply);
+}
 
 OrFault<std::optional<Identity>> Implementation::start() {
     if (process_) return identity_;
@@ -48,18 +57,14 @@ OrFault<std::optional<Identity>> Implementation::start_and_greet() {
                                  "; lower --jobs, or raise the system's limit (ulimit)");
     process_ = std::move(*process);
     first_id_of_process_ = last_id_ + 1;
-    process_->write(fmt::format("{{\"protocol\": {}}}\n", formats::protocol_version));
-    auto const waited = read(limits_.timeout);
+    auto const waited = send(Exchange::handshake());
     if (waited == Waited::stopped) return std::nullopt;
     if (waited != Waited::line) return tl::unexpected(fail(waited, "answering the handshake"));
     auto greeting = read_greeting(line_);
-    if (!greeting) {
-        auto const expected =
-            fmt::format(R"({{"protocol": {}, "implementation": "NAME", "version": "VERSION"}})",
-                        formats::protocol_version);
-        return tl::unexpected(fail(Lost::garbage, fmt::format("did not answer the handshake with {}, but {}",
-                                                              expected, mistake_in_line(greeting.error()))));
-    }
+    if (!greeting)
+        return tl::unexpected(fail(
+            Lost::garbage, fmt::format("did not answer the handshake with {}, but {}",
+                                       last_exchange_.expected_reply, mistake_in_line(greeting.error()))));
     identity_ = std::move(*greeting);
     return identity_;
 }
@@ -68,8 +73,8 @@ std::optional<Fault> Implementation::try_unknown_request() {
     auto const started = start();
     if (!started) return started.error();
     if (!*started) return std::nullopt;
-    process_->write(fmt::format("{}\n", unknown_request));
-    auto const waited = read(limits_.timeout);
+    auto const waited = send({R"({"id": "unknown-request", "unknown_request": {}})",
+                              R"({"id": "unknown-request", "error": "REASON"})"});
     if (waited == Waited::stopped) return std::nullopt;
     if (waited != Waited::line) return fail(waited, "refusing an unknown request");
     auto const reply = read_reply(line_, subject_);
@@ -88,10 +93,12 @@ OrFault<std::optional<Response>> Implementation::ask(std::string_view question, 
     if (!*started) return std::nullopt;
 
     ++last_id_;
-    auto const* const quote = form == IdForm::string ? "\"" : "";
-    process_->write(
-        fmt::format("{{\"id\": {}{}{}, \"{}\": {}}}\n", quote, last_id_, quote, id(subject_), question));
-    auto const waited = read(limits_.timeout);
+    auto const request_id =
+        form == IdForm::string ? fmt::format("\"{}\"", last_id_) : std::to_string(last_id_);
+    auto const waited =
+        send({fmt::format(R"({{"id": {}, "{}": {}}})", request_id, id(subject_), question),
+              fmt::format(R"({{"id": {}, "{}": ...}}, or another answer with this id)", request_id,
+                          subject_ == Subject::scenario ? "outcome" : "history")});
     if (waited == Waited::stopped) return std::nullopt;
     if (waited != Waited::line) return tl::unexpected(fail(waited, "answering"));
     auto reply = read_reply(line_, subject_);
@@ -108,36 +115,54 @@ OrFault<std::optional<Response>> Implementation::ask(std::string_view question, 
 void Implementation::end() {
     if (!process_) return;
     auto const ended = await_exit();
-    if (ended.kind == ProcessExit::Kind::failure && !stop_.requested())
-        limits_.exits->record(command_,
-                              {ended.description + " after its input was closed", process_->error_tail()});
+    if (ended.kind == ProcessExit::Kind::failure)
+        log_exit(ExitProblem::failure,
+                 {ended.description + " after its input was closed", process_->error_tail()});
+    if (auto const output = trim(ended.unread_output); !output.empty())
+        log_exit(
+            ExitProblem::late_output,
+            {"wrote to standard output after its last reply (log to standard error): " + shortened(output)});
     process_.reset();
 }
 
-std::optional<Fault> Implementation::finish() {
-    if (process_ && !stop_.requested()) {
-        process_->finish_input();
-        auto const waited = read(std::min(short_wait, limits_.timeout));
-        if (waited == Waited::line || waited == Waited::too_long)
-            return fail(Lost::garbage, fmt::format("wrote more than it was asked for: {}", shortened(line_)));
-    }
-    end();
-    return std::nullopt;
+ProcessExit Implementation::await_exit() {
+    bool const is_futile = limits_.exits->has(command_, ExitProblem::ignored_end_of_input);
+    auto ended = end_process(is_futile ? no_wait : limits_.timeout);
+    if (ended.kind == ProcessExit::Kind::killed)
+        log_exit(
+            ExitProblem::ignored_end_of_input,
+            {fmt::format("was still running {} s after its input was closed, and was killed; exit at the "
+                         "end of the input, or increase --timeout",
+                         seconds(limits_.timeout)),
+             process_->error_tail()});
+    return ended;
 }
 
-ProcessExit Implementation::await_exit() {
-    auto const patience = limits_.exits->ignores_end_of_input(command_) ? no_wait : limits_.timeout;
-    auto ended = process_->end(patience, stop_);
-    if (ended.kind == ProcessExit::Kind::killed && !stop_.requested()) {
-        auto description = fmt::format(
-            "was still running {} s after its input was closed, and was killed; exit at the end of the "
-            "input, or increase --timeout",
-            seconds(limits_.timeout));
-        limits_.exits->record(command_, {.description = std::move(description),
-                                         .error_tail = process_->error_tail(),
-                                         .was_killed = true});
-    }
+// The group gets time to handle SIGTERM even after a fault, because the next process may need its locks.
+ProcessExit Implementation::end_process(milliseconds after_end_of_input) {
+    bool const is_futile = limits_.exits->has(command_, ExitProblem::ignored_sigterm);
+    auto ended = process_->end({after_end_of_input, is_futile ? no_wait : limits_.timeout}, stop_);
+    if (ended.needed_sigkill)
+        log_exit(
+            ExitProblem::ignored_sigterm,
+            {fmt::format("had a process that was still running {} s after SIGTERM, and was killed; exit on "
+                         "SIGTERM, or increase --timeout",
+                         seconds(limits_.timeout)),
+             process_->error_tail()});
     return ended;
+}
+
+// An interruption cuts the waits short, so the exit shows nothing about the implementation.
+void Implementation::log_exit(ExitProblem problem, UncleanExit unclean) const {
+    if (!stop_.requested()) limits_.exits->record(command_, problem, std::move(unclean));
+}
+
+// Sends the request, and waits for the next line.
+Waited Implementation::send(Exchange exchange) {
+    last_exchange_ = std::move(exchange);
+    process_->write(last_exchange_.request);
+    process_->write("\n");
+    return read(limits_.timeout);
 }
 
 Waited Implementation::read(milliseconds patience) {
@@ -186,7 +211,7 @@ std::string Implementation::mistake_in_line(Error const& error) {
 
 // Ends the process, and says why.
 Fault Implementation::fail(Lost kind, std::string why) {
-    auto const ended = kind == Lost::timeout ? process_->end(no_wait, stop_) : await_exit();
+    auto const ended = kind == Lost::timeout ? end_process(no_wait) : await_exit();
     if (kind == Lost::crash) why += ": the process " + ended.description;
     Fault fault{kind, std::move(why), process_->error_tail()};
     process_.reset();
@@ -208,28 +233,22 @@ Fault Implementation::fail(Waited waited, std::string_view instead_of) {
                                                Process::longest_line >> 20U, instead_of));
     if (waited == Waited::closed)
         return fail(Lost::crash, fmt::format("closed its output instead of {}", instead_of));
+    if (waited == Waited::failed) return fail(Lost::crash, fmt::format("exited instead of {}", instead_of));
     return fail(Lost::timeout, silence(instead_of));
 }
 
-// A slow answer comes by itself a little later; one that waits in a buffer comes once the input has ended.
+// An answer that comes by itself was slow. One that follows the end of the input was slow or buffered.
 std::string Implementation::silence(std::string_view instead_of) {
     auto const patience = std::min(limits_.timeout, short_wait);
     auto const time = seconds(limits_.timeout);
     if (read(patience) == Waited::line)
         return fmt::format("spent more than {} s {}; increase --timeout", time, instead_of);
     process_->finish_input();
-    if (read(patience) != Waited::line)
-        return fmt::format("wrote nothing for {} s instead of {}", time, instead_of);
-    // Earlier answers were flushed, so this one may only have been slow.
-    if (has_ever_answered_)
-        return fmt::format("spent more than {} s {}; increase --timeout, or flush standard output", time,
-                           instead_of);
-    // The next question would fare no better.
-    given_up_after_ = Fault{Lost::timeout,
-                            "answered only when its input was closed: its output is buffered; flush standard "
-                            "output after each line",
-                            ""};
-    return given_up_after_->why;
+    constexpr std::string_view remedy = "increase --timeout, or flush standard output after each line";
+    if (read(patience) == Waited::line)
+        return fmt::format("spent more than {} s {}, so it is slow or buffers its output; {}", time,
+                           instead_of, remedy);
+    return fmt::format("wrote nothing for {} s instead of {}; unless it hangs, {}", time, instead_of, remedy);
 }
 
 }  // namespace ssbroute::conformance

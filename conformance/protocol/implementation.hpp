@@ -19,10 +19,21 @@
 
 namespace ssbroute::conformance {
 
+/// A request, and the form of a correct reply.
+struct Exchange {
+    std::string request;
+    std::string expected_reply;
+
+    static Exchange handshake();
+    /// Two indented lines, without a final line break.
+    [[nodiscard]] std::string text() const;
+};
+
 class Implementation {
 public:
     struct Limits {
-        /// How long it may write nothing while a question is open, and how long it may take to exit.
+        /// How long it may write nothing while a question is open, and how long each step of its exit may
+        /// take.
         std::chrono::milliseconds timeout{10'000};
         /// How many crashes and protocol mistakes are tolerated before the first valid answer.
         std::size_t faults_at_first = 20;
@@ -49,14 +60,17 @@ public:
     OrFault<std::optional<Response>> ask(std::string_view question, IdForm form = IdForm::integer);
     /// Ends the running process, if any, and logs an unclean exit. The next request starts a new process.
     void end();
-    /// Like `end`, but prompt extra output is a fault of the last request.
-    std::optional<Fault> finish();
+
+    [[nodiscard]] Exchange const& last_exchange() const { return last_exchange_; }
 
 private:
     using Id = std::int64_t;
 
     OrFault<std::optional<Identity>> start_and_greet();
+    Waited send(Exchange exchange);
     ProcessExit await_exit();
+    ProcessExit end_process(std::chrono::milliseconds after_end_of_input);
+    void log_exit(ExitProblem problem, UncleanExit unclean) const;
     Waited read(std::chrono::milliseconds patience);
     OrFault<Response> check_id(Reply reply, IdForm form);
     std::string mistake_in_line(Error const& error);
@@ -78,6 +92,7 @@ private:
     std::size_t faults_ = 0;
     bool has_ever_answered_ = false;
     std::optional<Fault> given_up_after_;
+    Exchange last_exchange_;
     std::string line_;
 };
 

@@ -21,6 +21,8 @@ enum class Waited : std::uint8_t {
     line,
     /// Nobody can write to the pipe any more.
     closed,
+    /// The process ended with a failure, although a descendant still holds the pipe open.
+    failed,
     /// The line is longer than any that makes sense.
     too_long,
     timed_out,
@@ -34,6 +36,16 @@ struct ProcessExit {
     Kind kind;
     /// Completes the sentence "the process ...".
     std::string description;
+    /// Whether a process of the group outlasted the wait after SIGTERM.
+    bool needed_sigkill = false;
+    /// The start of the standard output that `read_line` did not return.
+    std::string unread_output = {};
+};
+
+/// How long `Process::end` waits at each step.
+struct ExitTimeouts {
+    std::chrono::milliseconds after_end_of_input;
+    std::chrono::milliseconds after_sigterm;
 };
 
 /// A command of the system's shell that never blocks its owner: what it does not read waits in memory, what
@@ -59,23 +71,24 @@ public:
     /// The end of what it has said on standard error, so far as it has been read.
     [[nodiscard]] std::string const& error_tail() const { return error_tail_; }
 
-    /// Closes the input and waits for the process to exit, discarding its output. The wait lasts at least a
-    /// moment, and ends `patience` after the end of the input or when `stop` is requested. Any processes that
-    /// remain in the group then get SIGTERM, and shortly afterward SIGKILL.
-    ProcessExit end(std::chrono::milliseconds patience, Stop const& stop);
+    /// Closes the input and waits for the process to exit. Then sends SIGTERM to the rest of its group, waits
+    /// for the group to exit, and sends SIGKILL. Each wait lasts at least a moment, even after `stop`.
+    ProcessExit end(ExitTimeouts timeouts, Stop const& stop);
 
 private:
     explicit Process(system::Child child) : child_(std::move(child)) {}
 
     bool take_line(std::string& line);
-    void exchange(std::chrono::milliseconds longest);
+    bool exchange(std::chrono::milliseconds longest);
     void write_some();
     void read_errors();
     void drain_until(Clock::time_point deadline, std::function<bool()> const& is_done);
     [[nodiscard]] bool has_open_stream() const;
+    [[nodiscard]] bool has_exited();
 
     system::Child child_;
     std::optional<Clock::time_point> input_finished_at_;
+    bool has_delegated_ = false;  // it exited with status 0 before the end of its input
     std::string unwritten_;
     std::size_t written_ = 0;  // of unwritten_
     std::string unread_;

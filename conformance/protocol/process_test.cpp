@@ -4,7 +4,9 @@
 #include <csignal>
 #include <filesystem>
 #include <gmock/gmock.h>
+#include <sys/wait.h>
 #include <thread>
+#include <unistd.h>
 
 namespace ssbroute::conformance {
 namespace {
@@ -20,7 +22,9 @@ protected:
     Waited read(Process& process, milliseconds timeout = milliseconds(10'000)) {
         return process.read_line(line, Process::Clock::now() + timeout, stop);
     }
-    std::string end(Process& process) const { return process.end(milliseconds(60'000), stop).description; }
+    std::string end(Process& process) const { return process.end(patient, stop).description; }
+
+    static constexpr ExitTimeouts patient{milliseconds(60'000), milliseconds(60'000)};
 
     Stop stop;
     std::string line;
@@ -64,7 +68,7 @@ TEST_F(ProcessTest, ALineCanBeTooLong) {
 TEST_F(ProcessTest, TimesOut) {
     auto process = Process::start("sleep 100").value();
     EXPECT_EQ(read(process, milliseconds(30)), Waited::timed_out);
-    EXPECT_EQ(process.end(milliseconds(0), stop).description, "did not exit and was killed");
+    EXPECT_EQ(process.end({}, stop).description, "did not exit and was killed");
 }
 
 TEST_F(ProcessTest, StopsWhenAsked) {
@@ -102,9 +106,11 @@ TEST_F(ProcessTest, WritingToOneThatReadsNoMoreIsNoHarm) {
     EXPECT_EQ(line, "still here");
 }
 
-TEST_F(ProcessTest, WaitsForASlowExitAndDiscardsTheOutput) {
+TEST_F(ProcessTest, WaitsForASlowExitAndKeepsOnlyTheStartOfTheOutput) {
     auto process = Process::start("cat; sleep 0.3; head -c 20000000 /dev/zero; exit 7").value();
-    EXPECT_EQ(end(process), "ended with status 7");
+    auto const ended = process.end(patient, stop);
+    EXPECT_EQ(ended.description, "ended with status 7");
+    EXPECT_EQ(ended.unread_output.size(), Process::longest_tail);
 }
 
 TEST_F(ProcessTest, DoesNotWaitForTheExitAfterAStop) {
@@ -124,8 +130,73 @@ TEST_F(ProcessTest, LetsADescendantHandleSigtermAfterTheShellHasExited) {
 TEST_F(ProcessTest, KillsAProcessThatIgnoresSigterm) {
     auto process = Process::start("trap '' TERM; echo ready; sleep 30; echo survived >&2").value();
     ASSERT_EQ(read(process), Waited::line);
-    EXPECT_EQ(process.end(milliseconds(0), stop).kind, ProcessExit::Kind::killed);
+    auto const ended = process.end({}, stop);
+    EXPECT_EQ(ended.kind, ProcessExit::Kind::killed);
+    EXPECT_TRUE(ended.needed_sigkill);
     EXPECT_EQ(process.error_tail(), "");
+}
+
+TEST_F(ProcessTest, WaitsForADescendantThatIsSlowToHandleSigterm) {
+    auto process = Process::start(
+                       "(trap 'sleep 0.7; echo flushed >&2; exit' TERM; echo ready; "
+                       "while :; do sleep 0.05; done) & cat")
+                       .value();
+    ASSERT_EQ(read(process), Waited::line);
+    EXPECT_FALSE(process.end(patient, stop).needed_sigkill);
+    EXPECT_THAT(process.error_tail(), HasSubstr("flushed"));
+}
+
+TEST_F(ProcessTest, DoesNotWaitForTheGroupAfterAStop) {
+    auto process = Process::start("trap '' TERM; sleep 30 & echo ready; cat").value();
+    ASSERT_EQ(read(process), Waited::line);
+    stop.request();
+    EXPECT_TRUE(process.end(patient, stop).needed_sigkill);
+}
+
+TEST_F(ProcessTest, ResumesAStoppedProcessToTerminateIt) {
+    auto process = Process::start("echo ready; kill -STOP $$").value();
+    ASSERT_EQ(read(process), Waited::line);
+    EXPECT_FALSE(process.end({milliseconds(0), patient.after_sigterm}, stop).needed_sigkill);
+}
+
+TEST_F(ProcessTest, DoesNotWaitForAZombieInTheGroup) {
+    if (!std::filesystem::exists("/proc/self/stat")) GTEST_SKIP() << "needs Linux's /proc";
+    auto process = Process::start("echo $$; exec cat").value();
+    ASSERT_EQ(read(process), Waited::line);
+    auto const group = static_cast<pid_t>(std::stol(line));
+    pid_t const zombie = fork();
+    if (zombie == 0) _exit(setpgid(0, group));
+    siginfo_t info{};
+    ASSERT_EQ(waitid(P_PID, static_cast<id_t>(zombie), &info, WEXITED | WNOWAIT), 0);
+    ASSERT_EQ(getpgid(zombie), group);
+    EXPECT_FALSE(process.end(patient, stop).needed_sigkill);
+    waitpid(zombie, nullptr, 0);
+}
+
+TEST_F(ProcessTest, ReadsTheLastLinesAndThenReportsAFailureAlthoughADescendantHoldsTheOutput) {
+    for (std::string const failure : {"exit 3", "kill -KILL $$"}) {
+        auto process = Process::start("sleep 100 & echo one; echo two; " + failure).value();
+        EXPECT_EQ(read(process), Waited::line);
+        EXPECT_EQ(read(process), Waited::line);
+        EXPECT_EQ(line, "two");
+        EXPECT_EQ(read(process), Waited::failed) << failure;
+    }
+}
+
+TEST_F(ProcessTest, ReadsFromADescendantAndAwaitsItsExitAfterStatusZero) {
+    auto process =
+        Process::start("exec 3<&0; (sleep 0.5; echo ready; cat <&3; sleep 0.3; echo saved >&2) &").value();
+    ASSERT_EQ(read(process), Waited::line);
+    EXPECT_EQ(process.end(patient, stop).kind, ProcessExit::Kind::success);
+    EXPECT_EQ(process.error_tail(), "saved\n");
+}
+
+TEST_F(ProcessTest, KeepsTheExitStatusIfSigchldWasIgnored) {
+    std::signal(SIGCHLD, SIG_IGN);
+    auto success = Process::start("exit 0").value();
+    EXPECT_EQ(success.end(patient, stop).kind, ProcessExit::Kind::success);
+    auto failure = Process::start("exit 3").value();
+    EXPECT_EQ(end(failure), "ended with status 3");
 }
 
 TEST_F(ProcessTest, TheWholeGroupIsEnded) {

@@ -172,8 +172,12 @@ std::string comparison_html(std::span<Report const> reports) {
     for (auto const& report : reports) rows += fmt::format("<td>{}</td>", counts(report));
     std::string parameters;
     for (auto const& line : parameter_lines(reports)) parameters += fmt::format("<p>{}</p>\n", escaped(line));
+    std::vector<std::string> warnings;
+    for (auto const& report : reports)
+        for (auto const& warning : all_warnings(report)) warnings.push_back(name_of(report) + ": " + warning);
     return page("Implementations compared", "<h1>Implementations compared</h1>\n" + table(rows + "</tr>\n") +
-                                                parameters + "<h2>Cases</h2>\n" + sections);
+                                                parameters + bullet_section("Warnings", warnings) +
+                                                "<h2>Cases</h2>\n" + sections);
 }
 
 }  // namespace ssbroute::conformance

@@ -73,6 +73,19 @@ std::string table(std::string const& rows) {
     return "<div class=\"scroll\"><table>\n" + rows + "</table></div>\n";
 }
 
+std::string with_details(std::string_view message) {
+    auto const end = message.find('\n');
+    if (end == std::string_view::npos) return escaped(message);
+    return fmt::format("{}<pre>{}</pre>", escaped(message.substr(0, end)), escaped(message.substr(end + 1)));
+}
+
+std::string bullet_section(std::string_view title, std::vector<std::string> const& items) {
+    if (items.empty()) return "";
+    auto text = fmt::format("<h2>{}</h2>\n<ul>\n", title);
+    for (auto const& item : items) text += fmt::format("<li>{}</li>\n", with_details(item));
+    return text + "</ul>\n";
+}
+
 std::string entry_of(std::string_view name, std::string_view value) {
     return fmt::format("<dt>{}</dt><dd>{}</dd>\n", escaped(name), escaped(value));
 }

@@ -21,6 +21,10 @@ std::string badge(std::string_view style_class, std::string_view words);
 std::string header(std::vector<std::string_view> const& names);
 std::string cell(std::optional<std::string> const& value);
 std::string table(std::string const& rows);
+/// Escapes a message. Any lines after the first are preformatted.
+std::string with_details(std::string_view message);
+/// A heading and a list of messages. Empty if there are none.
+std::string bullet_section(std::string_view title, std::vector<std::string> const& items);
 /// An entry of a <dl>.
 std::string entry_of(std::string_view name, std::string_view value);
 /// A link to the case on the same page.

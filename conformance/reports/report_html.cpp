@@ -70,13 +70,6 @@ std::string causes(Summary const& summary) {
     return text;
 }
 
-std::string bullet_section(std::string_view title, std::vector<std::string> const& items) {
-    if (items.empty()) return "";
-    auto text = fmt::format("<h2>{}</h2>\n<ul>\n", title);
-    for (auto const& item : items) text += fmt::format("<li>{}</li>\n", escaped(item));
-    return text + "</ul>\n";
-}
-
 std::string smallest_failure_section(Report const& report, Summary const& summary) {
     auto const& example = summary.smallest_failure;
     if (!example) return "";
@@ -111,7 +104,7 @@ std::string checks(Report const& report) {
     for (auto const& check : report.checks) {
         bool const held = check.held == Held::yes;
         rows += fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n", escaped(check.id),
-                            badge(held ? "good" : "bad", held ? "held" : "failed"), escaped(check.text));
+                            badge(held ? "good" : "bad", held ? "held" : "failed"), with_details(check.text));
     }
     return "<h2>Protocol checks</h2>\n" + table(rows);
 }
@@ -256,7 +249,7 @@ std::string html_report(Report const& report, Summary const& summary) {
     auto const findings = smallest_failure_section(report, summary) + causes(summary) +
                           bullet_section("Lines to change in the list of known failures", report.ratchet) +
                           bullet_section("Notes", report.notes) +
-                          bullet_section("Warnings", report.warnings) + unsupported(summary);
+                          bullet_section("Warnings", all_warnings(report)) + unsupported(summary);
     return page("Conformance of " + report.implementation.name,
                 heading(report, summary) + counts(summary) + findings + cases_section(report, summary) +
                     profile(report, summary) + checks(report) + about(report),

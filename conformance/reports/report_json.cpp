@@ -134,7 +134,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
         value["checks"].push_back(
             {{"check", check.id}, {"held", check.held == Held::yes}, {"text", printable(check.text)}});
     value["known_failures"] = report.ratchet;
-    if (!report.warnings.empty()) value["warnings"] = report.warnings;
+    if (auto const warnings = all_warnings(report); !warnings.empty()) value["warnings"] = warnings;
     if (!report.notes.empty()) value["notes"] = report.notes;
     value["cases"] = OrderedJson::array();
     for (auto const& one : report.cases) value["cases"].push_back(write_case(one, report.suite));

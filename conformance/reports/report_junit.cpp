@@ -113,7 +113,7 @@ std::string junit_report(Report const& report, Summary const& summary) {
         add_property(properties, "parameters", parameters);
     add_property(properties, "platform", report.platform);
     add_property(properties, "reproduce", report.reproduce);
-    for (auto const& warning : report.warnings) add_property(properties, "warning", warning);
+    for (auto const& warning : all_warnings(report)) add_property(properties, "warning", warning);
     add_checks(suite, report, summary);
     double seconds = 0;
     for (auto const& one : report.cases) {

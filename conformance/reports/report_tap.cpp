@@ -59,7 +59,7 @@ std::string tap_report(Report const& report, Summary const& summary) {
     for (auto const& reading : readings_of(report))
         text += fmt::format("ok {} - reading {}\n", ++number,
                             for_tap(conformance::text(reading, summary.profile.of(reading))));
-    for (auto const& warning : report.warnings) text += diagnostic("warning: " + warning);
+    for (auto const& warning : all_warnings(report)) text += diagnostic("warning: " + warning);
     for (auto const& line : report.ratchet) text += fmt::format("not ok {} - {}\n", ++number, for_tap(line));
     if (report.ending == Ending::interrupted) text += "Bail out! interrupted\n";
     return text;

@@ -118,6 +118,12 @@ std::optional<Shard> shard_from(std::string_view text) {
     return is_sound ? std::optional(shard) : std::nullopt;
 }
 
+std::vector<std::string> all_warnings(Report const& report) {
+    auto warnings = report.warnings;
+    if (!report.exit_warning.empty()) warnings.push_back(report.exit_warning);
+    return warnings;
+}
+
 std::vector<std::string_view> rule_ids() {
     std::vector<std::string_view> ids;
     ids.reserve(rules.size() + delivery::rules_over_time.size());
@@ -264,7 +270,9 @@ Expected<Report> merge(std::vector<Report> shards) {
         std::move(one->cases.begin(), one->cases.end(), std::back_inserter(result.cases));
         std::move(one->ratchet.begin(), one->ratchet.end(), std::back_inserter(result.ratchet));
         std::move(one->notes.begin(), one->notes.end(), std::back_inserter(result.notes));
-        if (result.warnings.empty()) result.warnings = std::move(one->warnings);
+        for (auto& warning : all_warnings(*one))
+            if (std::find(result.warnings.begin(), result.warnings.end(), warning) == result.warnings.end())
+                result.warnings.push_back(std::move(warning));
     }
     for (std::size_t number = 1; number <= result.shard.of; ++number)
         if (!numbers.contains(number))

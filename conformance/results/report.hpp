@@ -130,7 +130,13 @@ struct Report {
     std::vector<std::string> warnings;
     /// Remarks on known failures and excused answers. They do not fail the run.
     std::vector<std::string> notes;
+    /// How the processes failed to exit cleanly, if they did. The terminal shows this on standard error, and
+    /// a report file lists it with the other warnings.
+    std::string exit_warning;
 };
+
+/// `warnings` and `exit_warning`.
+std::vector<std::string> all_warnings(Report const& report);
 
 /// Rules of decisions, then those over time that are not also among them.
 std::vector<std::string_view> rule_ids();

@@ -83,7 +83,7 @@ std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Imple
         });
     });
     if (is_interrupted) return std::nullopt;
-    implementation.finish();
+    implementation.end();
     return results;
 }
 

@@ -11,6 +11,7 @@ namespace {
 using std::chrono::milliseconds;
 using ::testing::AllOf;
 using ::testing::ElementsAre;
+using ::testing::EndsWith;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
@@ -105,6 +106,12 @@ TEST_F(ImplementationTest, ContinuesAfterAnAnswerThatFollowsTheEndOfInput) {
     EXPECT_THAT(told.faults.at(7).why, HasSubstr("increase --timeout"));
 }
 
+TEST_F(ImplementationTest, ContinuesAfterALateFirstAnswer) {
+    auto const told = asked(speaking("case $line in *'scenario\": 0}') cat >/dev/null;; esac; " + drop), 2,
+                            {milliseconds(500)});
+    EXPECT_THAT(numbers(told.faults), ElementsAre(0U));
+}
+
 TEST_F(ImplementationTest, OneThatNeverAnswersIsGivenUp) {
     auto const told = asked(speaking("continue"), 1000, {milliseconds(20)});
     EXPECT_EQ(told.faults.size(), 1000U);
@@ -132,9 +139,16 @@ TEST_F(ImplementationTest, ARepeatedAnswerSpoilsItself) {
     EXPECT_EQ(told.faults.at(5).kind, Lost::garbage);
 }
 
-TEST_F(ImplementationTest, ARepeatedAnswerToTheLastQuestionIsSeenToo) {
-    auto const told = asked(speaking(drop + "; case $line in *'scenario\": 19}') " + drop + ";; esac"), 20);
-    EXPECT_THAT(numbers(told.faults), ElementsAre(19U));
+TEST_F(ImplementationTest, OutputAfterTheLastReplyCausesOnlyAWarning) {
+    Implementation::Limits const limits;
+    auto const repeats = speaking(drop + "; case $line in *'scenario\": 19}') " + drop + ";; esac");
+    auto const says_bye = speaking(drop) + "; printf bye";
+    auto const adds_blank_line = speaking(drop) + "; echo";
+    for (auto const& command : {repeats, says_bye, adds_blank_line})
+        EXPECT_THAT(asked(command, 20, limits).faults, IsEmpty());
+    EXPECT_THAT(limits.exits->warning(repeats), HasSubstr(R"({"id": 20, )"));
+    EXPECT_THAT(limits.exits->warning(says_bye), AllOf(HasSubstr("after its last reply"), EndsWith(": bye")));
+    EXPECT_EQ(limits.exits->warning(adds_blank_line), "");
 }
 
 TEST_F(ImplementationTest, AnIdThatWasNotAskedIsGarbage) {
@@ -172,12 +186,11 @@ TEST_F(ImplementationTest, ANumberThatComesBackAsTextIsNamed) {
                 HasSubstr("with the id \"1\" instead of 1"));
 }
 
-// Both answer too late; only one of them answers once its input has ended.
-TEST_F(ImplementationTest, ABufferIsToldFromASlowAnswer) {
+TEST_F(ImplementationTest, NamesBothCausesOfALateAnswer) {
     EXPECT_THAT(fault_of("{ " + speaking(drop) + "; } | tac | tac", milliseconds(200)),
-                HasSubstr("its output is buffered"));
+                AllOf(HasSubstr("flush standard output"), HasSubstr("increase --timeout")));
     EXPECT_THAT(fault_of(speaking("sleep 0.6; " + drop), milliseconds(400)),
-                HasSubstr("spent more than 0.4 s"));
+                AllOf(HasSubstr("spent more than 0.4 s"), HasSubstr("increase --timeout")));
 }
 
 TEST_F(ImplementationTest, ShowsTheExpectedHandshake) {
@@ -187,24 +200,33 @@ TEST_F(ImplementationTest, ShowsTheExpectedHandshake) {
 TEST_F(ImplementationTest, LogsAFailureAtExitButNotACrash) {
     Implementation::Limits const limits;
     asked(speaking("exit 3"), 1, limits);
-    EXPECT_THAT(limits.exits->first_by_command(), IsEmpty());
+    EXPECT_THAT(limits.exits->commands(), IsEmpty());
     auto const leaks = speaking(drop) + "; echo leak >&2; exit 23";
     EXPECT_THAT(asked(leaks, 1, limits).faults, IsEmpty());
-    EXPECT_EQ(limits.exits->first_by_command().at(leaks).error_tail, "leak\n");
-    EXPECT_FALSE(limits.exits->ignores_end_of_input(leaks));
+    EXPECT_EQ(limits.exits->warning(leaks),
+              "the implementation ended with status 23 after its input was closed\n    leak");
+}
+
+TEST(ExitLog, AnEarlierProblemDoesNotHideAnother) {
+    ExitLog log;
+    log.record("a", ExitProblem::late_output, {"said\nbye"});
+    log.record("a", ExitProblem::failure, {"failed", "one\ntwo\x1b\n"});
+    log.record("a", ExitProblem::failure, {"failed again", "three"});
+    EXPECT_EQ(log.warning("a"), "the implementation failed. It also said\\u000abye\n    one\n    two\\u001b");
+    EXPECT_EQ(log.warning("b"), "");
 }
 
 TEST_F(ImplementationTest, DoesNotWaitAgainForACommandThatIgnoredTheEndOfItsInput) {
     Implementation::Limits const limits{milliseconds(60'000)};
     std::string const command = "exec sleep 30 >&-";
-    limits.exits->record(command, {.was_killed = true});
+    limits.exits->record(command, ExitProblem::ignored_end_of_input, {});
     EXPECT_THAT(asked(command, 1, limits).faults.at(0).why, HasSubstr("was killed"));
 }
 
 TEST_F(ImplementationTest, DoesNotAwaitTheExitAfterATimeout) {
     Implementation::Limits const limits{milliseconds(20)};
     EXPECT_EQ(asked("exec sleep 30", 1, limits).faults.at(0).kind, Lost::timeout);
-    EXPECT_THAT(limits.exits->first_by_command(), IsEmpty());
+    EXPECT_THAT(limits.exits->commands(), IsEmpty());
 }
 
 TEST_F(ImplementationTest, SingleQuestionsGoOnAfterAFault) {

@@ -44,10 +44,11 @@ formats::GoldenTimeline canary_of_timelines(DeclaredParameters const& parameters
     return {"canary", "", "", std::move(timeline), std::move(json), {}, {{impossible}}, {}};
 }
 
-Check check(std::string name, std::optional<Fault> const& fault, std::string success_text) {
+Check check(std::string name, std::optional<Fault> const& fault, Exchange const& exchange,
+            std::string success_text) {
     if (!fault) return {std::move(name), Held::yes, std::move(success_text)};
-    auto const tail = fault->error_tail.empty() ? "" : "; end of standard error: " + fault->error_tail;
-    return {std::move(name), Held::no, "the implementation " + fault->why + tail};
+    auto const tail = fault->error_tail.empty() ? "" : "\n    end of standard error: " + fault->error_tail;
+    return {std::move(name), Held::no, "the implementation " + fault->why + "\n" + exchange.text() + tail};
 }
 
 template <typename T>
@@ -56,12 +57,13 @@ std::optional<Fault> fault_of(OrFault<T> const& result) {
 }
 
 // A crash or other fault also counts as failing the canary case.
-Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> const& answer) {
+Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> const& answer,
+                   std::string const& request) {
     bool const is_passed = answer && *answer && canary.judge(**answer).verdict == Verdict::conforms;
     if (!is_passed) return {"canary", Held::yes, "an impossible case failed, as it should"};
     return {"canary", Held::no,
-            fmt::format("the suite is at fault: it accepts '{}' for a case that nobody can pass",
-                        text(**answer))};
+            fmt::format("the suite is at fault: it accepts '{}' for a case that nobody can pass\n{}",
+                        text(**answer), Exchange{request, "any other answer"}.text())};
 }
 
 SelfChecks run_with(SuiteCase const& canary, Implementation& implementation, Identity const& identity,
@@ -72,15 +74,16 @@ SelfChecks run_with(SuiteCase const& canary, Implementation& implementation, Ide
 
     auto const question = canary.question();
     auto const first = implementation.ask(question);
-    result.checks.push_back(check_canary(canary, first));
+    result.checks.push_back(check_canary(canary, first, implementation.last_exchange().request));
     // The other checks would only repeat a protocol mistake that the cases report.
     if (stop.requested() || (!first && first.error().kind == Lost::garbage)) return result;
     auto const answer = implementation.ask(question, Implementation::IdForm::string);
-    result.checks.push_back(check("string-id", fault_of(answer), "a string id is returned unchanged"));
+    result.checks.push_back(check("string-id", fault_of(answer), implementation.last_exchange(),
+                                  "a string id is returned unchanged"));
     auto fault = implementation.try_unknown_request();
     if (!fault) fault = fault_of(implementation.ask(question));
-    result.checks.push_back(
-        check("unknown-request", fault, "an unknown request is refused, and the next question answered"));
+    result.checks.push_back(check("unknown-request", fault, implementation.last_exchange(),
+                                  "an unknown request is refused, and the next question answered"));
     return result;
 }
 

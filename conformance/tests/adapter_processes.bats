@@ -21,7 +21,7 @@ warns_once() {
     [[ $stderr == *"$1"* ]]
 }
 
-@test "a lock is released after the self-checks, the cases and the reduction of a failure" {
+@test "a lock is released after the protocol checks, the cases and the reduction of a failure" {
     right_and_wrong conform --no-derived --filter 'examples/1-*'
     shows 'reduced'
 }
@@ -69,6 +69,37 @@ warns_once() {
 @test "a slow shutdown is awaited, and its late output is no fault" {
     absent
     locked 0 "$router; sleep 3; echo goodbye" conform --cases corpus
+}
+
+# Prints a command that starts a server in the background. It holds a lock until a second after SIGTERM.
+slow_server() {
+    echo "mkdir data || exit 1; (trap 'sleep 1; rmdir data; exit' TERM; touch up
+        while :; do sleep 0.05; done) 2>&- & until rm up 2>&-; do sleep 0.05; done"
+}
+
+@test "a child that is slow to handle SIGTERM releases its lock, also after a crash or a timeout" {
+    judged 0 "$(slow_server); $router"
+    [ -z "$stderr" ]
+    judged 1 "$(slow_server); $misbehaving crash 19"
+    shows ', 1 crash$'
+    shows 'the process ended with status 3'
+    timeout=3 judged 1 "$(slow_server); $misbehaving hang 19"
+    shows ', 1 timeout$'
+    [ ! -e data ]
+}
+
+@test "a child that ignores SIGTERM is awaited once, is killed, and causes a warning" {
+    timeout=5 judged 0 "trap '' TERM; $router; (sleep 3; echo awaited >>log; sleep 100) &"
+    warns_once 'still running 5 s after SIGTERM, and was killed'
+    [ "$(xargs <log)" = awaited ]
+}
+
+@test "output after the last reply causes one warning, and no known failure" {
+    judged 0 "$router; echo bye; exit 4" --jobs 2 --update-known known.txt
+    warns_once 'ended with status 4 after its input was closed. It also wrote to standard output after its last reply'
+    run ! grep -q garbage known.txt
+    run -0 --separate-stderr "$SSBROUTE" fuzz --cases 5 --seed 1 --impl "$router; echo bye"
+    warns_once ': bye'
 }
 
 @test "a failure at exit gets one warning with standard error, and the run passes" {

@@ -19,6 +19,8 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     not_started 'echo no such table >&2; exit 3'
     tells 'closed its output instead of answering the handshake: the process ended with status 3'
     tells '    no such table'
+    tells $'request: {"protocol": 1}\n    expected reply: {"protocol": 1, "implementation": '
+    [ "${stderr_lines[-1]}" = 'failed check: handshake' ]
     not_started './no-such-program'
     tells 'not found'
     timeout=1 not_started 'exec 1>&-; sleep 100'
@@ -50,7 +52,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 @test "answers that wait in a buffer are named" {
     sed 's/, flush=True//' "$here/test_implementations/always.py" >buffered.py
     timeout=2 not_started "env -u PYTHONUNBUFFERED python3 buffered.py '{\"outcome\": {\"outcome\": \"drop\"}}'"
-    tells 'its output is buffered; flush standard output after each line'
+    tells 'it is slow or buffers its output; increase --timeout, or flush standard output after each line'
 }
 
 @test "an answer over several lines, and an id that comes back as text, are named" {
@@ -157,11 +159,22 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 @test "an implementation that dies of an unknown request fails the run" {
     judged 1 "$misbehaving dies-of-unknown"
     shows 'check failed unknown-request: .*ended with status 1'
+    shows '^    request: \{"id": "unknown-request", "unknown_request": \{\}\}$'
+    shows '^    expected reply: \{"id": "unknown-request", "error": '
+}
+
+@test "known failures do not excuse a failed check, and the last line names it" {
+    for option in --update-known --known; do
+        judged 1 "$misbehaving dies-of-unknown" "$option" known.txt
+        [[ ${lines[-1]} == 'failed; failed check: unknown-request; '*' known failures' ]]
+    done
 }
 
 @test "an implementation that turns string ids into numbers fails the run" {
     judged 1 "$misbehaving string-ids-as-numbers"
     shows 'check failed string-id: .*with the id [0-9]+ instead of "[0-9]+"'
+    shows '^    request: \{"id": "2", "scenario": \{'
+    shows '^    expected reply: \{"id": "2", "outcome": '
 }
 
 @test "who passes a case that nobody can pass is not believed" {

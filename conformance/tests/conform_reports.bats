@@ -26,7 +26,8 @@ load conform
 import json
 report = json.load(open("violates.json"))
 assert report["passed"] is False and report["implementation"] == {"name": "always", "version": "1"}
-assert "--impl" in report["reproduce"] and report["platform"].startswith("Linux")
+assert "--impl" in report["reproduce"] and "--timeout 20" in report["reproduce"] and "--report" not in report["reproduce"]
+assert report["platform"].startswith("Linux")
 assert report["cases"][0]["permitted"][0]["trace"], "a trace"
 PYTHON
 }
@@ -65,6 +66,32 @@ PYTHON
     judged 1 "printf '\377\376\033[31m' >&2; $misbehaving crash" --report junit=r.xml --report json=r.json --report html=r.html
     python3 -c 'import json, xml.etree.ElementTree as xml; xml.parse("r.xml"); json.load(open("r.json"))'
     python3 -c 'open("r.html", encoding="utf-8").read()'
+}
+
+@test "the warning about a process reaches every report as text, and survives a merge" {
+    cat >leaks.sh <<'SH'
+echo '<b>bye</b>'
+printf '<script>24 bytes leaked\033\377\nnot ok 1\n' >&2
+exit 23
+SH
+    local reports=(--report json=r.json --report junit=r.xml --report tap=r.tap --report html=r.html)
+    judged 0 "$router; sh leaks.sh" --shard 2/2 "${reports[@]}"
+    shows_not leaked
+    judged 0 "$router; exit 5" --shard 1/2 --report json=first.json
+    mkdir merged
+    run -0 "$SSBROUTE" report merge first.json r.json "${reports[@]/=/=merged/}"
+    shows '^warning: .*status 5'
+    shows '^warning: .*status 23'
+    for file in {.,merged}/r.{json,xml,tap,html}; do
+        grep -q 'status 23.*bye' "$file"
+        grep -q '24 bytes leaked' "$file"
+    done
+    run ! grep -qE '<script|<b>' {.,merged}/r.{xml,html}
+    run ! grep -qE $'^not ok|\x1b' {.,merged}/r.tap
+    python3 -c 'import xml.etree.ElementTree as xml; xml.parse("r.xml")'
+    conform --cases "$examples" --filter 'examples/1-*' --impl "$router" --impl "$router; sh leaks.sh" --report html=both.html
+    grep -q '&lt;script&gt;24 bytes leaked' both.html
+    check_report report r.json merged/r.json
 }
 
 @test "html: states the blamed rule, and words outcomes and steps as the terminal does" {

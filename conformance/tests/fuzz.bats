@@ -73,6 +73,15 @@ fuzz() {
     shows '^stopped early: the implementation was abandoned after it wrote nothing for 2 s'
 }
 
+@test "the command that reproduces a disagreement repeats every option except the bounds of the search" {
+    cp "$root/spec/profiles/preferred.json" "it's mine.json"
+    fuzz --time 100 --first --timeout 30 --strict --optional=false --profile "it's mine.json" --seed 1 --impl "$drops"
+    shows "reproduce with: ssbroute fuzz --timeout 30 --strict --optional=false --profile 'it'.''s mine.json' --impl .* --seed [0-9]+ --cases 1\$"
+    mv found first
+    run -1 sh -c "$(sed -n "s|.*reproduce with: ssbroute|'$SSBROUTE'|p" <<<"$output")"
+    diff -r first found
+}
+
 @test "fuzz says how many scenarios were not answered" {
     fuzz --impl "$(always '{"unsupported": "everything"}')" --cases 30 --seed 1
     [ "$status" -eq 0 ]

@@ -20,6 +20,26 @@ shows_block() {
 }
 without_numbers() { sed -E 's/ [0-9]+/ N/g'; }
 
+@test "the help's example is right, and its replies pass the protocol checks" {
+    "$SSBROUTE" conform --help >help.txt
+    cat >from_help.py <<'PYTHON'
+import json, re, sys
+shown = [(mark, json.JSONDecoder().raw_decode(rest)[0])
+         for mark, rest in re.findall(r"^  ([<>]) (?=(.*))", open("help.txt").read(), re.M | re.S)]
+greeting, outcome, declined, refusal = (value for mark, value in shown if mark == "<")
+if sys.argv[1:] == ["record"]:
+    print(json.dumps(next(value for _, value in shown if "scenario" in value) | outcome))
+    sys.exit()
+for request in map(json.loads, sys.stdin):
+    reply = declined if "scenario" in request else refusal
+    print(json.dumps(greeting if "protocol" in request else reply | {"id": request["id"]}), flush=True)
+PYTHON
+    judged 0 'python3 from_help.py'
+    python3 from_help.py record >log.jsonl
+    run -0 "$SSBROUTE" check-decisions log.jsonl
+    for outcome in deliver send forward delay drop; do grep -q "^  {\"outcome\": \"$outcome\"" help.txt; done
+}
+
 @test "every command of the tutorial does what it says there" {
     mkdir bin empty
     ln -s "$SSBROUTE" bin/ssbroute

@@ -35,12 +35,38 @@ constexpr std::array command_help = {
                 "Test conversations over time, and write a report\n"
                 "--timelines --impl ./my-broker --report html=report.html",
                 R"(Your adapter reads one request per line (>), and prints and flushes one reply (<).
-The first exchange is the handshake:
+It logs to standard error, cannot use the terminal, and exits at the end of its input.
+A run starts it several times, and the first exchange is always the handshake:
   > {"protocol": 1}
   < {"protocol": 1, "implementation": "my router", "version": "0.1"}
-  > {"id": 1, "scenario": {...}}
-  < {"id": 1, "outcome": {"outcome": "send", "address": "TCP://parts01:4022"}}
-`ssbroute help decide` shows a scenario.
+
+Return the id, an integer or a string, unchanged. This message is incoming; an
+outgoing one also has "origin_database". Optional members can be missing or null.
+  > {"id": 1, "scenario": {
+       "instance": {"is_message_forwarding_enabled": false, "databases": [
+          {"name": "msdb", "routes": [{"name": "Here", "address": "LOCAL"}]},
+          {"name": "Sales", "services": ["Orders"]}]},
+       "message": {"to_service_name": "Orders"}}}
+  < {"id": 1, "outcome": {"outcome": "deliver", "database": "Sales"}}
+A route can also have "remote_service_name", "broker_instance", "lifetime" and
+"mirror_address". `ssbroute cases` prints scenarios with the other members.
+
+The five outcomes:
+  {"outcome": "deliver", "database": "Sales"}
+  {"outcome": "send", "address": "TCP://a:4022"}     an outgoing message leaves
+  {"outcome": "forward", "address": "TCP://a:4022"}  an incoming message leaves
+  {"outcome": "delay"}
+  {"outcome": "drop"}
+For a mirrored route, add "mirror_address" to send or forward. Add
+"route_requested": true to delay if the dynamic routing service is asked for a route.
+
+Decline a scenario or "timeline" that you do not support:
+  < {"id": 2, "unsupported": "mirrored routes"}
+Reject any other request, and keep running, or the run fails:
+  > {"id": "x", "unknown_request": {}}
+  < {"id": "x", "error": "unknown request"}
+
+`ssbroute help decide` shows an outgoing message, and `ssbroute rules` lists the rules.
 
 )"},
     CommandHelp{"fuzz", for_implementers,

@@ -45,6 +45,7 @@ if not for_browsers
         'commands/simulate.cpp',
         'interrupts.cpp',
         'options/case_input.cpp',
+        'options/given_options.cpp',
         'options/report_options.cpp',
         'options/seconds.cpp',
         'options/timeline_input.cpp',

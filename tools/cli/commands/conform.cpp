@@ -14,6 +14,7 @@
 #include "cli/commands/conform_laws.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/case_input.hpp"
+#include "cli/options/given_options.hpp"
 #include "cli/options/profile_options.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
@@ -137,7 +138,8 @@ Conform::Conform(CLI::App& program)
         ->expected(1);
     command_
         ->add_option("--filter", globs_,
-                     "Run only this group, or the cases whose id matches; * also matches /")
+                     "Run only this group, or the cases whose id matches; * also matches /. "
+                     "'examples/*' skips the derived cases, even with --derived; '*examples/*' includes them")
         ->type_name("GLOB")
         ->take_all()
         ->expected(1);
@@ -177,7 +179,10 @@ Conform::Conform(CLI::App& program)
         ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""));
     command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
     auto* known =
-        command_->add_option("--known", known_, "Pass only if the failures are exactly those listed in FILE")
+        command_
+            ->add_option(
+                "--known", known_,
+                "Expect exactly the failing cases in FILE; a failed protocol check still fails the run")
             ->type_name("FILE");
     command_
         ->add_option("--update-known", known_to_update_,
@@ -328,6 +333,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         // The corpus lacks the derived cases that the filters exclude.
         report.is_partial = places.size() < corpus.size() || !globs_.empty();
         report.reproduce = reproduce(report.command);
+        report.exit_warning = exits_->warning(report.command);
         if (!paths_.empty())
             conformance::report_excused_answers(report,
                                                 strict_ && known_.empty() && known_to_update_.empty());
@@ -336,7 +342,10 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto& report = reports.front();
     if (auto const applied = apply_known(report, {ids.begin(), ids.end()}); !applied)
         return complain(applied.error());
-    return conclude(report, diagnose(report, *options), reports_);
+    auto summary = diagnose(report, *options);
+    // The diagnosis starts more processes.
+    report.exit_warning = exits_->warning(report.command);
+    return conclude(report, std::move(summary), reports_);
 }
 
 conformance::Summary Conform::diagnose(Report const& report, conformance::RunOptions const& options) const {
@@ -427,14 +436,10 @@ Expected<conformance::RunOptions> Conform::options() const {
 }
 
 std::string Conform::reproduce(std::string const& implementation) const {
-    auto text = fmt::format(
-        "ssbroute conform{}{} {}", timelines_ ? " --timelines" : "", errors_ ? " --errors" : "",
-        results_.empty() ? "--impl " + shell_word(implementation) : "--results " + shell_word(results_));
-    for (auto const& path : paths_) text += " --cases " + shell_word(path);
-    if (optional_) text += " --optional";
-    if (derived_) text += *derived_ ? " --derived" : " --no-derived";
-    if (!profile_.empty()) text += " --profile " + shell_word(profile_);
-    return text + timing_arguments(timing_);
+    // The HTML report appends a filter for each case, and rerunning a case must not overwrite any file.
+    return "ssbroute conform" + (results_.empty() ? " --impl " + shell_word(implementation) : "") +
+           given_options(*command_,
+                         {"--impl", "--filter", "--shard", "--known", "--update-known", "--report"});
 }
 
 }  // namespace ssbroute::cli

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cli/interrupts.hpp"
+#include "cli/options/given_options.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/options/profile_options.hpp"
 #include "cli/options/seconds.hpp"
@@ -15,7 +16,6 @@
 #include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
-#include "cli/text/shell_word.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "io/output/output_file.hpp"
@@ -59,7 +59,7 @@ std::string found_text(Disagreement const& found, conformance::PartialProfile co
     if (!found.error_tail.empty())
         text += fmt::format("    end of standard error: {}\n", printable(found.error_tail));
     return text +
-           fmt::format("    reproduce with: ssbroute fuzz {} --seed {} --cases 1\n", arguments, found.seed);
+           fmt::format("    reproduce with: ssbroute fuzz{} --seed {} --cases 1\n", arguments, found.seed);
 }
 
 std::string totals_text(conformance::FuzzResult const& result, conformance::Subject subject,
@@ -132,10 +132,8 @@ ExitStatus Fuzz::run() const {
     Output output;
     output.line(fmt::format("seed {}", options.seed));
     output.flush();
-    auto const arguments =
-        fmt::format("{}{}--impl {}{}{}", timelines_ ? "--timelines " : "", optional_ ? "--optional " : "",
-                    shell_word(implementation_), profile_.empty() ? "" : " --profile " + shell_word(profile_),
-                    timing_arguments(timing_));
+    // A disagreement's own seed and `--cases 1` replace the options that bound the search.
+    auto const arguments = given_options(*command_, {"--seed", "--cases", "--time", "--first"});
     std::optional<Error> fault;
     bool const is_terminal = is_interactive(stderr);
     auto const show = [&](std::size_t asked, std::size_t wrong) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <fmt/format.h>
+#include <string>
 
 #include "cli/options/numbers.hpp"
 
@@ -19,15 +19,6 @@ void add_timing_options(CLI::App& command, delivery::Timing& timing) {
     add("--tolerance", "Allowed network latency and clock skew (default: 1)", &timing.tolerance);
     add("--network-timeout", "Allowed time to notice a failed connection (default: 0)",
         &timing.network_timeout);
-}
-
-std::string timing_arguments(delivery::Timing timing) {
-    constexpr delivery::Timing defaults;
-    std::string text;
-    if (timing.tolerance != defaults.tolerance) text += fmt::format(" --tolerance {}", timing.tolerance);
-    if (timing.network_timeout != defaults.network_timeout)
-        text += fmt::format(" --network-timeout {}", timing.network_timeout);
-    return text;
 }
 
 }  // namespace ssbroute::cli

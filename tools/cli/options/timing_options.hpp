@@ -2,7 +2,6 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
-#include <string>
 
 #include "delivery/judge/check.hpp"
 
@@ -10,8 +9,5 @@ namespace ssbroute::cli {
 
 /// If the command has `--timelines` already, the options require it. `timing` must outlive the parsing.
 void add_timing_options(CLI::App& command, delivery::Timing& timing);
-
-/// The options that differ from their defaults, each after a space.
-std::string timing_arguments(delivery::Timing timing);
 
 }  // namespace ssbroute::cli

@@ -1,19 +1,18 @@
 #include "cli/text/exit_warnings.hpp"
 
 #include <cstdio>
-#include <sstream>
 #include <string>
 
 #include "cli/text/output.hpp"
-#include "text/escape.hpp"
 
 namespace ssbroute::cli {
 
 void warn_of_unclean_exits(conformance::ExitLog const& exits) {
-    for (auto const& [command, unclean] : exits.first_by_command()) {
-        complain({"--impl " + command, "warning: the implementation " + unclean.description});
-        std::istringstream tail(printable(unclean.error_tail));
-        for (std::string line; std::getline(tail, line);) std::fputs(("    " + line + "\n").c_str(), stderr);
+    for (auto const& command : exits.commands()) {
+        auto const warning = exits.warning(command) + '\n';
+        auto const end_of_line = warning.find('\n');
+        complain({"--impl " + command, "warning: " + warning.substr(0, end_of_line)});
+        std::fputs(warning.substr(end_of_line + 1).c_str(), stderr);
     }
 }
 

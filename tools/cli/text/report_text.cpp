@@ -191,6 +191,15 @@ std::string warnings_text(Report const& report) {
     return text;
 }
 
+// Merged shards repeat their checks.
+std::string failed_checks_text(Report const& report) {
+    std::set<std::string> failed;
+    for (auto const& check : report.checks)
+        if (check.held == conformance::Held::no) failed.insert(visible(check.id));
+    if (failed.empty()) return "";
+    return fmt::format("; failed {}: {}", failed.size() == 1 ? "check" : "checks", fmt::join(failed, ", "));
+}
+
 std::size_t count_known_failures(Report const& report) {
     return static_cast<std::size_t>(
         std::count_if(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
@@ -328,6 +337,7 @@ std::string report_text(Report const& report, Summary const& summary) {
         text += fmt::format("declared parameters: {}\n", parameters);
     text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
                         report.cases.size(), summary.count(Verdict::differs));
+    text += failed_checks_text(report);
     if (auto const known = count_known_failures(report); known > 0)
         text += fmt::format("; {} of {} cases are known failures", known, report.cases.size());
     bool const has_server_outcomes =
@@ -345,6 +355,7 @@ ExitStatus complain_of(std::string const& implementation, conformance::Fault con
     complain({"--impl " + implementation, "the implementation " + fault.why});
     std::istringstream tail(printable(fault.error_tail));
     for (std::string line; std::getline(tail, line);) std::fputs(("    " + line + "\n").c_str(), stderr);
+    std::fputs((conformance::Exchange::handshake().text() + "\nfailed check: handshake\n").c_str(), stderr);
     return ExitStatus::unusable;
 }
 

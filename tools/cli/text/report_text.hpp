@@ -33,7 +33,7 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
 std::function<void(conformance::Progress const&)> progress_line(
     std::string const& activity = "running cases");
 
-/// Reports that an implementation failed to start, with the tail of its standard error.
+/// Reports that an implementation failed the handshake, with the tail of its standard error.
 ExitStatus complain_of(std::string const& implementation, conformance::Fault const& fault);
 
 }  // namespace ssbroute::cli
