@@ -222,7 +222,8 @@ PYTHON
     run -1 conform --impl "$(always '{"unsupported": "all"}')" --cases corpus --known known.txt
     shows 'add `unsupported one/absent`'
     : >known.txt
-    run -0 conform --impl "$(always '{"unsupported": "all"}')" --cases corpus --known known.txt
+    run -1 conform --impl "$(always '{"unsupported": "all"}')" --cases corpus --known known.txt
+    shows 'nothing was tested'
 }
 
 @test "one list serves all suites" {
