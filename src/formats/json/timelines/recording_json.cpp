@@ -55,7 +55,7 @@ public:
             auto const c = static_cast<char>(next);
             if (!in_string && depth == 0 && (c == ',' || c == ':' || c == ']' || c == '}')) break;
             text += c;
-            if (is_past_limit(text)) break;
+            if (is_past_limit(text)) return {};
             if (in_string && c == '\\') {
                 next = advance();
                 if (next != end) text += static_cast<char>(next);
@@ -76,15 +76,17 @@ public:
     std::string rest() {
         constexpr std::streamsize piece = 1 << 16;
         std::string text;
-        for (auto count = piece; count == piece && !is_past_limit(text);) {
+        for (auto count = piece; count == piece;) {
             auto const size = text.size();
             text.resize(size + piece);
             count = stream_.sgetn(text.data() + size, piece);
             text.resize(size + static_cast<std::size_t>(count));
+            if (is_past_limit(text)) return {};
         }
         return text;
     }
-    // A history can have any length, but each value in it is held in memory.
+    // A history can have any length, but each value in it is held in memory. An oversized value reads as
+    // empty, because parsing a part of it would take many times its size.
     [[nodiscard]] bool has_oversized_value() const { return has_oversized_value_; }
 
     static constexpr auto end = std::char_traits<char>::eof();
