@@ -9,6 +9,8 @@
 namespace ssbroute::delivery::judge {
 namespace {
 
+constexpr std::size_t work_per_event = 5;
+
 template <typename Key>
 std::span<std::size_t const> events_under(std::map<Key, std::vector<std::size_t>> const& index,
                                           Key const& key) {
@@ -50,6 +52,7 @@ Chronology::Chronology(Timeline const& timeline, Timing timing)
     lifetimes_.erase(std::unique(lifetimes_.begin(), lifetimes_.end()), lifetimes_.end());
     add_phases();
     add_mirrored_identifiers();
+    count_work(work_per_event * timeline.events().size());
 }
 
 void Chronology::add_mirrored_identifiers() {

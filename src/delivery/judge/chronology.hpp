@@ -72,9 +72,14 @@ public:
 
     [[nodiscard]] Timeline const& timeline() const { return timeline_; }
     [[nodiscard]] Configuration const& network(NetworkView view) const {
+        count_work(1);
         return timeline_.after(view.version);
     }
     [[nodiscard]] std::optional<InstanceNumber> instance(std::string const& name) const;
+
+    /// A reproducible measure of the effort spent on this timeline. The unit is one call of `network`.
+    [[nodiscard]] std::size_t work() const { return work_; }
+    void count_work(std::size_t units) const { work_ += units; }
 
     // Time.
     [[nodiscard]] Timing timing() const { return timing_; }
@@ -155,6 +160,7 @@ private:
     Timeline const& timeline_;
     Timing timing_;
     Seconds longest_wait_;
+    mutable std::size_t work_ = 0;
     MessageIndex messages_;
     std::map<std::string, InstanceNumber> instances_;
     std::vector<UtcTime> lifetimes_;

@@ -10,6 +10,7 @@ namespace ssbroute::delivery::judge {
 namespace {
 
 constexpr std::size_t most_cached_decisions = 10'000;
+constexpr std::size_t work_per_decision = 100;
 
 std::vector<DecisionResult> all_results(Scenario const& scenario, bool is_message,
                                         ProfileOverTime const& profile) {
@@ -45,17 +46,23 @@ InstanceNumber Decisions::location(DecisionInput const& input, NetworkView view)
 std::shared_ptr<std::vector<DecisionResult> const> Decisions::results(DecisionInput const& input,
                                                                       NetworkView view) {
     auto const& network = chronology_.network(view);
-    auto const& host = network.instance(location(input, view));
+    auto const at = location(input, view);
+    auto const& host = network.instance(at);
     if (host.reach == Reach::down) return std::make_shared<std::vector<DecisionResult>>();
     if (results_.size() >= most_cached_decisions) results_.clear();
-    auto& cached = results_[{&host.instance.msdb(), chronology_.expiry_epoch(view.now), input}];
+    auto const& timeline = chronology_.timeline();
+    auto const* origin = input.origin ? &network.place(*input.origin, input.at).database : nullptr;
+    auto const routes = timeline.last_route_change(at, origin, input.service, input.identifier, view.version);
+    auto& cached = results_[{&host.instance.msdb(), routes, chronology_.expiry_epoch(view.now), input}];
     if (cached) return cached;
 
     Message message{std::nullopt, input.sent_by, input.service, input.identifier, input.begun};
-    if (input.origin) message.origin_database = network.place(*input.origin, input.at).database;
-    auto instance = input.pending ? with_pending_requests(host.instance, {*input.pending}) : host.instance;
+    if (origin != nullptr) message.origin_database = *origin;
+    auto instance = timeline.instance_for(message, at, view.version);
+    if (input.pending) instance = with_pending_requests(instance, {*input.pending});
     auto const scenario = Scenario::create(std::move(instance), std::move(message), view.now);
     auto all = all_results(scenario.value(), input.is_message, profile_);
+    chronology_.count_work(work_per_decision * all.size());
     for (std::size_t i = all.size(); i-- > 0;) {
         auto const& identifier = all[i].decided.identifier;
         if (!all[i].decided.rules.contains(Rule::choose_1) || !identifier ||

@@ -92,7 +92,8 @@ private:
     Chronology const& chronology_;
     ProfileOverTime const& profile_;
     // Copies of an unchanged instance share their databases, so the address of msdb identifies its state.
-    std::map<std::tuple<void const*, std::size_t, DecisionInput>,
+    // The numbers are the last change of its routes and the expiry epoch.
+    std::map<std::tuple<void const*, std::size_t, std::size_t, DecisionInput>,
              std::shared_ptr<std::vector<DecisionResult> const>>
         results_;
     std::map<DecisionInput, std::vector<ProgressPeriod>> progress_periods_;

@@ -46,6 +46,11 @@ std::optional<Coverage> Judge::coverage() {
     return judge::coverage_of(*validator_);
 }
 
+std::size_t Judge::work() const {
+    constexpr std::size_t work_per_step = 20;
+    return validator_->chronology().work() + work_per_step * place_;
+}
+
 Check check(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
             JudgeOptions options) {
     Judge judge(timeline, profile, options);

@@ -31,6 +31,8 @@ public:
     [[nodiscard]] Check finish();
     /// Finishes the history. Returns nothing unless it is permitted.
     [[nodiscard]] std::optional<Coverage> coverage();
+    /// The effort so far, in the units of `Chronology::work`.
+    [[nodiscard]] std::size_t work() const;
 
 private:
     std::unique_ptr<judge::Validator> validator_;

@@ -14,8 +14,8 @@
 namespace ssbroute::delivery {
 namespace {
 
-Instance instance_with_requests(Moment const& now, InstanceNumber number) {
-    auto const& instance = now.configuration().instance(number).instance;
+Instance instance_with_requests(Moment const& now, InstanceNumber number, Message const& message) {
+    auto instance = now.timeline.instance_for(message, number, now.state.events);
     auto const found = now.state.requests.find(number);
     if (found == now.state.requests.end() || found->second.pending().empty()) return instance;
     return with_pending_requests(instance, found->second.pending());
@@ -154,8 +154,9 @@ void decide(Moment& now, Flight flight) {
                                         ? conversation.identifier.carried()
                                         : conversation.initiator_identifier;
     }
-    auto const scenario =
-        Scenario::create(instance_with_requests(now, flight.at), message_of(now, flight), now.state.now);
+    auto message = message_of(now, flight);
+    auto instance = instance_with_requests(now, flight.at, message);
+    auto const scenario = Scenario::create(std::move(instance), std::move(message), now.state.now);
     assert(scenario);
     // Only the transmission status and the reason need a trace. An empty trace gives neither.
     Observer untraced;

@@ -84,6 +84,7 @@ void Configuration::number_databases() {
         auto const& now = *instances_[i];
         for (auto const& database : now.configured.databases()) {
             Endpoint const place{i, database.name};
+            databases.tables.emplace(place, databases.tables.size());
             auto const as = find_mirrored(now.mirrored_databases, database.name);
             bool const is_mirrored = as != now.mirrored_databases.end();
             auto const copy = std::find_if(mirrored.begin(), mirrored.end(), [&](auto const& one) {
@@ -182,17 +183,25 @@ Expected<void> Configuration::replace(InstanceNumber number, InstanceState now) 
     return {};
 }
 
-// Applies a change to every copy of a database. Only the named copy has to accept it.
-template <typename Change>
-Expected<void> Configuration::change(Endpoint const& place, Change const& change) {
+Expected<std::vector<Endpoint>> Configuration::copies(Endpoint const& place) const {
     auto const number = database(place);
     if (!number)
         return fault(
             "/database",
             fmt::format("expected a database of the instance at that time, found \"{}\"", place.database));
-    if (auto changed = change_copy(place, change); !changed) return changed;
+    std::vector<Endpoint> result = {place};
     for (auto const& [copy, of] : databases_->numbers)
-        if (of == *number && copy != place) static_cast<void>(change_copy(copy, change));
+        if (of == *number && copy != place) result.push_back(copy);
+    return result;
+}
+
+// Applies a change to every copy of a database. Only the named copy has to accept it.
+template <typename Change>
+Expected<void> Configuration::change(Endpoint const& place, Change const& change) {
+    auto const all = copies(place);
+    if (!all) return tl::unexpected(all.error());
+    for (auto const& copy : *all)
+        if (auto changed = change_copy(copy, change); !changed && copy == place) return changed;
     return {};
 }
 
@@ -303,57 +312,15 @@ Expected<void> Configuration::move(DatabaseMoved const& event) {
     Endpoint const place{event.to, event.database.database};
     databases.numbers.erase(event.database);
     databases.numbers.insert_or_assign(place, *number);
+    databases.tables.erase(event.database);
+    databases.tables.emplace(place, table(event.database));
     if (databases.places[*number] == event.database) databases.places[*number] = place;
     databases_ = std::make_shared<Databases const>(std::move(databases));
     return {};
 }
 
-namespace {
-
-std::vector<Route> copied(RoutingTable const& table) {
-    std::vector<Route> routes;
-    for (auto const* route : table.as_given()) routes.push_back(*route);
-    return routes;
-}
-
-std::vector<Route>::iterator named(std::vector<Route>& routes, std::string const& name) {
-    return std::find_if(routes.begin(), routes.end(), [&](Route const& one) { return one.name == name; });
-}
-
-tl::unexpected<Error> no_such_route(std::string where, std::string const& name) {
-    return fault(std::move(where),
-                 fmt::format("expected a route of the table at that time, found \"{}\"", name));
-}
-
-Expected<void> change_routes(Database& database, EventKind const& event) {
-    auto routes = copied(database.routes);
-    if (auto const* created = std::get_if<RouteCreated>(&event)) {
-        routes.push_back(created->route);
-    } else if (auto const* altered = std::get_if<RouteAltered>(&event)) {
-        auto const place = named(routes, altered->route.name);
-        if (place == routes.end()) return no_such_route("/route/name", altered->route.name);
-        *place = altered->route;
-    } else if (auto const* dropped = std::get_if<RouteDropped>(&event)) {
-        auto const place = named(routes, dropped->route);
-        if (place == routes.end()) return no_such_route("/name", dropped->route);
-        routes.erase(place);
-    }
-    auto table = RoutingTable::create(std::move(routes));
-    if (!table) return fault("/route/name", "a route with this name already exists at that time");
-    database.routes = std::move(*table);
-    return {};
-}
-
-}  // namespace
-
 Expected<void> Configuration::apply(EventKind const& event) {
-    auto const with_routes = [&](Endpoint const& table) {
-        return change(table, [&](Database& database) { return change_routes(database, event); });
-    };
-    return std::visit(Match{[&](RouteCreated const& one) { return with_routes(one.table); },
-                            [&](RouteAltered const& one) { return with_routes(one.table); },
-                            [&](RouteDropped const& one) { return with_routes(one.table); },
-                            [&](InstanceReach const& one) {
+    return std::visit(Match{[&](InstanceReach const& one) {
                                 auto now = *instances_[one.instance];
                                 now.reach = one.reach;
                                 return replace(one.instance, std::move(now));

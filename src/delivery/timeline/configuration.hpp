@@ -19,6 +19,9 @@ namespace ssbroute::delivery {
 /// Identifies a database across moves and failovers. All copies of a mirrored database share one number.
 using DatabaseNumber = std::size_t;
 
+/// Identifies the routing table of one copy of a database, across moves.
+using TableNumber = std::size_t;
+
 /// A database between two changes of its broker identifier. Each change removes its conversations.
 struct Incarnation {
     DatabaseNumber database = 0;
@@ -27,10 +30,11 @@ struct Incarnation {
     friend auto operator<=>(Incarnation const&, Incarnation const&) = default;
 };
 
+/// The routing tables are those at the start of the timeline. `Timeline::instance_for` has later routes.
 struct InstanceState {
     /// The instance as configured, without the effects of mirroring roles.
     Instance configured;
-    /// The input of routing decisions: mirroring roles are applied, and no route request is pending.
+    /// The instance as routing sees it: mirroring roles are applied, and no route request is pending.
     Instance instance;
     Reach reach = Reach::up;
     MirrorRole role = MirrorRole::none;
@@ -60,6 +64,10 @@ public:
 
     /// The database with that name at that instance, if there is one.
     [[nodiscard]] std::optional<DatabaseNumber> database(Endpoint const& place) const;
+    /// All copies of the database, starting with this one, or an Error at `/database`.
+    [[nodiscard]] Expected<std::vector<Endpoint>> copies(Endpoint const& place) const;
+    /// The database must exist.
+    [[nodiscard]] TableNumber table(Endpoint const& place) const { return databases_->tables.at(place); }
     /// The current location of a database that was last seen at `last`. It may have moved or failed over.
     [[nodiscard]] Endpoint const& place(DatabaseNumber number, InstanceNumber last) const;
     /// The broker identifier of the database that `place` finds.
@@ -70,13 +78,14 @@ public:
     [[nodiscard]] bool claims(InstanceNumber number, std::optional<BrokerIdentifier> const& identifier,
                               ServiceName const& service) const;
 
-    /// Applies the event. The JSON pointer of an Error is relative to the event.
+    /// Applies the event, unless it changes a route. The JSON pointer of an Error is relative to the event.
     Expected<void> apply(EventKind const& event);
 
 private:
-    // The database number of every copy, and the location of each database's active copy.
+    // The database and table numbers of every copy, and the location of each database's active copy.
     struct Databases {
         std::map<Endpoint, DatabaseNumber> numbers;
+        std::map<Endpoint, TableNumber> tables;
         std::vector<Endpoint> places;
     };
 

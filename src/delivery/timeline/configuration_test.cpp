@@ -159,10 +159,8 @@ TEST(ConfigurationTest, AMirroredDatabaseFollowsItsPrincipal) {
     EXPECT_NE(network.database({0, "msdb"}), network.database({1, "msdb"}));
     EXPECT_EQ(network.place(*parts, 0).instance, 0U);
 
-    apply_event(network, RouteCreated{{0, "Parts"}, route("Back")});
     apply_event(network, RoleChanged{1, MirrorRole::principal, "Parts"});
     EXPECT_EQ(network.place(*parts, 0).instance, 1U);
-    EXPECT_THAT(network.instance(1).instance.database("Parts")->routes.as_given(), SizeIs(1));
 }
 
 TEST(ConfigurationTest, AListenerLeadsToThePrincipal) {

@@ -6,6 +6,8 @@
 #include <map>
 #include <optional>
 
+#include "model/route_index.hpp"
+
 namespace ssbroute::delivery {
 namespace {
 
@@ -91,6 +93,34 @@ std::optional<Error> fault_of_messages(EventKind const& event, SentMessages& sen
     return std::nullopt;
 }
 
+// The part of the instance that a decision can look at: the databases in `tables`, with those routes, and the
+// databases in which it can locate the service.
+Instance excerpt_of(Instance const& whole, Message const& message,
+                    std::map<Database const*, RoutingTable> const& tables) {
+    auto const& service = message.to_service_name;
+    std::map<Database const*, std::vector<ServiceName>> services;
+    auto const add_identified = [&](std::optional<BrokerIdentifier> const& identifier) {
+        if (!identifier) return;
+        for (auto const* database : whole.databases_listing(*identifier)) services.try_emplace(database);
+    };
+    for (auto const* database : whole.databases_listing(service)) services[database] = {service};
+    add_identified(message.to_broker_instance);
+    for (auto const& [database, table] : tables) {
+        services.try_emplace(database);
+        for (auto const& route : relevant_routes(table, service, message.to_broker_instance))
+            add_identified(route.broker_instance);
+    }
+    InstanceParts parts{whole.message_forwarding(), {whole.addresses().begin(), whole.addresses().end()}};
+    // The databases are elements of one array, so the map keeps their order.
+    for (auto& [database, listed] : services) {
+        auto const table = tables.find(database);
+        parts.databases.push_back({database->name, database->service_broker_guid, database->broker,
+                                   std::move(listed),
+                                   table == tables.end() ? database->routes : table->second});
+    }
+    return Instance::create(std::move(parts)).value();
+}
+
 }  // namespace
 
 Expected<Timeline> Timeline::create(TimelineParts parts) {
@@ -113,7 +143,10 @@ Expected<Timeline> Timeline::create(TimelineParts parts) {
         if (auto fault = fault_of_messages(event.kind, sent)) return at(std::move(*fault));
         if (auto const* acknowledge = std::get_if<Acknowledge>(&event.kind))
             timeline.acknowledged_.insert(acknowledge->message);
-        if (changes_network(event.kind)) {
+        if (auto const* table = changed_table(event.kind)) {
+            if (auto changed = timeline.change_routes(*table, i); !changed)
+                return at(std::move(changed.error()));
+        } else if (changes_network(event.kind)) {
             auto next = std::make_shared<Configuration>(*now);
             if (auto applied = next->apply(event.kind); !applied) return at(std::move(applied.error()));
             now = std::move(next);
@@ -121,6 +154,53 @@ Expected<Timeline> Timeline::create(TimelineParts parts) {
         timeline.configurations_.push_back(now);
     }
     return timeline;
+}
+
+// Changes every copy of the database. Only the named copy has to accept the change.
+Expected<void> Timeline::change_routes(Endpoint const& table, std::size_t event) {
+    auto const& network = after(event);
+    auto const copies = network.copies(table);
+    if (!copies) return tl::unexpected(copies.error());
+    for (auto const& copy : *copies) {
+        auto const& initial = network.instance(copy.instance).instance.database(copy.database)->routes;
+        auto& history = tables_.try_emplace(network.table(copy), initial).first->second;
+        if (auto applied = history.apply(parts_.events[event].kind, event + 1); !applied && copy == table)
+            return applied;
+    }
+    return {};
+}
+
+TableHistory const* Timeline::history_of(Endpoint const& table, std::size_t events) const {
+    auto const found = tables_.find(after(events).table(table));
+    return found == tables_.end() ? nullptr : &found->second;
+}
+
+// An outgoing message can use msdb's table too (LOOP-1).
+std::size_t Timeline::last_route_change(InstanceNumber at, std::string const* origin,
+                                        ServiceName const& service,
+                                        std::optional<BrokerIdentifier> const& identifier,
+                                        std::size_t events) const {
+    if (tables_.empty()) return 0;
+    auto const last_in = [&](std::string const& database) {
+        auto const* history = history_of({at, database}, events);
+        return history == nullptr ? 0 : history->last_change(service, identifier, events);
+    };
+    return std::max(last_in("msdb"), origin == nullptr ? 0 : last_in(*origin));
+}
+
+Instance Timeline::instance_for(Message const& message, InstanceNumber at, std::size_t events) const {
+    auto const& whole = after(events).instance(at).instance;
+    auto const* origin = message.origin_database ? &*message.origin_database : nullptr;
+    if (last_route_change(at, origin, message.to_service_name, message.to_broker_instance, events) == 0)
+        return whole;
+    std::map<Database const*, RoutingTable> tables;
+    auto const add_table = [&](Database const& database) {
+        auto const* history = history_of({at, database.name}, events);
+        tables.emplace(&database, history == nullptr ? database.routes : history->excerpt(message, events));
+    };
+    add_table(whole.msdb());
+    if (origin != nullptr) add_table(*whole.database(*origin));
+    return excerpt_of(whole, message, tables);
 }
 
 }  // namespace ssbroute::delivery

@@ -1,7 +1,9 @@
 // A timeline that can be run.
 #pragma once
 
+#include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -10,6 +12,7 @@
 #include "delivery/rules/parameters.hpp"
 #include "delivery/timeline/configuration.hpp"
 #include "delivery/timeline/event.hpp"
+#include "delivery/timeline/table_history.hpp"
 #include "model/error.hpp"
 #include "model/utc_time.hpp"
 
@@ -43,6 +46,15 @@ public:
     [[nodiscard]] std::vector<Event> const& events() const { return parts_.events; }
     /// The network after so many events.
     [[nodiscard]] Configuration const& after(std::size_t events) const { return *configurations_[events]; }
+    /// The input for routing the message at an instance after so many events. If events have changed its
+    /// routes, the result has only the databases, services and routes that can affect the decision.
+    [[nodiscard]] Instance instance_for(Message const& message, InstanceNumber at, std::size_t events) const;
+    /// The number of events after which the routes of `instance_for` last changed. `origin` is null for an
+    /// incoming message.
+    [[nodiscard]] std::size_t last_route_change(InstanceNumber at, std::string const* origin,
+                                                ServiceName const& service,
+                                                std::optional<BrokerIdentifier> const& identifier,
+                                                std::size_t events) const;
     /// Some event acknowledges the message.
     [[nodiscard]] bool is_acknowledged_by_event(std::string const& message) const {
         return acknowledged_.contains(message);
@@ -51,8 +63,13 @@ public:
 private:
     explicit Timeline(TimelineParts parts) : parts_(std::move(parts)) {}
 
+    Expected<void> change_routes(Endpoint const& table, std::size_t event);
+    [[nodiscard]] TableHistory const* history_of(Endpoint const& table, std::size_t events) const;
+
     TimelineParts parts_;
     std::vector<std::shared_ptr<Configuration const>> configurations_;
+    // Only the tables that an event changes.
+    std::map<TableNumber, TableHistory> tables_;
     std::set<std::string> acknowledged_;
 };
 
