@@ -59,10 +59,10 @@ def backlog(messages: int, outage: int) -> list[Json]:
         event(5, "send", message="m", conversation="c0", count=messages), event(outage + QUIET_SECONDS, "advance")]
 
 
-def record(program: Path, path: Path, events: list[Json]) -> int:
+def record(program: Path, path: Path, events: list[Json], instances: list[Json]) -> int:
     """Writes the simulator's history as a recording, and returns the number of steps."""
     timeline = json.dumps({
-        "start": time_text(0), "instances": network(), "events": sorted(events, key=lambda one: str(one["at"])),
+        "start": time_text(0), "instances": instances, "events": sorted(events, key=lambda one: str(one["at"])),
         "conversations": [{"id": f"c{number}", "instance": "shop", "database": "Shop", "from_service_name": "Orders",
                            "to_service_name": "Parts"} for number in range(CONVERSATIONS)]})
     steps = subprocess.run([str(program), "simulate", "--json", "-"], input=timeline, capture_output=True, text=True,
@@ -84,11 +84,11 @@ def lines(program: Path, measure: Measure) -> list[tuple[str, float, float | Non
         small, large = Path(folder, "small.json"), Path(folder, "large.json")
         check: list[Any] = [program, "check-history"]
         for name, (few, many) in pairs.items():
-            record(program, small, few)
-            record(program, large, many)
+            record(program, small, few, network())
+            record(program, large, many, network())
             ratios = [measure([*check, large])[0] / measure([*check, small])[0] for _ in range(RUNS)]
             result.append((f"check-history with failovers, {name}", statistics.median(ratios), 15))
-        if record(program, large, steady(20_000)) < STEPS:
+        if record(program, large, steady(20_000), network()) < STEPS:
             raise ValueError(f"the recording has fewer than {STEPS:,} steps")
         result.append((f"megabytes to check over {STEPS:,} events with failovers", measure([*check, large])[1] / 1e6, 150))
     return result

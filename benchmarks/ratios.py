@@ -22,6 +22,7 @@ import estates
 import outages
 import over_time
 import results
+import route_changes
 
 SERVED_LINES = 100_000
 SERVED_RUNS = 3
@@ -238,7 +239,8 @@ def main():
         "library": lambda: library_lines(build) + ctest_example.lines(build),
         "import": lambda: reading_lines(build),
         "simulation": lambda: delivery_lines(build) + [
-            line for module in (over_time, outages) for line in module.lines(build / "ssbroute", time_and_memory)],
+            line for module in (over_time, outages, route_changes)
+            for line in module.lines(build / "ssbroute", time_and_memory)],
         "estates": lambda: estates.lines(build / "ssbroute", time_and_memory),
     }
     parser = argparse.ArgumentParser(description=__doc__)

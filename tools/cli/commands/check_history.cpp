@@ -3,18 +3,17 @@
 #include <cerrno>
 #include <fmt/format.h>
 #include <fstream>
-#include <functional>
 #include <iostream>
 #include <optional>
 #include <system_error>
-#include <vector>
+#include <utility>
 
 #include "cli/options/case_input.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/options/timing_options.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/recording_report.hpp"
-#include "conformance/verdicts/reading_fit.hpp"
+#include "conformance/timelines/history_hints.hpp"
 #include "delivery/judge/log_merge.hpp"
 #include "formats/json/decision_log.hpp"
 #include "formats/json/own_formats.hpp"
@@ -27,113 +26,73 @@ namespace {
 using delivery::Check;
 using delivery::Level;
 
-// Longer histories are only streamed, so no readings or times are named for them.
+// Longer histories are only streamed, so they cannot be judged again for hints.
 constexpr std::size_t most_kept_steps = 20'000;
 
-conformance::PartialProfile permitting_readings(delivery::Timeline const& timeline,
-                                                delivery::History const& history,
-                                                delivery::ProfileOverTime const& profile,
-                                                delivery::JudgeOptions const& options) {
-    using conformance::Fit;
-    auto const fit = conformance::ReadingFit::explore([&](delivery::ProfileOverTime const& other) {
-        return check(timeline, other, history, options).verdict == Check::Verdict::permitted ? Fit::right
-                                                                                             : Fit::wrong;
-    });
-    return fit.nearest(Fit::right, {}, conformance::answers_in(profile))
-        .value_or(conformance::PartialProfile());
-}
-
-// Raises each time alone, and both only if neither is enough.
-std::vector<delivery::Timing> permitting_timings(delivery::Timing given,
-                                                 std::function<bool(delivery::Timing)> const& permits) {
-    constexpr delivery::Timing generous{.tolerance = 10, .network_timeout = 60};
-    std::vector<delivery::Timing> timings;
-    if (given.tolerance < generous.tolerance) timings.push_back({generous.tolerance, given.network_timeout});
-    if (given.network_timeout < generous.network_timeout)
-        timings.push_back({given.tolerance, generous.network_timeout});
-    bool const can_raise_both = timings.size() == 2;
-    std::erase_if(timings, std::not_fn(permits));
-    if (timings.empty() && can_raise_both && permits(generous)) timings.push_back(generous);
-    return timings;
-}
-
-// Adds the readings and the times that would permit a rejected history.
-void add_alternatives(JudgedRecording& judged, delivery::Timeline const& timeline,
-                      std::function<delivery::History(delivery::Timing)> const& history_for,
-                      delivery::ProfileOverTime const& profile, delivery::JudgeOptions const& options) {
-    if (judged.check.verdict == Check::Verdict::permitted) return;
-    judged.permitted_under = permitting_readings(timeline, history_for(options.timing), profile, options);
-    // For a missing step, longer times would only move its deadline past the end of the recording.
-    if (judged.check.verdict == Check::Verdict::incomplete) return;
-    judged.permitted_with = permitting_timings(options.timing, [&](delivery::Timing timing) {
-        return check(timeline, profile, history_for(timing), {timing, options.level}).verdict ==
-               Check::Verdict::permitted;
-    });
-}
-
-Expected<JudgedRecording> judge_in_file_order(std::istream& stream, delivery::ProfileOverTime const& profile,
-                                              delivery::JudgeOptions const& options) {
+// A recording after its first judgment.
+struct Recording {
     std::optional<delivery::Timeline> timeline;
+    // In the order of the file. `has_all_steps` is false if there are too many, or some cannot be read.
+    delivery::History steps;
+    bool has_all_steps = true;
+    JudgedRecording judged;
+    std::size_t work = 0;
+};
+
+Expected<Recording> judge_in_file_order(std::istream& stream, delivery::ProfileOverTime const& profile,
+                                        delivery::JudgeOptions const& options) {
+    Recording recording;
+    auto& judged = recording.judged;
     std::optional<delivery::Judge> checker;
     std::optional<delivery::judge::Chronology> chronology;
-    JudgedRecording judged;
     std::size_t position = 0;
-    delivery::History kept;
-    bool is_too_long = false;
     auto const start = [&](delivery::Timeline one) {
-        timeline = std::move(one);
-        checker.emplace(*timeline, profile, options);
+        checker.emplace(recording.timeline.emplace(std::move(one)), profile, options);
     };
     auto const accept_step = [&](delivery::Observation const& step) {
         if (!judged.wrong && !checker->accept_step(step)) {
             judged.wrong = step;
-            if (checker->finish().lacks_copy) chronology.emplace(*timeline, options.timing);
+            if (checker->finish().lacks_copy) chronology.emplace(*recording.timeline, options.timing);
         }
         bool const seeks_cause = chronology && !judged.later_cause;
         if (seeks_cause && may_cause(*chronology, step, *judged.wrong)) judged.later_cause = position;
-        ++position;
-        is_too_long = kept.size() == most_kept_steps;
-        if (!is_too_long) kept.push_back(step);
-        return !judged.wrong || !is_too_long || seeks_cause;
+        recording.has_all_steps = ++position <= most_kept_steps;
+        if (recording.has_all_steps) recording.steps.push_back(step);
+        return !judged.wrong || recording.has_all_steps || seeks_cause;
     };
-    auto const read = formats::read_recording(stream, {start, accept_step});
-    if (!read && !judged.wrong) return tl::unexpected(read.error());
+    if (auto const read = formats::read_recording(stream, {start, accept_step}); !read) {
+        if (!judged.wrong) return tl::unexpected(read.error());
+        recording.has_all_steps = false;
+    }
     judged.check = checker->finish();
     judged.coverage = checker->coverage();
-    auto const unmerged = [&](delivery::Timing /*timing*/) { return kept; };
-    if (read && !is_too_long) add_alternatives(judged, *timeline, unmerged, profile, options);
-    return judged;
+    recording.work = checker->work();
+    return recording;
 }
 
-Expected<JudgedRecording> judge_merged(std::istream& stream, delivery::ProfileOverTime const& profile,
-                                       delivery::JudgeOptions const& options) {
-    std::optional<delivery::Timeline> timeline;
-    delivery::History logs;
-    auto const start = [&](delivery::Timeline one) { timeline = std::move(one); };
+Expected<Recording> judge_merged(std::istream& stream, delivery::ProfileOverTime const& profile,
+                                 delivery::JudgeOptions const& options) {
+    Recording recording;
+    auto& logs = recording.steps;
+    auto const start = [&](delivery::Timeline one) { recording.timeline = std::move(one); };
     auto const keep = [&](delivery::Observation const& step) {
         logs.push_back(step);
         return true;
     };
     if (auto const read = formats::read_recording(stream, {start, keep}); !read)
         return tl::unexpected(read.error());
-    auto const order = delivery::judge::causal_order({*timeline, options.timing}, logs);
-    delivery::Judge checker(*timeline, profile, options);
+    auto const order = delivery::judge::causal_order({*recording.timeline, options.timing}, logs);
+    delivery::Judge checker(*recording.timeline, profile, options);
     for (auto const position : order)
         if (!checker.accept_step(logs[position])) break;
-    JudgedRecording judged{checker.finish(), checker.coverage()};
+    auto& judged = recording.judged;
+    judged = {checker.finish(), checker.coverage()};
     if (judged.check.verdict == Check::Verdict::not_permitted) {
         judged.check.place = order[judged.check.place];
         judged.wrong = logs[judged.check.place];
     }
-    // The order of the merged logs depends on the times.
-    auto const merged = [&](delivery::Timing timing) {
-        delivery::History history;
-        for (auto const position : delivery::judge::causal_order({*timeline, timing}, logs))
-            history.push_back(logs[position]);
-        return history;
-    };
-    if (logs.size() <= most_kept_steps) add_alternatives(judged, *timeline, merged, profile, options);
-    return judged;
+    recording.work = checker.work();
+    return recording;
 }
 
 // A file in another format fails at a member that recordings do not have. Other errors are the reader's to
@@ -175,7 +134,7 @@ CheckHistory::CheckHistory(CLI::App& program)
 }
 
 ExitStatus CheckHistory::run() const {
-    auto const profile = options_.profile();
+    auto profile = options_.profile();
     if (!profile) return complain(profile.error());
     std::ifstream file;
     if (file_ != "-") {
@@ -185,14 +144,25 @@ ExitStatus CheckHistory::run() const {
             return complain({file_, "the file is empty or cannot be read" +
                                         (errno != 0 ? ": " + std::generic_category().message(errno) : "")});
     }
+    auto const answers = conformance::answers_in(*profile);
+    conformance::Answers consulted = 0;
+    profile->consulted = &consulted;
     auto* const judge = merges_logs_ ? judge_merged : judge_in_file_order;
-    auto const judged = judge(file_ == "-" ? std::cin : file, *profile, judge_);
-    if (!judged) return complain(formats::in_source({file_, ""}, refusal_of(file_, judged.error())));
+    auto const recording = judge(file_ == "-" ? std::cin : file, *profile, judge_);
+    if (!recording) return complain(formats::in_source({file_, ""}, refusal_of(file_, recording.error())));
+    auto const& judged = recording->judged;
     Output output;
-    output.write(json_ ? formats::to_line(recording_json(*judged, judge_)) + "\n"
-                       : recording_text(*judged, judge_));
+    // The search for hints can take longer than the verdict did.
+    if (!json_) output.write(recording_text(judged, judge_));
+    output.flush();
+    auto const hints =
+        conformance::find_hints({*recording->timeline, recording->steps, merges_logs_, answers, judge_,
+                                 judged.check.verdict, consulted},
+                                recording->has_all_steps ? conformance::hint_budget(recording->work) : 0);
+    output.write(json_ ? formats::to_line(recording_json(judged, hints, judge_)) + "\n"
+                       : hints_text(hints, judge_.timing));
     auto const status = output.finish();
-    bool const has_failed = !judged->coverage || (strict_ && judged->coverage->early_end);
+    bool const has_failed = !judged.coverage || (strict_ && judged.coverage->early_end);
     return status == ExitStatus::done && has_failed ? ExitStatus::failure : status;
 }
 

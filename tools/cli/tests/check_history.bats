@@ -76,6 +76,28 @@ JSON
     [[ $output != *hint* ]]
 }
 
+@test "a history that cannot be judged again gets the options to try" {
+    record "$(send 00:10)" "$(sent 00:07), {"
+    run -1 ssbroute check-history recording.json
+    contains 'not permitted at /history/0' 'not tried' '--tolerance 10' '--network-timeout 60'
+    run -1 ssbroute check-history --json recording.json
+    contains '"not_tried":["--tolerance 10","--network-timeout 60"]'
+    record "$(send 00:10)" "$(received 00:10)"
+    run -1 ssbroute check-history recording.json
+    [[ $output != *'not tried'* ]]
+}
+
+# bats test_tags=long
+@test "an oversized string is reported without parsing it" {
+    oversized() {
+        # A sanitizer reserves more than that for itself.
+        if [ "${SANITIZE:-none}" = none ]; then ulimit -v 2000000; fi
+        { printf '{"timeline": "'; head -c 270M /dev/zero | tr '\0' x; } | ssbroute check-history -
+    }
+    run -2 oversized
+    contains "larger than the limit of 256 MB"
+}
+
 @test "a log without its timeline is named as such" {
     sent 00:10 >shop.jsonl
     refused "shop.jsonl: the file is a broker's log without its timeline" ssbroute check-history shop.jsonl

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <string_view>
+#include <vector>
 
 #include "cli/text/history_text.hpp"
 #include "cli/text/output.hpp"
@@ -33,20 +34,33 @@ std::string merge_hint(std::size_t cause) {
         cause);
 }
 
+std::string timing_arguments(delivery::Timing longer, delivery::Timing given) {
+    std::vector<std::string> options;
+    if (longer.tolerance != given.tolerance)
+        options.push_back(fmt::format("--tolerance {}", longer.tolerance));
+    if (longer.network_timeout != given.network_timeout)
+        options.push_back(fmt::format("--network-timeout {}", longer.network_timeout));
+    return fmt::to_string(fmt::join(options, " "));
+}
+
 // Longer times also hide real bugs, so the hint states when they are justified.
 std::string timing_hint(delivery::Timing longer, delivery::Timing given) {
-    std::string options;
     std::vector<std::string_view> conditions;
-    if (longer.tolerance != given.tolerance) {
-        options += fmt::format(" --tolerance {}", longer.tolerance);
-        conditions.emplace_back("your clocks can differ that much");
-    }
-    if (longer.network_timeout != given.network_timeout) {
-        options += fmt::format(" --network-timeout {}", longer.network_timeout);
+    if (longer.tolerance != given.tolerance) conditions.emplace_back("your clocks can differ that much");
+    if (longer.network_timeout != given.network_timeout)
         conditions.emplace_back("your broker can take that long to notice a dead connection");
-    }
-    return fmt::format("the history passes with{}; use that only if {}", options,
+    return fmt::format("the history passes with {}; use that only if {}", timing_arguments(longer, given),
                        fmt::join(conditions, " and "));
+}
+
+std::vector<std::string> untried_options(conformance::HistoryHints const& hints, delivery::Timing given) {
+    std::vector<std::string> options;
+    for (auto const timing : hints.untried_timings) options.push_back(timing_arguments(timing, given));
+    for (auto const& reading : conformance::all_readings)
+        if ((hints.untried_readings.fixed & reading.mask) != 0)
+            options.push_back(fmt::format("--reading {}={}", reading.id,
+                                          reading.answer_in(hints.untried_readings.answers)));
+    return options;
 }
 
 OrderedJson timing_json(delivery::Timing timing) {
@@ -73,7 +87,8 @@ std::string coverage_lines(delivery::Coverage const& coverage) {
 
 }  // namespace
 
-OrderedJson recording_json(JudgedRecording const& judged, delivery::JudgeOptions const& options) {
+OrderedJson recording_json(JudgedRecording const& judged, conformance::HistoryHints const& hints,
+                           delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
     OrderedJson value = {{"verdict", word(check.verdict)}};
     if (options.level == Level::deliveries) value["level"] = "deliveries";
@@ -85,11 +100,12 @@ OrderedJson recording_json(JudgedRecording const& judged, delivery::JudgeOptions
     value["rules"] = check.rules;
     value["reason"] = check.reason;
     if (judged.later_cause) value["hint"] = merge_hint(*judged.later_cause);
-    for (auto const timing : judged.permitted_with) value["permitted_with"].push_back(timing_json(timing));
+    for (auto const timing : hints.permitted_with) value["permitted_with"].push_back(timing_json(timing));
     for (auto const& reading : conformance::all_readings)
-        if ((judged.permitted_under.fixed & reading.mask) != 0)
+        if ((hints.permitted_under.fixed & reading.mask) != 0)
             value["permitted_under"][std::string(reading.id)] =
-                reading.answer_in(judged.permitted_under.answers);
+                reading.answer_in(hints.permitted_under.answers);
+    for (auto const& option : untried_options(hints, options.timing)) value["not_tried"].push_back(option);
     return value;
 }
 
@@ -107,10 +123,20 @@ std::string recording_text(JudgedRecording const& judged, delivery::JudgeOptions
         lines += check.verdict == Check::Verdict::incomplete ? "missing:\n" : "permitted there:\n";
     for (auto const& one : check.instead) lines += message_line(one);
     if (judged.later_cause) lines += fmt::format("hint: {}\n", merge_hint(*judged.later_cause));
-    for (auto const timing : judged.permitted_with)
-        lines += fmt::format("hint: {}\n", timing_hint(timing, options.timing));
-    if (judged.permitted_under.fixed != 0)
-        lines += fmt::format("permitted only under {}\n", conformance::text(judged.permitted_under));
+    return lines;
+}
+
+std::string hints_text(conformance::HistoryHints const& hints, delivery::Timing given) {
+    std::string lines;
+    for (auto const timing : hints.permitted_with)
+        lines += fmt::format("hint: {}\n", timing_hint(timing, given));
+    if (hints.permitted_under.fixed != 0)
+        lines += fmt::format("permitted only under {}\n", conformance::text(hints.permitted_under));
+    if (auto const options = untried_options(hints, given); !options.empty())
+        lines += fmt::format(
+            "note: some hints were not tried; to see whether the history passes, try these options, alone or "
+            "combined:\n  {}\n",
+            fmt::join(options, "\n  "));
     return lines;
 }
 

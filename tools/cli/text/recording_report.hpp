@@ -4,9 +4,8 @@
 #include <cstddef>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "conformance/verdicts/profile.hpp"
+#include "conformance/timelines/history_hints.hpp"
 #include "delivery/judge/check.hpp"
 #include "delivery/judge/coverage.hpp"
 #include "formats/json/json_text.hpp"
@@ -19,15 +18,14 @@ struct JudgedRecording {
     std::optional<delivery::Coverage> coverage = std::nullopt;
     /// The step that is not permitted.
     std::optional<delivery::Observation> wrong = std::nullopt;
-    /// The fewest other answers to readings under which a rejected history is permitted, if there are any.
-    conformance::PartialProfile permitted_under = {};
-    /// Longer times, each of which permits a history that has a wrong step.
-    std::vector<delivery::Timing> permitted_with = {};
     /// The position of a later step that may have sent the copy that the wrong step lacks.
     std::optional<std::size_t> later_cause = std::nullopt;
 };
 
-formats::OrderedJson recording_json(JudgedRecording const& judged, delivery::JudgeOptions const& options);
+formats::OrderedJson recording_json(JudgedRecording const& judged, conformance::HistoryHints const& hints,
+                                    delivery::JudgeOptions const& options);
 std::string recording_text(JudgedRecording const& judged, delivery::JudgeOptions const& options);
+/// The lines that follow `recording_text`.
+std::string hints_text(conformance::HistoryHints const& hints, delivery::Timing given);
 
 }  // namespace ssbroute::cli
