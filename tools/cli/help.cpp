@@ -140,7 +140,24 @@ Microsoft's examples are built in as the groups 'examples/1-*' to 'examples/7-*'
                 "C-1"},
     CommandHelp{"simulate", for_reviewers,
                 "Play a timeline and draw it\n"
-                "--diagram history.svg timeline.json"},
+                "--diagram history.svg timeline.json\n"
+                "Play a built-in failover; `ssbroute conform --timelines --list` lists the cases\n"
+                "--case timelines/example-3-mirroring/principal-lost-and-partner-claims",
+                R"(A minimal timeline:
+  {"start": "2026-01-01T00:00:00Z",
+   "instances": [{"name": "shop", "instance": {"databases": [
+      {"name": "msdb"},
+      {"name": "Sales", "services": ["Orders", "Parts"],
+       "routes": [{"name": "Local", "address": "LOCAL"}]}]}}],
+   "conversations": [{"id": "c1", "instance": "shop", "database": "Sales",
+      "from_service_name": "Orders", "to_service_name": "Parts"}],
+   "events": [
+      {"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m1", "conversation": "c1"},
+      {"at": "2026-01-01T00:05:00Z", "event": "advance"}]}
+
+Time stops at the last event, so end with "advance" to allow for retries.
+
+)"},
     CommandHelp{"where", for_dbas,
                 "Explain the stuck messages in a folder of exports, and write the fixes\n"
                 "--fix fix.sql exports\n"

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cli/options/case_input.hpp"
+#include "cli/options/case_selection.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/text/decision_text.hpp"
 #include "cli/text/output.hpp"
@@ -122,13 +123,12 @@ Expected<std::vector<Question>> built_in_questions(std::string const& glob) {
     if (glob.empty()) return tl::unexpected(Error{"FILE", "no input; give a file or --case ID"});
     if (auto exact = conformance::built_in_decision(glob))
         return std::vector{question_of("", std::move(*exact))};
+    if (glob.starts_with("timelines"))
+        return tl::unexpected(
+            Error{"--case " + glob, "timelines are not decisions; use `ssbroute simulate --case`"});
     std::vector<Question> questions;
-    auto const filter = conformance::filter_of({glob});
-    for (auto& golden : conformance::built_in_decisions(true, filter))
-        if (filter.selects(golden.id)) questions.push_back(question_of("", std::move(golden)));
-    if (questions.empty())
-        return tl::unexpected(Error{
-            "--case " + glob, "no such built-in case; `ssbroute conform --list --no-derived` lists them"});
+    for (auto& golden : conformance::built_in_decisions(true, conformance::filter_of({glob})))
+        questions.push_back(question_of("", std::move(golden)));
     return questions;
 }
 
@@ -150,20 +150,6 @@ Expected<std::vector<Question>> all_questions(std::vector<std::string> const& fi
                          std::make_move_iterator(found->end()));
     }
     return questions;
-}
-
-// Leaves only the question with this id or, if there is none, those that match it as a group or a glob; an
-// empty one leaves all.
-Expected<void> keep_case(std::vector<Question>& questions, std::string const& id) {
-    if (id.empty()) return {};
-    bool const is_exact = std::any_of(questions.begin(), questions.end(),
-                                      [&](Question const& one) { return one.golden_case == id; });
-    auto const filter = conformance::filter_of({id});
-    std::erase_if(questions, [&](Question const& one) {
-        return is_exact ? one.golden_case != id : !filter.selects(one.golden_case);
-    });
-    if (questions.empty()) return tl::unexpected(Error{"--case " + id, "no such case in the input files"});
-    return {};
 }
 
 OrderedJson source_of(Question const& question) {
@@ -237,7 +223,8 @@ ExitStatus Decide::run() const {
     if (!profile) return complain(profile.error());
     auto questions = files_.empty() ? built_in_questions(case_) : all_questions(files_);
     if (!questions) return complain(questions.error());
-    if (auto const kept = keep_case(*questions, case_); !kept) return complain(kept.error());
+    if (!keep_cases(*questions, &Question::golden_case, case_))
+        return complain(files_.empty() ? no_built_in_case(case_, "--no-derived") : no_case_in_files(case_));
     if (diagram_.wanted() && questions->size() != 1)
         return complain({"--diagram " + diagram_.name(),
                          fmt::format("expected one scenario to draw, found {}; select one with --case ID",

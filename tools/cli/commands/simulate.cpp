@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "cli/options/case_selection.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/text/history_text.hpp"
 #include "cli/text/output.hpp"
@@ -88,7 +89,11 @@ Simulate::Simulate(CLI::App& program, std::unique_ptr<TimelineInput> input)
     : command_(program.add_subcommand("simulate", "Follow messages over time and across instances")),
       input_(std::move(input)) {
     input_->add_to(*command_, "A timeline or a group of golden timelines");
-    command_->add_option("--case", case_, "Simulate only this case of a golden group")->type_name("ID");
+    command_
+        ->add_option(
+            "--case", case_,
+            "Play only the cases that match this id, group or wildcard; without TIMELINE, built-in cases")
+        ->type_name("ID");
     command_->add_option("--conversation", conversation_, "Show only this conversation")->type_name("ID");
     auto* all = command_->add_flag(
         "--all", all_,
@@ -126,20 +131,14 @@ ExitStatus Simulate::run() const {
     return printed == ExitStatus::done ? status : printed;
 }
 
-// All of the file, or the case that was asked for.
+// The timelines that --case selects from the input, or from the built-in ones if there is no input.
 Expected<std::vector<NamedTimeline>> Simulate::timelines() const {
-    auto timelines = input_->timelines();
-    if (!timelines || case_.empty()) return timelines;
-    auto const found = std::find_if(timelines->begin(), timelines->end(), [&](NamedTimeline const& one) {
-        return one.id == case_ || one.id.ends_with("/" + case_);
-    });
-    if (found != timelines->end()) return std::vector{std::move(*found)};
-    std::vector<std::string> ids;
-    for (auto const& one : *timelines)
-        if (!one.id.empty()) ids.push_back(one.id.substr(one.id.rfind('/') + 1));
-    auto const known = ids.empty() ? std::string("a golden group of timelines")
-                                   : fmt::format("one of {}", fmt::join(ids, ", "));
-    return tl::unexpected(Error{"--case " + case_, "expected " + known});
+    bool const has_input = input_->is_given();
+    if (!has_input && case_.empty())
+        return tl::unexpected(Error{"TIMELINE", "no input; give a file or --case ID"});
+    auto timelines = has_input ? input_->timelines() : built_in_timelines();
+    if (!timelines || keep_cases(*timelines, &NamedTimeline::id, case_)) return timelines;
+    return tl::unexpected(has_input ? no_case_in_files(case_) : no_built_in_case(case_, "--timelines"));
 }
 
 // Where all histories are to be shown, independent conversations are asked about one by one: together they

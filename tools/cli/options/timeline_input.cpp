@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "conformance/derived/built_in_cases.hpp"
 #include "formats/json/object_reader.hpp"
 #include "formats/json/own_formats.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
@@ -9,6 +10,17 @@
 #include "io/files.hpp"
 
 namespace ssbroute::cli {
+namespace {
+
+std::vector<NamedTimeline> named_timelines(std::vector<formats::GoldenTimeline> cases) {
+    std::vector<NamedTimeline> timelines;
+    timelines.reserve(cases.size());
+    for (auto& golden : cases)
+        timelines.push_back({std::move(golden.id), std::move(golden.title), std::move(golden.timeline)});
+    return timelines;
+}
+
+}  // namespace
 
 Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source, GroupPart part) {
     using formats::OwnFormat;
@@ -29,15 +41,15 @@ Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source,
     }
     auto cases = formats::read_timeline_group(document);
     if (!cases) return tl::unexpected(formats::in_source(source, std::move(cases.error())));
-    std::vector<NamedTimeline> timelines;
-    timelines.reserve(cases->size());
-    for (auto& golden : *cases)
-        timelines.push_back({std::move(golden.id), std::move(golden.title), std::move(golden.timeline)});
-    return timelines;
+    return named_timelines(std::move(*cases));
+}
+
+Expected<std::vector<NamedTimeline>> built_in_timelines() {
+    return formats::timelines_of(conformance::golden_corpus()).map(named_timelines);
 }
 
 void TimelineFile::add_to(CLI::App& command, std::string const& what) {
-    command.add_option("TIMELINE", file_, what + "; - is standard input")->required();
+    command.add_option("TIMELINE", file_, what + "; - is standard input");
 }
 
 Expected<std::vector<NamedTimeline>> TimelineFile::timelines() const {

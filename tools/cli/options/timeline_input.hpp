@@ -23,6 +23,8 @@ struct NamedTimeline {
 enum class GroupPart : std::uint8_t { cases, base };
 
 Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source, GroupPart part);
+/// The golden timelines that are embedded in the program.
+Expected<std::vector<NamedTimeline>> built_in_timelines();
 
 class TimelineInput {
 public:
@@ -30,6 +32,7 @@ public:
 
     /// Adds the positional argument `TIMELINE`, described by `what`, and any options for reading it.
     virtual void add_to(CLI::App& command, std::string const& what) = 0;
+    [[nodiscard]] virtual bool is_given() const = 0;
     [[nodiscard]] virtual Expected<std::vector<NamedTimeline>> timelines() const = 0;
 };
 
@@ -37,6 +40,7 @@ public:
 class TimelineFile final : public TimelineInput {
 public:
     void add_to(CLI::App& command, std::string const& what) override;
+    [[nodiscard]] bool is_given() const override { return !file_.empty(); }
     [[nodiscard]] Expected<std::vector<NamedTimeline>> timelines() const override;
 
 private:

@@ -481,12 +481,30 @@ PYTHON
 }
 
 @test "a case that is not there is refused, and a diagram of several" {
-    refused "--case gone: expected one of reply-and-its-acknowledgement, " ssbroute simulate --case gone "$golden/changes.json"
+    refused "--case gone: no such case in the input files" ssbroute simulate --case gone "$golden/changes.json"
     two_targets >timeline.json
-    refused "--case gone: expected a golden group of timelines" ssbroute simulate --case gone timeline.json
+    refused "--case gone: no such case in the input files" ssbroute simulate --case gone timeline.json
     refused "--diagram: a diagram shows one timeline" ssbroute simulate --diagram drawn.svg "$golden/changes.json"
     ssbroute simulate --diagram drawn.svg --case link-down-for-a-while "$golden/changes.json"
     [ -s drawn.svg ]
+}
+
+@test "--case without a file plays built-in timelines" {
+    local id=timelines/changes/link-down-for-a-while
+    prints "$(ssbroute simulate --case "$id" "$golden/changes.json")" ssbroute simulate --case "$id"
+    prints "$(ssbroute simulate --json "$golden/failover.json")" ssbroute simulate --json --case 'timelines/failover/*'
+    refused '--case gone: no such built-in case; `ssbroute conform --list --timelines`' ssbroute simulate --case gone
+    refused "TIMELINE: no input; give a file or --case ID" ssbroute simulate
+    refused "--case $id: timelines are not decisions; use \`ssbroute simulate --case\`" ssbroute decide --case "$id"
+}
+
+@test "the timeline and the failover in the help of simulate can be played" {
+    ssbroute help simulate >help.txt
+    sed -n '/^A minimal timeline:/,/^$/p' help.txt | tail -n +2 >minimal.json
+    run -0 ssbroute simulate minimal.json
+    contains "m1: delivered"
+    run -0 ssbroute simulate --case "$(sed -n 's/^  \$ ssbroute simulate --case //p' help.txt)"
+    contains "cannot be reached" "reports that it is the principal" "m2: delivered"
 }
 
 @test "serve answers timelines too" {

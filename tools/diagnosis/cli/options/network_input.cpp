@@ -78,7 +78,7 @@ Expected<delivery::Timeline> NetworkInput::timeline(std::string& origin) const {
 
 Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::string& origin) const {
     auto const& import = estate_.import;
-    if (import.files.empty() && import.files_of_instances.empty())
+    if (!is_given())
         return tl::unexpected(Error{"TIMELINE", "no input; give a file or --instance NAME=FILE"});
     auto const all = import.sources();
     if (!all) return tl::unexpected(all.error());

@@ -16,6 +16,9 @@ class NetworkInput final : public TimelineInput {
 public:
     /// Adds `TIMELINE`, `--instance`, `--alias` and the import options.
     void add_to(CLI::App& command, std::string const& what) override;
+    [[nodiscard]] bool is_given() const override {
+        return !estate_.import.files.empty() || !estate_.import.files_of_instances.empty();
+    }
 
     /// One timeline per case of a golden group, or else the single timeline of the input. Assumptions about
     /// scripts and exports are reported on standard error.
