@@ -80,11 +80,13 @@ public:
             answer_.waiting->state = Waiting::State::delayed;
         if (auto const* failure = answer_.verdict == Verdict::arrives ||
                                           (answer_.verdict == Verdict::cannot_tell && question_.message)
-                                      ? evidence.against(trip_)
+                                      ? evidence.against(conversation_, trip_)
                                       : nullptr) {
             report(failure->warning);
             if (!failure->is_explained) answer_.verdict = Verdict::cannot_tell;
         }
+        if (answer_.is_asked && answer_.waiting && answer_.verdict == Verdict::arrives)
+            answer_.waiting->leftovers += unclaimed_identifier_sentence(estate_, conversation_);
         for (auto& one : failover_risks(later, later_trip)) report(std::move(one));
         if (auto sender = sender_assumption(estate_, conversation_);
             sender && answer_.verdict != Verdict::blocked)

@@ -63,12 +63,9 @@ std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerI
 // The service that the known conversations of this kind come from, if they agree.
 std::optional<ServiceName> usual_sender(Estate const& estate, Conversation const& asked) {
     std::set<ServiceName> senders;
-    for (auto const index :
-         values_of(estate.index().conversations_to, asked.message.to_service_name.text())) {
+    for (auto const index : conversations_like(estate, asked)) {
         auto const& known = estate.index().conversations[index];
-        if (known.server == asked.server && known.message.origin_database == asked.message.origin_database &&
-            known.from_service && !lacks_sender(estate, known))
-            senders.insert(*known.from_service);
+        if (known.from_service && !lacks_sender(estate, known)) senders.insert(*known.from_service);
     }
     return senders.size() == 1 ? std::optional(*senders.begin()) : std::nullopt;
 }

@@ -44,6 +44,10 @@ void recognize_held_message(Server const& server, Conversation& one) {
     message.origin_database.reset();
 }
 
+std::pair<Site, ServiceName> origin_and_service(Conversation const& one) {
+    return {{one.server, one.message.origin_database.value_or("")}, one.message.to_service_name};
+}
+
 void index_conversations(std::vector<Conversation> conversations, EstateIndex& index) {
     std::unordered_map<std::string, std::size_t> distinct;
     for (auto& one : conversations) {
@@ -68,6 +72,7 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
                  : index.echoed)[{{one.server, *message.origin_database}, message.to_service_name}]
                 .insert(*message.to_broker_instance);
         index.conversations_to[one.message.to_service_name.text()].push_back(known->second);
+        index.conversations_from[origin_and_service(one)].push_back(known->second);
         index.conversations.push_back(std::move(one));
     }
 }
@@ -315,6 +320,10 @@ bool Estate::has_route_named(Site const& table, std::string_view name) const {
 }
 
 bool Estate::is_live(Route const& route) const { return !route.lifetime || !Expiry{now_}.removes(route); }
+
+std::vector<std::size_t> const& conversations_like(Estate const& estate, Conversation const& one) {
+    return values_of(estate.index().conversations_from, origin_and_service(one));
+}
 
 std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const& estate) {
     constexpr std::size_t most_databases = 3;

@@ -48,6 +48,8 @@ struct EstateIndex {
     std::vector<std::size_t> order = {};
     /// Indexes of the conversations with each target service.
     std::unordered_map<std::string, std::vector<std::size_t>> conversations_to = {};
+    /// The same for each sending database. Its name is empty for messages from outside.
+    std::map<std::pair<Site, ServiceName>, std::vector<std::size_t>> conversations_from = {};
     /// The broker identifiers that the dialogs of a database name, by target service.
     std::map<std::pair<Site, ServiceName>, std::set<BrokerIdentifier>> addressed = {};
     /// The same for its replies, which only echo the identifier of the initiator.
@@ -134,6 +136,9 @@ private:
     using Misspellings = std::unordered_map<std::string, std::vector<std::string_view>>;
     std::shared_ptr<Misspellings> misspellings_ = std::make_shared<Misspellings>();
 };
+
+/// The indexes of the known conversations that have the same origin and target service as this one.
+std::vector<std::size_t> const& conversations_like(Estate const& estate, Conversation const& one);
 
 /// How a fix script recognizes each server, by connection name.
 std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const& estate);

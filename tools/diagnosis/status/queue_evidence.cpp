@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "diagnosis/backlog.hpp"
+#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/fixes/preview.hpp"
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 #include "formats/status/known_status.hpp"
@@ -22,20 +24,23 @@ bool is_weaker_evidence(QueueEvidence::Failure const& a, QueueEvidence::Failure 
     return weight(a) < weight(b);
 }
 
-// An incoming message was held by a disabled queue, so a failure in its status may be out of date.
-bool is_evidence(Estate const& estate, Conversation const& one) {
-    auto const symptom = symptom_of(estate, one);
-    return symptom >= Symptom::unknown && (one.message.origin_database || symptom <= Symptom::backlog);
+// The databases whose transmission queue can hold the message: its sender, and the one that receives it.
+std::vector<std::string> holding_databases(Walk const& walk, Hop const& hop) {
+    std::vector<std::string> names;
+    if (!walk.is_incoming(hop)) names.push_back(*walk.message.origin_database);
+    if (hop.ending == Ending::delivered) add_once(names, hop.database);
+    return names;
 }
 
 }  // namespace
 
 QueueEvidence::QueueEvidence(Estate const& given, Estate const& current) : given_(given), current_(current) {
     for (auto const& one : given.index().conversations)
-        if (is_evidence(given, one)) queues_[one.server].unexamined.push_back(&one);
+        if (symptom_of(given, one) >= Symptom::unknown) queues_[one.server].unexamined.push_back(&one);
 }
 
-QueueEvidence::Failure const* QueueEvidence::against(RoundTrip const& trip) {
+QueueEvidence::Failure const* QueueEvidence::against(Conversation const& conversation,
+                                                     RoundTrip const& trip) {
     Failure const* worst = nullptr;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
@@ -49,23 +54,42 @@ QueueEvidence::Failure const* QueueEvidence::against(RoundTrip const& trip) {
                     if (worst == nullptr || is_weaker_evidence(*worst, one->second)) worst = &one->second;
                 }
             };
-            auto const [address, database, service, identifier] = destination(walk, hop);
+            auto const from_service = walk.is_return() ? std::optional(conversation.message.to_service_name)
+                                                       : conversation.from_service;
             // Dialogs that the target begins can fail for reasons that do not affect its replies.
-            consider({address, database, service, identifier.empty() ? every_identifier : identifier},
-                     walk.is_return());
-            consider({address, database, service, ""}, walk.is_return());
-            consider({address, "", "", ""}, false);
+            for (auto const& key : keys_for(walk, hop, from_service)) consider(key, walk.is_return());
+            consider({next_of(hop), {}, "", ""}, false);
         }
     return worst;
 }
 
-QueueEvidence::Key QueueEvidence::destination(Walk const& walk, Hop const& hop) const {
+QueueEvidence::Next QueueEvidence::next_of(Hop const& hop) {
+    if (!hop.link) return {};
+    auto const& to = hop.link->to;
+    return to && to->has_port ? Next(to->server) : Next(hop.link->address);
+}
+
+std::string QueueEvidence::identifier_at(Walk const& walk, Hop const& hop) const {
     auto const identifier = hop.ending == Ending::delivered
                                 ? current_.database({hop.server, hop.database}).service_broker_guid
                                 : walk.addressee(hop).identifier;
-    return {hop.link ? std::optional(hop.link->address) : std::nullopt,
-            walk.is_incoming(hop) ? "" : *walk.message.origin_database, walk.message.to_service_name.text(),
-            identifier ? identifier->canonical() : ""};
+    return identifier ? identifier->canonical() : "";
+}
+
+// The keys of the waiting messages that may have the same destination as this hop.
+std::vector<QueueEvidence::Key> QueueEvidence::keys_for(
+    Walk const& walk, Hop const& hop, std::optional<ServiceName> const& from_service) const {
+    auto const databases = holding_databases(walk, hop);
+    std::vector<Sender> senders(databases.begin(), databases.end());
+    if (from_service) senders.emplace_back(*from_service);
+    auto const& service = walk.message.to_service_name.text();
+    auto const identifier = identifier_at(walk, hop);
+    std::vector<Key> keys;
+    for (auto const& sender : senders) {
+        keys.emplace_back(next_of(hop), sender, service, identifier.empty() ? every_identifier : identifier);
+        keys.emplace_back(next_of(hop), sender, service, "");
+    }
+    return keys;
 }
 
 void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
@@ -81,13 +105,21 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
         auto const [known, is_new] = queues.failures.try_emplace({key, waiting.message.sent_by}, failure);
         if (!is_new && is_weaker_evidence(known->second, failure)) known->second = failure;
     };
+    // A known cause, such as a missing master key, says nothing about the same service in another database.
+    bool const has_known_cause =
+        failure.is_explained || any_of(check_dialog(current_, waiting, trip),
+                                       [](Diagnostic const& one) { return one.severity == Severity::error; });
+    auto const& service = waiting.message.to_service_name.text();
     for (auto const& hop : trip.outward().hops) {
         if (hop.previous) continue;
-        auto const [address, database, service, identifier] = destination(trip.outward(), hop);
-        record({address, database, service, identifier});
-        record({address, database, service, every_identifier});
-        if (address && symptom == Symptom::failed_connection && !failure.is_explained)
-            record({address, "", "", ""});
+        std::vector<Sender> senders = {waiting.message.origin_database.value_or(hop.database)};
+        if (waiting.from_service && !has_known_cause) senders.emplace_back(*waiting.from_service);
+        for (auto const& sender : senders) {
+            record({next_of(hop), sender, service, identifier_at(trip.outward(), hop)});
+            record({next_of(hop), sender, service, every_identifier});
+        }
+        if (hop.link && symptom == Symptom::failed_connection && !failure.is_explained)
+            record({next_of(hop), {}, "", ""});
     }
 }
 
@@ -101,15 +133,18 @@ Diagnostic QueueEvidence::warning_about(Conversation const& waiting, Symptom sym
                                              "see whether they leave."}
                              : explain_status(status);
     auto const& origin = waiting.message.origin_database;
-    return {.kind = Kind::reported_by_the_server,
-            .severity = Severity::warning,
-            .server = given_.server(waiting.server).name,
-            .database = origin.value_or(""),
-            .message = fmt::format("Other messages from {} are waiting. {}{}", origin.value_or("outside"),
-                                   meaning.sentence, destination_sentence(trip)),
-            .advice = is_explained_by(symptom, trip) ? "" : meaning.advice,
-            .place = waiting.place,
-            .notes = {backlog_sentence(given_, waiting)}};
+    auto const subject =
+        origin ? "Other messages from " + *origin
+               : fmt::format("Incoming messages for '{}'", waiting.message.to_service_name.text());
+    return {
+        .kind = Kind::reported_by_the_server,
+        .severity = Severity::warning,
+        .server = given_.server(waiting.server).name,
+        .database = origin.value_or(""),
+        .message = fmt::format("{} are waiting. {}{}", subject, meaning.sentence, destination_sentence(trip)),
+        .advice = is_explained_by(symptom, trip) ? "" : meaning.advice,
+        .place = waiting.place,
+        .notes = {backlog_sentence(given_, waiting)}};
 }
 
 }  // namespace ssbroute::diagnosis

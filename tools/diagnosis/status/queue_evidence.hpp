@@ -6,6 +6,7 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "diagnosis/diagnostic.hpp"
@@ -27,20 +28,28 @@ public:
     /// `current` differs from `given` in a preview. Both must outlive this object.
     QueueEvidence(Estate const& given, Estate const& current);
 
-    /// A failure or delay of messages or replies with the same database, service, identifier and address,
-    /// or a failed connection at any hop of the trip; nullptr if there is none.
-    Failure const* against(RoundTrip const& trip);
+    /// The strongest evidence on any server of the trip; nullptr if there is none. It is a failed connection
+    /// to the next server, or a failure or delay of messages for the same next server, service and
+    /// identifier. Those must wait in a database of the trip, or come from the same service without a known
+    /// cause.
+    Failure const* against(Conversation const& conversation, RoundTrip const& trip);
 
 private:
-    // The address, the sending database, the target service and the broker identifier. A failed connection
-    // has only the address.
-    using Key = std::tuple<std::optional<Address>, std::string, std::string, std::string>;
+    // Where a hop leads: nowhere, to a given server under any of its names, or to another address.
+    using Next = std::variant<std::monostate, ServerId, Address>;
+    // The database in which messages wait, or the service that sent them.
+    using Sender = std::variant<std::string, ServiceName>;
+    // The strings are the target service and the broker identifier. A failed connection has only `Next`.
+    using Key = std::tuple<Next, Sender, std::string, std::string>;
     struct Queues {
         std::vector<Conversation const*> unexamined = {};
         std::map<std::pair<Key, SentBy>, Failure> failures = {};
     };
 
-    [[nodiscard]] Key destination(Walk const& walk, Hop const& hop) const;
+    static Next next_of(Hop const& hop);
+    [[nodiscard]] std::string identifier_at(Walk const& walk, Hop const& hop) const;
+    [[nodiscard]] std::vector<Key> keys_for(Walk const& walk, Hop const& hop,
+                                            std::optional<ServiceName> const& from_service) const;
     void examine(Conversation const& waiting, Queues& queues) const;
     [[nodiscard]] Diagnostic warning_about(Conversation const& waiting, Symptom symptom,
                                            RoundTrip const& trip) const;

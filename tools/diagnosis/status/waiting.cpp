@@ -57,6 +57,18 @@ std::string age_in_words(std::int64_t seconds) {
     return age >= 2 * minute ? counted(age / minute, "minute") : counted(age, "second");
 }
 
+// The conversations from the database of `asked` to its service, except those for another identifier.
+std::vector<Conversation const*> rows_for(Estate const& estate, Conversation const& asked) {
+    auto const& identifier = asked.message.to_broker_instance;
+    std::vector<Conversation const*> found;
+    for (auto const index : conversations_like(estate, asked)) {
+        auto const& one = estate.index().conversations[index];
+        if (!identifier || one.message.to_broker_instance.value_or(*identifier) == *identifier)
+            found.push_back(&one);
+    }
+    return found;
+}
+
 }  // namespace
 
 void Waiting::add(Waiting const& other) {
@@ -101,23 +113,17 @@ std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conv
 }
 
 std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& asked) {
-    auto const& identifier = asked.message.to_broker_instance;
     Waiting total;
     std::uint64_t ended = 0;
     bool may_be_recent = false;
-    for (auto const index :
-         values_of(estate.index().conversations_to, asked.message.to_service_name.text())) {
-        auto const& one = estate.index().conversations[index];
-        if (one.server != asked.server || one.message.origin_database != asked.message.origin_database ||
-            (identifier && one.message.to_broker_instance.value_or(*identifier) != *identifier))
-            continue;
-        auto const row = waiting_of(estate, one);
+    for (auto const* one : rows_for(estate, asked)) {
+        auto const row = waiting_of(estate, *one);
         if (!row) continue;
         total.add(*row);
         if (row->symptom != Symptom::ended) continue;
         ended += row->count;
-        may_be_recent |= row->count > 1 && !one.dialog.newest_enqueue_time &&
-                         status_kind(one.transmission_status.value_or("")) == StatusKind::ended_with_error;
+        may_be_recent |= row->count > 1 && !one->dialog.newest_enqueue_time &&
+                         status_kind(one->transmission_status.value_or("")) == StatusKind::ended_with_error;
     }
     if (ended > 0)
         total.leftovers = fmt::format(" Ended conversations account for {}.", counted(ended, "message"));
@@ -126,6 +132,19 @@ std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& ask
             " Some ended with an error. To see whether dialogs are still being rejected, export "
             "newest_enqueue_time too.";
     return total.count > 0 ? std::optional(total) : std::nullopt;
+}
+
+std::string unclaimed_identifier_sentence(Estate const& estate, Conversation const& asked) {
+    std::uint64_t count = 0;
+    for (auto const* one : rows_for(estate, asked))
+        if (auto const& identifier = one->message.to_broker_instance;
+            identifier && estate.sites_with(*identifier).empty() &&
+            symptom_of(estate, *one) >= Symptom::unknown)
+            count += one->dialog.count;
+    if (count == 0) return "";
+    return fmt::format(
+        " A broker identifier that no given database has accounts for {}; a new dialog does not use it.",
+        counted(count, "message"));
 }
 
 bool are_queues_empty(Estate const& estate) {

@@ -40,7 +40,7 @@ struct Waiting {
     std::optional<std::int64_t> seconds = {};
     /// False if the age is measured from the caller's time.
     bool has_export_time = false;
-    /// A sentence about the messages of ended conversations among them. Only `waiting_for` sets it.
+    /// Sentences about the messages among them that do not affect a new dialog. Only set for a question.
     std::string leftovers = {};
 
     /// Adds the count, and keeps the greater age and the state of more concern.
@@ -55,6 +55,10 @@ std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conv
 /// All messages that wait in the database of `asked` for its target service, except those for another broker
 /// identifier than the one that it specifies. Empty if there are none.
 std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& asked);
+
+/// For a new dialog that arrives: why those of these messages that are stuck with an unclaimed broker
+/// identifier do not count, after a space. Empty if there are none.
+std::string unclaimed_identifier_sentence(Estate const& estate, Conversation const& asked);
 
 /// Whether the transmission queues of every server were exported, could be read, and are empty.
 bool are_queues_empty(Estate const& estate);

@@ -21,6 +21,8 @@ using State = diagnosis::Waiting::State;
 
 constexpr std::int64_t hour = 3600;
 constexpr auto timed_out = "Connection attempt failed with error: '10060(Timed out)'.";
+constexpr auto held =
+    "One or more messages could not be delivered to the local service targeted by this dialog.";
 constexpr auto starting = "The service broker manager is initializing.";
 
 class WaitingMessages : public EstateTest {
@@ -125,6 +127,69 @@ TEST_F(WaitingMessages, AreEvidenceForOtherServicesOnlyIfTheConnectionFails) {
     EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
 }
 
+TEST_F(WaitingMessages, AreEvidenceUnderEveryNameOfTheNextServer) {
+    hosts["annex"].databases["Lists"] = {guid_3, {"Prices"}, parts.routes};
+    aliases = {{"10.0.0.7", "depot"}};
+    auto to_prices = order;
+    to_prices.message.to_service_name = ServiceName("Prices");
+    other_conversations = {queued(to_prices, hour, timed_out)};
+    auto const result_with = [&](std::string const& host) {
+        sales.routes = {route_via("Stock", "depot"), route_via("Prices", host)};
+        return result();
+    };
+    EXPECT_EQ(result_with("depot.example.com"), "cannot tell; reported-by-the-server shop");
+    EXPECT_EQ(result_with("10.0.0.7"), "cannot tell; reported-by-the-server shop");
+    EXPECT_EQ(result_with("annex"), "arrives");
+    EXPECT_EQ(result_with("10.0.0.8"), "arrives");
+}
+
+TEST_F(WaitingMessages, AreEvidenceInTheDatabaseThatReceivedThem) {
+    parts.services.emplace_back("Prices");
+    auto const at_target = [](std::string const& service) {
+        return diagnosis::Conversation{
+            1, {"Parts", SentBy::target, ServiceName(service)}, ServiceName("Billing")};
+    };
+    other_conversations = {queued(at_target("Stock"), hour, held)};
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server depot");
+    other_conversations = {queued(at_target("Stock"), 5)};
+    EXPECT_EQ(result(), "arrives");
+    other_conversations = {queued(at_target("Prices"), hour, held)};
+    EXPECT_EQ(result(), "arrives");
+    other_conversations = {
+        queued({0, {"Sales", SentBy::initiator, ServiceName("Orders")}, ServiceName("Stock")}, hour, held)};
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
+}
+
+TEST_F(WaitingMessages, AreEvidenceFromAnotherDatabaseOnlyForTheSameServicesAndWithoutAKnownCause) {
+    auto& outlet = hosts["shop"].databases["Outlet"] = {guid_3, {"Orders", "Billing"}, sales.routes};
+    parts.routes.push_back(route_via("Billing", "shop"));
+    auto other = order;
+    other.message.origin_database = "Outlet";
+    other_conversations = {queued(other, hour)};
+    EXPECT_EQ(result(), "cannot tell; message-backlog shop");
+    other_conversations.front().from_service = ServiceName("Billing");
+    EXPECT_EQ(result(), "arrives");
+    other_conversations = {queued(other, hour)};
+    outlet.is_enabled = false;
+    EXPECT_EQ(result(), "arrives");
+}
+
+TEST_F(WaitingMessages, ForAnUnclaimedIdentifierAreNamedInAnAnswerThatIgnoresThem) {
+    auto const description = [&] {
+        auto const answer =
+            diagnosis::diagnose(estate(), {order.message, order.from_service}).value().answers.at(0);
+        EXPECT_EQ(answer.verdict, diagnosis::Verdict::arrives);
+        return describe(answer.waiting.value());
+    };
+    sales.routes = {route_via("Stock", "depot").with(guid_2)};
+    other_conversations = {queued(order, 5)};
+    EXPECT_THAT(description(), Not(HasSubstr("identifier")));
+    other_conversations.push_back(queued(order, hour));
+    other_conversations.back().message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(description(),
+                AllOf(HasSubstr("14 messages"), HasSubstr("no given database has accounts for 7")));
+}
+
 TEST_F(WaitingMessages, AreNoEvidenceIfTheirConversationHasEnded) {
     other_conversations = {
         queued(order, 999 * hour, "Service Broker received an error message on this conversation.")};
@@ -194,9 +259,7 @@ TEST_F(WaitingMessages, GetOneFindingForEachUnreachableHost) {
 
 TEST_F(WaitingMessages, StayIncomingAfterTheirQueueIsEnabled) {
     facts("shop", "Sales").services["Orders"].is_queue_enabled = Known<bool>{true};
-    order =
-        queued({0, {"Sales", SentBy::target, ServiceName("Orders")}, ServiceName("Stock")}, 300,
-               "One or more messages could not be delivered to the local service targeted by this dialog.");
+    order = queued({0, {"Sales", SentBy::target, ServiceName("Orders")}, ServiceName("Stock")}, 300, held);
     EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
     ASSERT_EQ(findings().size(), 1U);
     EXPECT_THAT(findings().at(0).advice, HasSubstr("queue is enabled"));

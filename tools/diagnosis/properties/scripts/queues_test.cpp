@@ -12,6 +12,10 @@
 namespace ssbroute::scripts::queues {
 namespace {
 
+constexpr auto refused = "Connection attempt failed with error: '10061(Refused)'.";
+constexpr auto held =
+    "One or more messages could not be delivered to the local service targeted by this dialog.";
+
 Grid queue_of(Grid rows) {
     rows.insert(rows.begin(), {"server_name", "database_name", "to_service_name", "from_service_name",
                                "transmission_status", "enqueue_time"});
@@ -108,27 +112,36 @@ diagnosis::MessageAnswer new_dialog(diagnosis::Estate const& estate, std::string
 
 TEST(Queues, PutANewDialogInDoubtUnlessTheirOwnMessagesArrive) {
     EXPECT_TRUE(rc::check([] {
+        // Rows wait at the sender, or at the target. Archive is on the server of Depot, under either name.
         auto const any_row = [] {
-            return Cells{"store",
-                         "Store",
-                         any_text("Depot", "Stock"),
-                         "Till",
-                         any_text("", "NULL", "The broker manager is initializing."),
-                         any_text("", "2025-12-31T23:58:01", "2025-12-31T23:58:00", "2025-12-31T23:46:00",
-                                  "2025-12-20T00:00:00", "2026-01-01T05:00:00")};
+            auto row = *rc::gen::element(Cells{"store", "Store", "Depot"}, Cells{"store", "Store", "Stock"},
+                                         Cells{"store", "Store", "Archive"}, Cells{"depot", "Yard", "Depot"});
+            bool const is_sent = row[0] == "store" && row[2] != "Stock";
+            row.insert(row.end(),
+                       {"Till",
+                        any_text("", "NULL", "The broker manager is initializing.", is_sent ? refused : held),
+                        any_text("", "2025-12-31T23:58:01", "2025-12-31T23:58:00", "2025-12-31T23:46:00",
+                                 "2025-12-20T00:00:00", "2026-01-01T05:00:00")});
+            return row;
         };
-        auto const queue = table_text(queue_of({any_row(), any_row()}), Layout::csv);
-        auto const all = diagnosis_of({{"s.sql", working_setup}, {"queue.csv", queue}});
+        auto const archive = fmt::format(
+            "CREATE ROUTE Old WITH SERVICE_NAME = 'Archive', ADDRESS = 'TCP://{}:4022'\nGO\n"
+            ":connect depot\nUSE Yard CREATE SERVICE Archive ON QUEUE DepotQueue ([DEFAULT])",
+            any_text("depot", "depot.example.com"));
+        auto const rows = queue_of({any_row(), any_row()});
+        auto const all =
+            diagnosis_of({{"s.sql", working_setup + archive}, {"queue.csv", table_text(rows, Layout::csv)}});
         auto const service = any_text("Depot", "Stock");
         std::uint64_t count = 0;
         bool all_arrive = true;
         for (auto const& one : all.answers) {
             if (!one.waiting || one.scenario.message().to_service_name.text() != service) continue;
-            count += one.waiting->count;
+            if (one.server == "store") count += one.waiting->count;
             all_arrive &= one.verdict == diagnosis::Verdict::arrives;
         }
+        bool const is_refused = service == "Depot" && (rows[1][4] == refused || rows[2][4] == refused);
         auto const asked = new_dialog(all.estate, service);
-        RC_ASSERT((asked.verdict == diagnosis::Verdict::arrives) == all_arrive);
+        RC_ASSERT((asked.verdict == diagnosis::Verdict::arrives) == (all_arrive && !is_refused));
         RC_ASSERT(asked.waiting.value_or(diagnosis::Waiting()).count == count);
     }));
 }
