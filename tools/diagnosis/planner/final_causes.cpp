@@ -1,5 +1,6 @@
 #include "diagnosis/planner/final_causes.hpp"
 
+#include <fmt/format.h>
 #include <set>
 #include <utility>
 #include <vector>
@@ -19,6 +20,19 @@ PlannedFix const* verified_version_of(Plan const& plan, Diagnostic const& cause)
     return nullptr;
 }
 
+void withdraw_fix(Diagnostic& cause, Address const& address) {
+    cause.fix.reset();
+    cause.notes.push_back(
+        fmt::format("No fix is offered: the input suggests the address {}, but that would not reach the "
+                    "service from here.",
+                    address.text()));
+    if (cause.advice.empty())
+        cause.advice =
+            "Use an address that does. If it is a port mapping or another name of a given server, add "
+            "--alias "
+            "HOST:PORT=NAME.";
+}
+
 }  // namespace
 
 std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
@@ -30,8 +44,12 @@ std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
     for (auto& found : task.causes) {
         auto& cause = causes.emplace_back(std::move(found.cause));
         if (!cause.fix) continue;
-        if (accepted.contains(effect_key(cause.fix_server, cause.fix->change, given.now()))) {
+        auto const effect = effect_key(cause.fix_server, cause.fix->change, given.now());
+        if (accepted.contains(effect)) {
             grade(*cause.fix, std::nullopt);
+        } else if (auto const futile = task.futile_fixes.find(effect);
+                   is_blocked && futile != task.futile_fixes.end()) {
+            withdraw_fix(cause, futile->second);
         } else if (is_blocked) {
             auto const objection = found.objection.value_or(task.objection);
             if (found.target && objection.condition <= Condition::unambiguous && objection.question.empty())

@@ -40,6 +40,8 @@ struct Task {
     /// The index of each cause, by problem_key.
     std::map<std::string, std::size_t> positions = {};
     std::map<std::string, RelatedConversation> related = {};
+    /// The effect_key of each fix whose own address blocked the conversation again, and that address.
+    std::map<std::string, Address> futile_fixes = {};
     /// Why its fixes were last rejected.
     Objection objection = {Condition::effective, leaves_trip_blocked};
 

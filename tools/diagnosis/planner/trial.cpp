@@ -50,6 +50,25 @@ std::optional<Site> target_of(TripHop const& at, Diagnostic const& cause) {
     return likely_target(at);
 }
 
+void record_supplied_address(Trial& trial, PlannedFix const& one) {
+    auto const& change = one.fix.change;
+    auto const* route = resulting_route(change);
+    auto const* alter = std::get_if<sql::AlterRoute>(&change);
+    if (route == nullptr || (alter != nullptr && alter->before.address == route->address)) return;
+    trial.supplied_addresses.insert_or_assign(
+        {{one.server, std::string(sql::database_of(change))}, route->name},
+        SuppliedAddress{effect_key(trial.estate.server(one.server).name, change, trial.estate.now()),
+                        route->address});
+}
+
+// Null unless the cause blames an address that comes from a fix, and not from the input.
+SuppliedAddress const* blamed_fix(Trial const& trial, Diagnostic const& cause) {
+    if (cause.kind != Kind::route_with_wrong_address && cause.kind != Kind::forwarding_loop) return nullptr;
+    auto const found = trial.supplied_addresses.find(
+        {{trial.estate.index().servers.at(cause.server), cause.database}, cause.routes.front()});
+    return found == trial.supplied_addresses.end() ? nullptr : &found->second;
+}
+
 }  // namespace
 
 // The fixes that are applied together, before the conversations are examined again.
@@ -79,6 +98,7 @@ Trial TrialRunner::try_fixes(Estate const& start, Batch const& batch) {
         }
         trial.estate = std::move(*changed);
         trial.fixes.insert(trial.fixes.end(), round.fixes.begin(), round.fixes.end());
+        for (auto const& one : round.fixes) record_supplied_address(trial, one);
         trial.effects.merge(round.effects);
         trial.still_blocked.clear();
         round = {};
@@ -109,6 +129,10 @@ bool TrialRunner::examine(std::size_t index, RelatedConversation const* related,
             trial.still_blocked.insert(index);
             TripHop const at{trial.estate, conversation, trip, walk, hop};
             auto cause = cause_of(at);
+            if (auto const* fix = blamed_fix(trial, cause)) {
+                tasks_[index].futile_fixes.emplace(fix->effect, fix->address);
+                continue;
+            }
             if (is_ignored(index, cause)) cause.fix.reset();
             bool const is_complete = cause.fix && cause.fix->grade != sql::Grade::needs_value;
             auto objection = is_complete ? check_change(at, cause) : std::nullopt;

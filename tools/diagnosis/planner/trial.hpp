@@ -6,11 +6,19 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/planner/task.hpp"
 
 namespace ssbroute::diagnosis {
+
+/// An address that a fix has given to a route.
+struct SuppliedAddress {
+    /// The effect_key of the fix.
+    std::string effect;
+    Address address;
+};
 
 struct Trial {
     /// The estate after the fixes.
@@ -18,6 +26,8 @@ struct Trial {
     std::vector<PlannedFix> fixes = {};
     /// The effect_key of each fix.
     std::set<std::string> effects = {};
+    /// By table and route name.
+    std::map<std::pair<Site, std::string>, SuppliedAddress> supplied_addresses = {};
     /// The tasks that proposed a fix, and those among them that are still blocked.
     Batch proposing = {};
     std::set<std::size_t> still_blocked = {};
