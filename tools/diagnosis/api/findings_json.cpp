@@ -8,6 +8,7 @@
 
 #include "diagnosis/api/diagnostic_json.hpp"
 #include "diagnosis/import/import.hpp"
+#include "model/ascii.hpp"
 #include "version.hpp"
 
 namespace ssbroute::api {
@@ -15,10 +16,12 @@ namespace {
 
 using formats::OrderedJson;
 
-// A path as a reference to a file.
-std::string uri(std::string_view path) {
+// The SARIF rule for errors and warnings about the input. It follows the rules of the diagnostics.
+constexpr auto input_rule = "invalid-input";
+
+std::string percent_encoded(std::string_view path) {
     constexpr std::string_view plain = "-._~/";
-    std::string result = path.starts_with('/') ? "file://" : "";
+    std::string result;
     for (char const c : path) {
         bool const is_alphanumeric =
             (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
@@ -28,6 +31,17 @@ std::string uri(std::string_view path) {
             result += fmt::format("%{:02X}", static_cast<unsigned char>(c));
     }
     return result;
+}
+
+// The URI of a POSIX or Windows path. A relative path stays relative.
+std::string uri(std::string_view given) {
+    std::string path(given);
+    std::replace(path.begin(), path.end(), '\\', '/');
+    if (given.starts_with("\\\\")) return "file:" + percent_encoded(path);
+    if (char const drive = ascii::lower(path.front());
+        drive >= 'a' && drive <= 'z' && path.compare(1, 2, ":/") == 0)
+        return "file:///" + path.substr(0, 2) + percent_encoded(path.substr(2));
+    return (path.starts_with('/') ? "file://" : "") + percent_encoded(path);
 }
 
 // Nothing for standard input, which is no file.
@@ -44,6 +58,12 @@ OrderedJson sarif_rules() {
                          {"help", {{"text", one.remedy}}},
                          {"defaultConfiguration", {{"level", name(one.severity)}}},
                          {"properties", {{"tags", diagnosis::rules_of(one.kind)}}}});
+    rules.push_back(
+        {{"id", input_rule},
+         {"shortDescription",
+          {{"text", "SQL Server would reject a statement, or an input file has another problem."}}},
+         {"help", {{"text", "Correct the file as the message describes."}}},
+         {"defaultConfiguration", {{"level", name(Severity::error)}}}});
     return rules;
 }
 
@@ -76,10 +96,23 @@ std::optional<OrderedJson> at_place(Place const& place) {
     return file;
 }
 
-OrderedJson sarif_result(diagnosis::Diagnostic const& finding, std::string const& default_file) {
+OrderedJson result_location(Place const& place, std::string const& default_file) {
     OrderedJson location = OrderedJson::object();
-    if (auto file = finding.place.file.empty() ? in_file(default_file) : at_place(finding.place))
+    if (auto file = place.file.empty() ? in_file(default_file) : at_place(place))
         location["physicalLocation"] = std::move(*file);
+    return location;
+}
+
+OrderedJson sarif_result(formats::Reported const& reported, std::string const& default_file) {
+    return {{"ruleId", input_rule},
+            {"ruleIndex", diagnosis::kinds().size()},
+            {"level", name(reported.weight())},
+            {"message", {{"text", reported.message}}},
+            {"locations", OrderedJson::array({result_location(reported.place, default_file)})}};
+}
+
+OrderedJson sarif_result(diagnosis::Diagnostic const& finding, std::string const& default_file) {
+    auto location = result_location(finding.place, default_file);
     location["logicalLocations"] = logical_locations(finding);
     return {{"ruleId", diagnosis::id(finding.kind)},
             {"ruleIndex", static_cast<std::size_t>(finding.kind)},
@@ -112,6 +145,9 @@ OrderedJson write_sarif(diagnosis::LintReport const& report, std::vector<formats
                         std::string const& default_file) {
     auto results = OrderedJson::array();
     for (auto const& one : report.findings) results.push_back(sarif_result(one, default_file));
+    // Code scanning services show only results.
+    for (auto const& one : reported)
+        if (one.can_fail_check()) results.push_back(sarif_result(one, default_file));
     auto notifications = OrderedJson::array();
     for (auto const& one : reported) notifications.push_back(sarif_notification(one));
     for (auto const& one : report.unseen)

@@ -81,8 +81,8 @@ TEST(Sarif, ADocumentNamesItsFormAndItsTool) {
 
 TEST(Sarif, EveryKindIsARuleOfTheTool) {
     auto const rules = sarif({}).at("tool").at("driver").at("rules");
-    ASSERT_EQ(rules.size(), diagnosis::kinds().size());
-    for (std::size_t i = 0; i < rules.size(); ++i) {
+    ASSERT_EQ(rules.size(), diagnosis::kinds().size() + 1);
+    for (std::size_t i = 0; i < diagnosis::kinds().size(); ++i) {
         EXPECT_EQ(rules.at(i).at("id"), diagnosis::kinds()[i].id);
         EXPECT_EQ(rules.at(i).at("defaultConfiguration").at("level"), name(diagnosis::kinds()[i].severity));
     }
@@ -119,6 +119,34 @@ TEST(Sarif, AFileIsAUri) {
     EXPECT_EQ(uri_of("scripts/a.sql"), "scripts/a.sql");
     EXPECT_EQ(uri_of("/srv/a b#1.sql"), "file:///srv/a%20b%231.sql");
     EXPECT_EQ(uri_of("ä.sql"), "%C3%A4.sql");
+}
+
+TEST(Sarif, ConvertsWindowsPaths) {
+    EXPECT_EQ(uri_of(R"(db\Routes.sql)"), "db/Routes.sql");
+    EXPECT_EQ(uri_of(R"(C:\My src\Routes.sql)"), "file:///C:/My%20src/Routes.sql");
+    EXPECT_EQ(uri_of("d:/Routes.sql"), "file:///d:/Routes.sql");
+    EXPECT_EQ(uri_of(R"(\\files\db\Routes.sql)"), "file://files/db/Routes.sql");
+    EXPECT_EQ(uri_of("a:b.sql"), "a%3Ab.sql");
+    EXPECT_EQ(uri_of("a"), "a");
+}
+
+TEST(Sarif, ReportsARejectedStatementAsAResult) {
+    auto const run = sarif({}, {remark("a.sql")});
+    auto const& result = run.at("results").at(0);
+    EXPECT_EQ(result.at("ruleId"), "invalid-input");
+    EXPECT_EQ(run.at("tool").at("driver").at("rules").at(result.at("ruleIndex").get<std::size_t>()).at("id"),
+              "invalid-input");
+    EXPECT_EQ(result.at("level"), "error");
+    EXPECT_EQ(result.at("locations").at(0).at("physicalLocation"), Json::parse(R"({
+        "artifactLocation": {"uri": "a.sql"}, "region": {"startLine": 3, "startColumn": 7}})"));
+}
+
+TEST(Sarif, HasNoResultForARemarkThatCannotFailTheCheck) {
+    std::vector remarks(3, remark("a.sql"));
+    remarks[0].severity = Severity::note;
+    remarks[1].certainty = formats::Certainty::assumed;
+    remarks[2].is_advisory = true;
+    EXPECT_EQ(sarif({}, remarks).at("results"), Json::array());
 }
 
 TEST(Sarif, StandardInputIsNoFile) {

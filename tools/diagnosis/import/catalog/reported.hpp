@@ -45,6 +45,9 @@ struct Reported {
     /// `import`.
     [[nodiscard]] bool is_always_shown() const { return is_omission || weight() >= Severity::warning; }
 
+    /// Whether `lint` counts it like a finding.
+    [[nodiscard]] bool can_fail_check() const { return !is_advisory && weight() >= Severity::warning; }
+
     friend bool operator==(Reported const&, Reported const&) = default;
 };
 
