@@ -124,10 +124,16 @@ public:
     /// Whether the database has the queue; nothing if that is in doubt. An empty schema matches any.
     [[nodiscard]] std::optional<bool> has_queue(std::string_view database, std::string_view schema,
                                                 std::string_view queue) const;
-    /// Records a queue that must exist, because a service uses it.
-    void add_queue(std::string_view database, std::string_view schema, std::string_view queue) {
-        set_queue_existence(database_or_new(database), schema, queue, true);
-    }
+    /// Whether a statement sets, or may set, the queue's status, as CREATE QUEUE does.
+    [[nodiscard]] bool has_queue_status(std::string_view database, std::string_view schema,
+                                        std::string_view queue) const;
+    /// Call this after setting a service's queue or contracts in its facts. The queue must exist.
+    void index_service(std::string_view database, std::string const& service);
+    /// The services that are known to use a queue, or to accept a contract.
+    std::set<std::string> const& services_on_queue(std::string_view database, std::string_view schema,
+                                                   std::string_view queue);
+    std::set<std::string> const& services_with_contract(std::string_view database,
+                                                        std::string const& contract);
     /// Records a CREATE CONTRACT that may have run. An empty name stands for any database or contract.
     void create_contract(std::string_view database, std::string_view contract);
     [[nodiscard]] bool may_have_contract(std::string_view database, std::string const& contract) const;
@@ -257,6 +263,9 @@ private:
         std::map<std::pair<std::string, std::string>, Fact<bool>> queue_statuses = {};
         /// Whether each queue exists, by lowercase name and schema. Unset if that is in doubt.
         std::map<std::pair<std::string, std::string>, std::optional<bool>> queues = {};
+        /// The services of each queue_key and contract. A lookup removes those that no longer use it.
+        std::map<std::pair<std::string, std::string>, std::set<std::string>> queue_users = {};
+        std::map<std::string, std::set<std::string>> contract_users = {};
         bool started_empty = false;
         /// The service of each remote service binding that a script created, by lowercase name.
         std::map<std::string, std::string> bindings = {};

@@ -8,6 +8,19 @@
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
+namespace {
+
+template <typename Uses>
+std::set<std::string> const& remaining_users(std::set<std::string>& users, DatabaseFacts const& facts,
+                                             Uses const& uses) {
+    std::erase_if(users, [&](std::string const& name) {
+        auto const service = facts.services.find(name);
+        return service == facts.services.end() || !uses(service->second);
+    });
+    return users;
+}
+
+}  // namespace
 
 std::pair<std::string, std::string> Server::queue_key(std::string_view schema, std::string_view queue) {
     return {schema.empty() ? "dbo" : ascii::lower(schema), ascii::lower(queue)};
@@ -38,6 +51,42 @@ std::optional<bool> Server::has_queue(std::string_view database, std::string_vie
     return result;
 }
 
+bool Server::has_queue_status(std::string_view database, std::string_view schema,
+                              std::string_view queue) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->queue_statuses.contains(queue_key(schema, queue));
+}
+
+void Server::index_service(std::string_view database, std::string const& service) {
+    auto& entry = database_or_new(database);
+    auto const& facts = entry.facts.services.at(service);
+    if (facts.contracts)
+        for (auto const& contract : facts.contracts->value) entry.contract_users[contract].insert(service);
+    if (!facts.queue) return;
+    entry.queue_users[queue_key(facts.queue_schema, facts.queue->value)].insert(service);
+    if (!entry.facts.doubted_services.contains(service))
+        set_queue_existence(entry, facts.queue_schema, facts.queue->value, true);
+}
+
+std::set<std::string> const& Server::services_on_queue(std::string_view database, std::string_view schema,
+                                                       std::string_view queue) {
+    auto& entry = database_or_new(database);
+    auto const key = queue_key(schema, queue);
+    return remaining_users(entry.queue_users[key], entry.facts, [&](ServiceFacts const& service) {
+        return service.queue && queue_key(service.queue_schema, service.queue->value) == key;
+    });
+}
+
+std::set<std::string> const& Server::services_with_contract(std::string_view database,
+                                                            std::string const& contract) {
+    auto& entry = database_or_new(database);
+    return remaining_users(entry.contract_users[contract], entry.facts, [&](ServiceFacts const& service) {
+        if (!service.contracts) return false;
+        auto const& all = service.contracts->value;
+        return std::find(all.begin(), all.end(), contract) != all.end();
+    });
+}
+
 bool Server::has_any_queue(std::string_view database) const {
     auto const* entry = databases_.find(database);
     return entry != nullptr && !entry->queue_statuses.empty();
@@ -66,7 +115,7 @@ std::shared_ptr<Sender>& Server::sender(std::string_view database, std::string_v
 
 void Server::create_queue(std::string_view database, std::string_view schema, std::string_view queue,
                           Known<bool> is_enabled) {
-    add_queue(database, schema, queue);
+    set_queue_existence(database_or_new(database), schema, queue, true);
     auto& status = database_or_new(database).queue_statuses[queue_key(schema, queue)];
     if (status == Fact<bool>()) status = std::move(is_enabled);
 }
@@ -76,14 +125,8 @@ void Server::drop_queue(std::string_view database, std::string_view schema, std:
     set_queue_existence(entry, schema, queue, false);
     auto const status = entry.queue_statuses.find(queue_key(schema, queue));
     if (status == entry.queue_statuses.end()) return;
-    auto const uses_it = [&](auto const& named) {
-        auto const& service = named.second;
-        return service.queue && queue_key(service.queue_schema, service.queue->value) == status->first;
-    };
-    // A queue in use cannot be dropped. That matters only if it may be disabled, so skip the search
-    // otherwise.
-    auto const& services = entry.facts.services;
-    if (is_known_to_be(status->second, true) || std::none_of(services.begin(), services.end(), uses_it))
+    // A queue in use cannot be dropped. That matters only if it may be disabled.
+    if (is_known_to_be(status->second, true) || services_on_queue(database, schema, queue).empty())
         status->second.reset();
 }
 
@@ -143,8 +186,12 @@ void Server::restore_facts(ServerFacts const& saved) {
     facts_ = saved;
     facts_.hosts = std::move(own_hosts);
     for (auto const& host : saved.hosts) add_host(host);
-    for (auto& [database, known] : std::exchange(facts_.databases, {}))
-        if (auto* entry = databases_.find(database)) entry->facts = std::move(known);
+    for (auto& [database, known] : std::exchange(facts_.databases, {})) {
+        auto* entry = databases_.find(database);
+        if (entry == nullptr) continue;
+        entry->facts = std::move(known);
+        for (auto const& service : entry->facts.services) index_service(database, service.first);
+    }
 }
 
 }  // namespace ssbroute::formats

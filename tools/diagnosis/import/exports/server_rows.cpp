@@ -221,7 +221,9 @@ private:
         });
         report_replaced(rows, "services", replaced);
         server_.set_services(rows.database, std::move(names), without_contract);
-        server_.facts(rows.database).services = std::move(facts);
+        auto& services = server_.facts(rows.database).services;
+        services = std::move(facts);
+        for (auto const& service : services) server_.index_service(rows.database, service.first);
     }
 
     void write_contracts(DatabaseRows<ContractRow> const& rows) {
@@ -229,13 +231,15 @@ private:
         for (auto const& row : rows.elements) contracts[row.service].push_back(row.contract);
         auto& services = server_.facts(rows.database).services;
         for (auto& [name, accepted] : contracts)
-            if (auto const found = services.find(name); found != services.end())
+            if (auto const found = services.find(name); found != services.end()) {
                 found->second.contracts = {std::move(accepted), found->second.place};
-            else
+                server_.index_service(rows.database, name);
+            } else {
                 reported_.push_back(omission(
                     rows.place, Severity::note,
                     fmt::format("skipped the contracts of '{}', which is not in sys.services of '{}'",
                                 shortened(name), shortened(rows.database))));
+            }
     }
 
     void write_routes(DatabaseRows<RouteRow> const& rows) {

@@ -1,9 +1,11 @@
 #include <algorithm>
+#include <fmt/format.h>
 #include <iterator>
 #include <utility>
 
 #include "diagnosis/import/project/project.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -69,6 +71,7 @@ private:
         for (auto const& object : project_.objects)
             (run_script(object, start_, trial, variables_).messages.empty() ? others : senders)
                 .push_back(&object);
+        if (!project_.is_incomplete) report_missing_queues(declared);
         declared.any_route(database_, [&](Route const& route) {
             server_.drop_route(database_, route.name);
             return false;
@@ -79,6 +82,20 @@ private:
         });
         for (auto const* object : others) run(*object);
         for (auto const* object : senders) run(*object);
+    }
+
+    // The queue can also come from a pre-deployment script, or from an earlier file.
+    void report_missing_queues(Server& declared) {
+        for (auto const& [name, service] : declared.facts(database_).services) {
+            if (!service.queue ||
+                declared.has_queue_status(database_, service.queue_schema, service.queue->value) ||
+                server_.has_queue(database_, service.queue_schema, service.queue->value) == true)
+                continue;
+            result_.reported.push_back(
+                {service.queue->place, Severity::warning,
+                 fmt::format("service {} is on queue {}, which no file of the project creates",
+                             in_quotes(name), in_quotes(service.queue->value))});
+        }
     }
 
     void run(Source const& script) {

@@ -240,5 +240,20 @@ TEST(Projects, ShareAServerOrByReferenceADatabase) {
                 ElementsAre("(local)/B/R", "(local)/B/S"));
 }
 
+TEST(Projects, WarnAboutAServiceWhoseQueueNoFileCreates) {
+    auto const remarks = [](std::string const& object, std::string const& before = "") {
+        return said(read_folder({project("f/D.sqlproj", R"(<PreDeploy Include="pre.sql"/>)",
+                                         "<ServiceBrokerOption>EnableBroker</ServiceBrokerOption>"),
+                                 {"f/a.sql", "CREATE SERVICE S ON QUEUE dbo.Inbox"},
+                                 {"f/b.sql", object},
+                                 {"f/pre.sql", before}})
+                        .value());
+    };
+    EXPECT_THAT(remarks("CREATE QUEUE Inbx"), ElementsAre(HasSubstr("queue 'Inbox', which no file")));
+    EXPECT_THAT(remarks("CREATE QUEUE app.Inbox"), SizeIs(1));
+    EXPECT_THAT(remarks("CREATE QUEUE [INBOX]"), IsEmpty());
+    EXPECT_THAT(remarks("CREATE QUEUE Other", "CREATE QUEUE Inbox"), IsEmpty());
+}
+
 }  // namespace
 }  // namespace ssbroute::formats::sets_test

@@ -1,6 +1,7 @@
 #include "diagnosis/import/tsql/classifier.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <optional>
 #include <utility>
@@ -327,6 +328,21 @@ bool may_divert(Statement const& statement) {
            !std::holds_alternative<Assignment>(statement.what);
 }
 
+// sp_dboption, of SQL Server 2008 and earlier, accepts any unique part of an option's name. Without a value,
+// it only prints the setting.
+Changes changes_of_dboption(std::string const& database, std::string const& option,
+                            std::string const& value) {
+    constexpr std::array<std::pair<std::string_view, Aspect>, 3> restrictions = {
+        {{"offline", Aspect::online}, {"read only", Aspect::writable}, {"single user", Aspect::multi_user}}};
+    if (value.empty()) return {};
+    bool const lifts = ascii::equal_without_case(value, "false") || ascii::equal_without_case(value, "off");
+    Changes changes;
+    for (auto const& [name, aspect] : restrictions)
+        if (name.find(ascii::lower(known_name(option))) != std::string_view::npos)
+            changes.push_back({aspect, lifts ? Action::adds : Action::alters, known_name(database)});
+    return changes;
+}
+
 }  // namespace
 
 std::string known_name(std::string const& name) {
@@ -342,7 +358,7 @@ Changes changes_of(Statement const& statement, std::string const& database) {
 bool is_system_procedure(ProcedureCall const& call) {
     auto const name = ascii::lower(call.procedure);
     return name == "sp_rename" || name == "sp_renamedb" || name == "sp_detach_db" || name == "sp_attach_db" ||
-           name == "sp_attach_single_file_db";
+           name == "sp_attach_single_file_db" || name == "sp_dboption";
 }
 
 Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> const& arguments,
@@ -363,6 +379,8 @@ Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> cons
                 {Aspect::database, Action::adds, known_name(new_name)},
                 {Aspect::everything, Action::alters, known_name(new_name)}};
     };
+    if (procedure == "sp_dboption")
+        return changes_of_dboption(argument(0, "@dbname"), argument(1, "@optname"), argument(2, "@optvalue"));
     if (procedure == "sp_renamedb") return replaced(argument(0, "@dbname"), argument(1, "@newname"));
     if (procedure != "sp_rename") return replaced(argument(0, "@dbname"), argument(0, "@dbname"));
     auto const type = ascii::lower(known_name(argument(2, "@objtype")));

@@ -20,7 +20,8 @@ std::string known_name(std::string const& name);
 /// current database, or empty if that is only known at run time.
 Changes changes_of(Statement const& statement, std::string const& database);
 
-/// Whether the call is to a system procedure that renames, attaches or detaches something.
+/// Whether the call is to a system procedure that renames, attaches or detaches something, or sets a database
+/// option.
 bool is_system_procedure(ProcedureCall const& call);
 /// The changes of such a procedure. Arguments that are only known at run time contain `unknown_text`.
 Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> const& arguments,

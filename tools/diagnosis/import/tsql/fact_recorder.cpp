@@ -58,7 +58,6 @@ void FactRecorder::set_queue(ServiceFacts& service, QueueName const& queue) cons
     service.queue_schema = queue.schema;
     service.queue = here(queue.name);
     service.is_queue_enabled.reset();
-    server_.add_queue(database_, queue.schema, queue.name);
 }
 
 void FactRecorder::record(CreateService const& statement) {
@@ -67,13 +66,18 @@ void FactRecorder::record(CreateService const& statement) {
     for (auto const& contract : statement.contracts)
         service.contracts->value.push_back(spelled_contract(contract.text));
     set_queue(service, statement.queue);
+    server_.index_service(database_, statement.service.text);
 }
 
 void FactRecorder::record(AlterService const& statement) {
     auto& service = server_.facts(database_).services[statement.service.text];
     if (statement.queue) set_queue(service, *statement.queue);
     if (!statement.added_contracts.empty()) server_.add_contract(database_, statement.service.text);
-    if (!service.contracts) return;
+    if (service.contracts) alter_contracts(service, statement);
+    server_.index_service(database_, statement.service.text);
+}
+
+void FactRecorder::alter_contracts(ServiceFacts& service, AlterService const& statement) const {
     auto contracts = service.contracts->value;
     for (auto const& contract : statement.dropped_contracts)
         std::erase(contracts, spelled_contract(contract.text));

@@ -41,6 +41,7 @@ public:
     void record(DropService const& statement);
 
 private:
+    void alter_contracts(ServiceFacts& service, AlterService const& statement) const;
     void set_queue(ServiceFacts& service, QueueName const& queue) const;
 
     template <typename T>

@@ -49,17 +49,6 @@ bool is_unspecific(Change const& change) {
     return change.aspect < Aspect::route && change.database.empty();
 }
 
-bool accepts_contract(ServiceFacts const& service, std::string const& contract) {
-    if (!service.contracts) return false;
-    auto const& all = service.contracts->value;
-    return std::find(all.begin(), all.end(), contract) != all.end();
-}
-
-bool is_on_queue(ServiceFacts const& service, QueueName const& queue) {
-    return service.queue && ascii::equal_without_case(service.queue->value, queue.name) &&
-           Server::queue_key(service.queue_schema, queue.name) == Server::queue_key(queue.schema, queue.name);
-}
-
 }  // namespace
 
 Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks)
@@ -136,11 +125,12 @@ Complaints Session::remaining_references(Statement const& statement) {
     if (!server().has_database(database)) return {};
     auto const& facts = server().facts(database);
     if (facts.doubted_services.contains(any_name)) return {};
-    work_.take(facts.services.size());
-    for (auto const& [name, service] : facts.services) {
-        bool const is_bound = contract != nullptr ? accepts_contract(service, contract->contract)
-                                                  : is_on_queue(service, queue->queue);
-        if (!is_bound || facts.doubted_services.contains(name)) continue;
+    auto const& users = contract != nullptr
+                            ? server().services_with_contract(database, contract->contract)
+                            : server().services_on_queue(database, queue->queue.schema, queue->queue.name);
+    work_.take(users.size());
+    for (auto const& name : users) {
+        if (facts.doubted_services.contains(name)) continue;
         return {{servers_.strictness() == Strictness::lenient ? Severity::warning : Severity::error,
                  fmt::format("message 3716: {} {} cannot be dropped, because service {} uses it; drop or "
                              "alter the service first",

@@ -8,6 +8,7 @@
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/prose.hpp"
 #include "diagnosis/import/tsql/sqlcmd_line.hpp"
+#include "text/trim.hpp"
 #include "text/whole_number.hpp"
 
 namespace ssbroute::formats {
@@ -29,6 +30,16 @@ constexpr std::string_view blanks_and_line_ends = " \t\r\n\v\f";
 bool is_curly_quote(std::string_view text) {
     auto const first = text.substr(0, 3);
     return first == "\u2018" || first == "\u2019" || first == "\u201C" || first == "\u201D";
+}
+
+// Whether the text begins with a line comment whose first words are these, in any case.
+bool begins_with_comment(std::string_view text, std::string_view words) {
+    text = trim_start(text);
+    if (!text.starts_with("--")) return false;
+    text = trim_start(text.substr(2), " \t");
+    return ascii::equal_without_case(text.substr(0, words.size()), words) &&
+           (text.size() == words.size() ||
+            blanks_and_line_ends.find(text[words.size()]) != std::string_view::npos);
 }
 
 Connection connection(std::string server, Place place) {
@@ -68,10 +79,14 @@ private:
     struct OpenFile {
         std::string name;
         Batch::Position position;
+        // Liquibase runs each changeset of such a file separately.
+        bool is_liquibase_changelog = false;
     };
 
     void read_file(Source const& source) {
-        files_.push_back({source.name, {batch_.add_file(source.name)}});
+        files_.push_back({source.name,
+                          {batch_.add_file(source.name)},
+                          begins_with_comment(source.text, "liquibase formatted sql")});
         std::string_view text = source.text;
         while (!text.empty() && !has_left_ && script_.elements() <= most_elements) {
             auto const end = text.find('\n');
@@ -94,6 +109,7 @@ private:
     void read_line(std::string_view line) {
         if (within_ == Within::code) {
             auto const without_end = line.substr(0, line.find('\n'));
+            if (file().is_liquibase_changelog && begins_with_comment(without_end, "changeset")) end_batch(1);
             if (auto const command = tsql::sqlcmd_line(without_end)) {
                 file().position.column +=
                     std::min(without_end.find_first_not_of(blanks_and_line_ends), without_end.size());

@@ -297,5 +297,15 @@ TEST(ReadScript, LimitsWhatVariablesMake) {
     EXPECT_LT(batch_of(result).text().size(), std::size_t{70} << 20U);
 }
 
+TEST(Liquibase, ChangesetsStartBatchesOnlyInAChangelog) {
+    std::string const changes =
+        "--changeset a:1\r\nA\r\n-- ChangeSet a:2 runOnChange:true\r\nB '\n--changeset "
+        "a:3\n'\n--changesets\nC";
+    EXPECT_THAT(steps_of("\r\n-- Liquibase formatted SQL\r\n" + changes),
+                ElementsAre("--changeset a:1\r\nA", StartsWith("-- ChangeSet a:2")));
+    EXPECT_EQ(steps_of(changes).size(), 1U);
+    EXPECT_EQ(steps_of("USE D\n--liquibase formatted sql\n" + changes).size(), 1U);
+}
+
 }  // namespace
 }  // namespace ssbroute::formats
