@@ -116,9 +116,13 @@ void write_connected_batch(Script& script, ServerPart const& part, UtcTime now) 
     script.commented_out(write);
 }
 
+bool needs_connections(FixPlan const& plan, std::vector<ServerPart> const& parts) {
+    return plan.has_several_servers || parts.size() > 1;
+}
+
 void write_parts(Script& script, FixPlan const& plan, UtcTime now, Login const& login) {
     auto const parts = parts_of(plan);
-    bool const connects = plan.has_several_servers || parts.size() > 1;
+    bool const connects = needs_connections(plan, parts);
     if (connects)
         script.comment(
             "Run this script with sqlcmd, or in SSMS with Query > SQLCMD Mode. It connects to each server.");
@@ -159,6 +163,15 @@ std::string fix_script(FixPlan const& plan, UtcTime now, Login const& login) {
     }
     for (auto const& problem : plan.remaining) script.comment("- " + problem);
     return script.text();
+}
+
+std::size_t count_executable(FixPlan const& plan) {
+    auto const parts = parts_of(plan);
+    std::size_t count = 0;
+    for (auto const& part : parts)
+        if (!needs_connections(plan, parts) || is_connectable(part.server))
+            count += static_cast<std::size_t>(std::count_if(part.steps.begin(), part.steps.end(), executes));
+    return count;
 }
 
 bool is_fix_script(std::string_view text) {

@@ -1,6 +1,7 @@
 // Graded fixes, and the script that applies them.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -64,6 +65,9 @@ struct FixPlan {
 /// A script for sqlcmd or SSMS. It checks its server, stops at the first error, can be run twice, and
 /// has the undo statement beside each change. Only verified steps execute.
 std::string fix_script(FixPlan const& plan, UtcTime now, Login const& login = {});
+
+/// How many steps that script executes. The others are commented out.
+std::size_t count_executable(FixPlan const& plan);
 
 /// Whether the text has the heading of such a script.
 bool is_fix_script(std::string_view text);

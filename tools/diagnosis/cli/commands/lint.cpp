@@ -21,8 +21,7 @@ namespace {
 std::vector<Severity> input_failures(std::vector<formats::Reported> const& reported, Severity least) {
     std::vector<Severity> failures;
     for (auto const& one : reported)
-        if (!one.is_advisory && one.weight() >= std::max(least, Severity::warning))
-            failures.push_back(one.weight());
+        if (one.can_fail_check() && one.weight() >= least) failures.push_back(one.weight());
     return failures;
 }
 
@@ -155,8 +154,7 @@ ExitStatus Lint::run() const {
     auto const& findings = report.findings;
     auto const now = input->estate.now();
     if (fix_file_)
-        if (auto const status =
-                write_fix_file(*fix_file_, sql::fix_script(report.plan, now, options_.import.live.user));
+        if (auto const status = write_fix_file(*fix_file_, report.plan, now, options_.import.live.user);
             status != ExitStatus::done)
             return status;
 

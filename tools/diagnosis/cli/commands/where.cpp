@@ -19,7 +19,7 @@ namespace {
 
 constexpr auto nothing_waits =
     "No messages are waiting in the exported queues, so no route was checked. To check routes, use --to "
-    "SERVICE or lint.";
+    "SERVICE --from DATABASE, or lint.";
 
 bool may_hide_messages(formats::Reported const& one) {
     return one.is_omission &&
@@ -130,8 +130,8 @@ ExitStatus Where::run() const {
          std::any_of(input->reported.begin(), input->reported.end(), may_hide_messages))) {
         tell_important(input->reported);
         return complain({"",
-                         "there are no dialogs or waiting messages to check; name a service with --to "
-                         "SERVICE, or use lint"});
+                         "there are no dialogs or waiting messages to check; name a message with --to "
+                         "SERVICE --from DATABASE, or use lint"});
     }
     auto const status = answer(*input);
     tell_important(input->reported);
@@ -144,8 +144,7 @@ ExitStatus Where::answer(EstateInput const& input) const {
 
     auto status = ExitStatus::done;
     if (fix_file_)
-        status = write_fix_file(*fix_file_,
-                                sql::fix_script(found->plan, found->estate.now(), options_.import.live.user));
+        status = write_fix_file(*fix_file_, found->plan, found->estate.now(), options_.import.live.user);
     if (status == ExitStatus::done && diagram_.wanted())
         status = diagram_.write(picture::render(picture::map_of(*found), diagram_.format()));
     bool const is_output_taken = fix_file_ == "-" || diagram_.name() == "-";

@@ -13,6 +13,7 @@
 #include "io/output/output_file.hpp"
 #include "io/output/script_file.hpp"
 #include "model/ascii.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -37,7 +38,9 @@ bool is_replaceable(std::string const& path) {
 
 }  // namespace
 
-ExitStatus write_fix_file(std::string const& path, std::string_view script) {
+ExitStatus write_fix_file(std::string const& path, sql::FixPlan const& plan, UtcTime now,
+                          sql::Login const& login) {
+    auto const script = sql::fix_script(plan, now, login);
     if (path == "-") return replace_file(path, formats::script_file_content(script));
     if (auto const writable = formats::check_output(path); !writable) return complain(writable.error());
     if (!is_replaceable(path))
@@ -48,6 +51,10 @@ ExitStatus write_fix_file(std::string const& path, std::string_view script) {
     if (!backup) return complain(backup.error());
     if (!backup->empty())
         complain({"", fmt::format("replaced {}; a backup of the old file is in {}", path, *backup)});
+    auto const executable = sql::count_executable(plan);
+    complain({"", fmt::format("wrote {} with {} and {} commented out", path,
+                              counted(executable, "executable fix", "executable fixes"),
+                              plan.steps.size() - executable)});
     return ExitStatus::done;
 }
 

@@ -2,14 +2,15 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "cli/exit_status.hpp"
+#include "diagnosis/model/fix_script.hpp"
 
 namespace ssbroute::cli {
 
-/// Writes the script and reports any error or backup. An existing file is replaced only if it is empty or a
-/// SQL script, because `--fix *.json` makes the first export the output file.
-ExitStatus write_fix_file(std::string const& path, std::string_view script);
+/// Writes the script, and reports its number of fixes and any error or backup. An existing file is replaced
+/// only if it is empty or a SQL script, because `--fix *.json` makes the first export the output file.
+ExitStatus write_fix_file(std::string const& path, sql::FixPlan const& plan, UtcTime now,
+                          sql::Login const& login);
 
 }  // namespace ssbroute::cli

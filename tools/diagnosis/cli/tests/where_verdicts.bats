@@ -259,6 +259,23 @@ local_dialog() {
     lints 0 'IF EXISTS (SELECT 1 FROM Settings) DROP SERVICE S; DROP QUEUE Q;'
 }
 
+@test "a guarded DROP QUEUE is checked against an export that names the queue" {
+    echo '{"sys.services": [{"database_name": "App", "name": "S", "queue_schema": "app", "queue_name": "Q"}]}' >export.json
+    ssbroute import export.json >saved.json
+    lints() {
+        echo "USE App; $2" >drop.sql
+        for file in export.json saved.json; do
+            run ssbroute lint $file drop.sql
+            [ "$status" -eq "$1" ]
+        done
+    }
+    lints 1 "IF OBJECT_ID('app.Q') IS NOT NULL DROP QUEUE app.Q;"
+    contains 3716 "service 'S'"
+    lints 1 "IF EXISTS (SELECT * FROM sys.service_queues WHERE name = 'Q') DROP QUEUE app.Q;"
+    lints 0 "DROP SERVICE S; IF OBJECT_ID('app.Q') IS NOT NULL DROP QUEUE app.Q;"
+    lints 0 "IF OBJECT_ID('dbo.Q') IS NOT NULL DROP QUEUE dbo.Q;"
+}
+
 @test "empty queues pass a check only if all of them were read" {
     # checks STATUS DATABASE_MEMBERS [QUEUE_ROW]
     checks() {
@@ -270,7 +287,7 @@ local_dialog() {
         done
     }
     checks 0 ''
-    contains 'No messages are waiting' 'no route was checked'
+    contains 'No messages are waiting' 'no route was checked' '--to SERVICE --from DATABASE'
     run --separate-stderr ssbroute where --json export.json
     [ -z "$output" ]
     [[ $stderr == *'no route was checked'* ]]
