@@ -16,7 +16,7 @@
 #include "diagnosis/moves.hpp"
 #include "diagnosis/planner/planner.hpp"
 #include "diagnosis/question.hpp"
-#include "diagnosis/status/queue_evidence.hpp"
+#include "diagnosis/queue_evidence.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/walk/cannot_tell.hpp"
 #include "diagnosis/walk/export_time.hpp"

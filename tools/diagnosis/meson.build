@@ -73,7 +73,7 @@ diagnosis_library = static_library(
         'planner/trial.cpp',
         'planner/trip_check.cpp',
         'question.cpp',
-        'status/queue_evidence.cpp',
+        'queue_evidence.cpp',
         'status/status_check.cpp',
         'status/status_kinds.cpp',
         'status/transmission_status.cpp',

@@ -25,24 +25,6 @@ TEST_F(Fixes, KeepTheForwarderInBothDirections) {
               "shop: CREATE ROUTE To_Stock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://hub:4022';");
 }
 
-TEST_F(Fixes, AreWithdrawnIfTheirOwnAddressBlocksTheMessage) {
-    // Two containers on one host. Each listens on port 4022, behind a port mapping.
-    hosts["depot"].background.facts.hosts = hosts["shop"].background.facts.hosts = {"docker"};
-    sales.routes = {route("ToStock").to("Stock").at("TCP://docker:5002")};
-    parts.routes = {route("ToOrders").to("Orders").at("TCP://docker:5001")};
-    EXPECT_EQ(result(), "blocked; route-with-wrong-address shop ToStock");
-    EXPECT_EQ(fixes() + decisions(), "");
-    EXPECT_THAT(answered().diagnostics.at(0).advice, HasSubstr("--alias docker:5002=depot"));
-    for (auto const& finding : diagnosis::lint(estate()).findings)
-        EXPECT_FALSE(finding.fix) << finding.message;
-
-    aliases = {{"docker:5002", "depot"}, {"docker:5001", "shop"}};
-    EXPECT_EQ(result(), "arrives");
-    parts.routes.clear();
-    EXPECT_EQ(result(), "blocked; route-missing depot");
-    EXPECT_EQ(fixes() + decisions(), "");
-}
-
 TEST_F(Fixes, DoNotBypassAServerThatWasNotGiven) {
     sales.routes.clear();
     parts.routes = {route_via("Orders", "gateway")};

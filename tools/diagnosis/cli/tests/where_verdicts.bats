@@ -245,6 +245,29 @@ local_dialog() {
     [[ $output != *'own name'* ]]
 }
 
+@test "a fix is withdrawn if its own address blocks the message" {
+    # Two containers on one host. Each listens on port 4022, behind a port mapping.
+    {
+        echo ':connect docker,1402'
+        server Parts Stock Orders docker | sed s/docker:4022/docker:5001/
+        echo ':connect docker,1401'
+        server Sales Orders Stock docker | sed s/docker:4022/docker:5002/
+        echo "BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;"
+    } >both.sql
+    has_one_cause_and_no_fix() {
+        run -0 --separate-stderr ssbroute where "$@"
+        show
+        [ "$(grep -c '^    cause' <<<"$output")" -eq 1 ]
+        [[ $output == *'No fix is offered'*--alias* && $output != *'    fix'* ]]
+    }
+    has_one_cause_and_no_fix both.sql
+    local aliases=(--alias 'docker:5001=docker,1401' --alias 'docker:5002=docker,1402')
+    run -0 ssbroute where "${aliases[@]}" both.sql
+    contains arrives:
+    grep -v docker:5001 both.sql >one-way.sql
+    has_one_cause_and_no_fix "${aliases[@]}" one-way.sql
+}
+
 @test "a queue or contract cannot be dropped while a service uses it" {
     lints() {
         echo "USE App; CREATE CONTRACT C ([DEFAULT] SENT BY ANY); CREATE QUEUE Q; CREATE SERVICE S ON QUEUE Q (C); $2" >app.sql

@@ -136,7 +136,7 @@ TEST(Queues, PutANewDialogInDoubtUnlessTheirOwnMessagesArrive) {
         bool all_arrive = true;
         for (auto const& one : all.answers) {
             if (!one.waiting || one.scenario.message().to_service_name.text() != service) continue;
-            if (one.server == "store") count += one.waiting->count;
+            if (one.scenario.message().origin_database == "Store") count += one.waiting->count;
             all_arrive &= one.verdict == diagnosis::Verdict::arrives;
         }
         bool const is_refused = service == "Depot" && (rows[1][4] == refused || rows[2][4] == refused);

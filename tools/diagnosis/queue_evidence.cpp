@@ -1,4 +1,4 @@
-#include "diagnosis/status/queue_evidence.hpp"
+#include "diagnosis/queue_evidence.hpp"
 
 #include <fmt/format.h>
 #include <utility>
