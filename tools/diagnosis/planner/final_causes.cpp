@@ -28,9 +28,8 @@ void withdraw_fix(Diagnostic& cause, Address const& address) {
                     address.text()));
     if (cause.advice.empty())
         cause.advice =
-            "Use an address that does. If it is a port mapping or another name of a given server, add "
-            "--alias "
-            "HOST:PORT=NAME.";
+            "Give the route an address that reaches the service. For a port mapping or another name of a "
+            "given server, add --alias HOST:PORT=NAME.";
 }
 
 }  // namespace
