@@ -22,6 +22,15 @@ void add_names(ServerNames& names, diagnosis::Server const& server) {
 
 }  // namespace
 
+formats::ImportOptions with_aliases(formats::ImportOptions options,
+                                    std::vector<diagnosis::Alias> const& aliases) {
+    for (auto const& alias : aliases) {
+        auto const address = diagnosis::host_and_port(alias.host);
+        options.aliases.push_back({address.host, alias.server, address.port.has_value()});
+    }
+    return options;
+}
+
 std::string imported_origin(diagnosis::Estate const& estate, std::string const& origin) {
     auto const slash = origin.find('/');
     if (slash == std::string::npos) return origin;

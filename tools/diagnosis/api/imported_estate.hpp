@@ -10,6 +10,10 @@
 
 namespace ssbroute::api {
 
+/// Lets the aliases bind the names that scripts connect to.
+formats::ImportOptions with_aliases(formats::ImportOptions options,
+                                    std::vector<diagnosis::Alias> const& aliases);
+
 /// Fails if an alias is malformed or names no server. The import's `scenario_time` overrides `now`.
 Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
                                       UtcTime now, std::set<std::string> const& live_servers = {});

@@ -41,7 +41,8 @@ formats::ImportOptions read_import_options(formats::ObjectReader& reader) {
     if (auto databases = reader.made("database_for", reader.find("database_for"), read_variables))
         options.scoped_databases = std::move(*databases);
     if (reader.flag("lenient", false)) options.strictness = formats::Strictness::lenient;
-    options.option_names = {"the file's server field", "the database option", "the lenient option"};
+    options.option_names = {"the file's server field", "the database option", "the lenient option",
+                            "the aliases option"};
     return options;
 }
 

@@ -79,7 +79,7 @@ Expected<std::string> lint(Input const& input, std::string_view options) {
     checks.ignored = reader.list("ignore", reader.find("ignore"), read_kind);
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
-    auto const import = import_input(input, reading);
+    auto const import = import_input(input, with_aliases(reading, aliases));
     if (!import) return tl::unexpected(import.error());
     return estate_of(*import, aliases, reading.now).map([&](diagnosis::Estate const& estate) {
         return formats::to_line(write_findings(diagnosis::lint(estate, checks),

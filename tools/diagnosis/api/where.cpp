@@ -161,7 +161,7 @@ Expected<OrderedJson> write_where(diagnosis::Diagnosis found, WhereOptions const
 Expected<std::string> where(Input const& input, std::string_view options) {
     auto const read = read_where_options(options);
     if (!read) return tl::unexpected(read.error());
-    auto import = import_input(input, read->import);
+    auto import = import_input(input, with_aliases(read->import, read->aliases));
     if (!import) return tl::unexpected(std::move(import.error()));
     auto const inventory = write_inventory(*import);
     return estate_of(std::move(*import), read->aliases, read->import.now)

@@ -53,7 +53,8 @@ void add_unseen_tables(Server const& server, std::vector<Assumed>& unseen) {
         // Most people leave the routes of msdb as they are.
         bool const lacks_routes = database != nullptr && database != &server.instance.msdb() &&
                                   has_only_assumed_routes(server, *database);
-        if (lacks_routes || one.unknown == Unknown::statement) unseen.push_back(assumed_on(server, one));
+        if (lacks_routes || one.unknown == Unknown::statement || one.unknown == Unknown::host_name)
+            unseen.push_back(assumed_on(server, one));
     }
 }
 

@@ -21,6 +21,18 @@ std::vector<ServerPair> paired_by_name(std::vector<Server>& first, std::vector<S
     };
     for (auto& server : first) pair_of(server).first = &server;
     for (auto& server : second) pair_of(server).second = &server;
+    // One side may have merged the name under which the other side has the server.
+    for (auto& pair : pairs) {
+        if (pair.first != nullptr && pair.second != nullptr) continue;
+        auto const side = pair.first != nullptr ? &ServerPair::first : &ServerPair::second;
+        if (pair.*side == nullptr) continue;
+        for (auto const& merged : (pair.*side)->background.facts.merged_names) {
+            auto const other = positions.find(ascii::lower(merged.first));
+            if (other == positions.end() || pairs[other->second].*side != nullptr) continue;
+            pairs[other->second].*side = std::exchange(pair.*side, nullptr);
+            break;
+        }
+    }
     return pairs;
 }
 

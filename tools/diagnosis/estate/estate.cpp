@@ -10,6 +10,8 @@
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/server_identity.hpp"
+#include "model/ascii.hpp"
 #include "model/stand_in.hpp"
 #include "routing/routes_in_scope.hpp"
 
@@ -117,23 +119,49 @@ Instance without_assumed_services(ServerId id, Instance const& instance, EstateI
     return *Instance::create(std::move(parts));
 }
 
-std::set<Address> addresses_in_routes(Instance const& instance) {
-    std::set<Address> addresses;
-    for (auto const& database : instance.databases())
+// The value says whether a fix may copy the address, which takes a route that is certainly this server's.
+std::map<Address, bool> addresses_in_routes(Server const& server) {
+    std::map<Address, bool> addresses;
+    for (auto const& database : server.instance.databases())
         for (auto const* route : database.routes.as_given())
-            for (auto& address : network_addresses_of(*route)) addresses.insert(std::move(address));
+            for (auto& address : network_addresses_of(*route))
+                addresses[std::move(address)] |= !server.is_merged_route(database.name, route->name);
     return addresses;
+}
+
+// Keeps the smallest value, so that the order of the servers does not matter.
+template <typename Value>
+void keep_smallest(std::map<ServerId, Value>& values, ServerId server, Value const& value) {
+    auto& kept = values.try_emplace(server, value).first->second;
+    if (value < kept) kept = value;
+}
+
+// A short name can reach a server of that name in any domain, and the script's check of @@SERVERNAME passes
+// there too. A live server has just answered to its name.
+void index_connection_names(std::vector<Server> const& servers, EstateIndex& index) {
+    std::map<std::string, std::vector<std::pair<ServerId, ServerIdentity>>> by_key;
+    for (ServerId id = 0; id < servers.size(); ++id)
+        if (auto const name = ServerIdentity::parse(servers[id].connection_name()); !name.host.empty())
+            by_key[name.key() + name.instance.value_or("")].emplace_back(id, name);
+    for (auto const& similar : by_key)
+        for (auto const& [id, name] : similar.second)
+            for (auto const& [other, its_name] : similar.second)
+                if (other != id && !servers[id].is_live &&
+                    (!name.has_domain() || ascii::equal_without_case(name.host, its_name.host)))
+                    index.confusable.emplace(id, other);
 }
 
 // Records which servers the routes connect. Addresses that lead back become the instance's own, for LOOP-1.
 void link_server(ServerId id, Server& server, EstateIndex& index) {
     std::vector<Address> own;
-    for (auto const& address : addresses_in_routes(server.instance)) {
+    for (auto const& host : server.background.facts.hosts) index.domains.add(host);
+    for (auto const& [address, may_copy] : addresses_in_routes(server)) {
         auto const matches = index.hosts.resolve(id, address);
-        auto const port = host_and_port(address.text()).port;
+        auto const [host, port] = host_and_port(address.text());
+        index.domains.add(host);
         if (port) index.ports.insert(*port);
         for (auto const& match : matches) {
-            if (port && match.has_port) index.routed_ports.emplace(match.server, *port);
+            if (port && match.has_port) keep_smallest(index.routed_ports, match.server, *port);
             index.neighbors[id].insert(match.server);
             index.neighbors[match.server].insert(id);
         }
@@ -142,8 +170,8 @@ void link_server(ServerId id, Server& server, EstateIndex& index) {
         bool const leads_there = match.role == ListenerRole::none || match.role == ListenerRole::primary;
         if (match.server == id && leads_there && !server.instance.is_own_address(address))
             own.push_back(address);
-        if (match.server != id && !match.is_alias && !is_loopback_host(host_and_port(address.text()).host))
-            index.addresses.emplace(match.server, address);
+        if (may_copy && match.server != id && !match.is_alias && !is_loopback_host(host))
+            keep_smallest(index.addresses, match.server, address);
     }
     if (own.empty()) return;
     auto parts = parts_of(server.instance);
@@ -247,6 +275,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     auto index = std::make_shared<EstateIndex>();
     index->hosts = std::move(*hosts);
     index->neighbors.resize(servers.size());
+    index_connection_names(servers, *index);
     mark_standby_copies(servers);
     for (auto& one : conversations) recognize_held_message(servers[one.server], one);
     index_conversations(std::move(conversations), *index);

@@ -17,6 +17,7 @@
 #include "diagnosis/estate/server.hpp"
 #include "diagnosis/estate/similar_names.hpp"
 #include "diagnosis/model/fix_script.hpp"
+#include "diagnosis/model/host_domains.hpp"
 #include "model/error.hpp"
 #include "model/message.hpp"
 #include "model/utc_time.hpp"
@@ -70,6 +71,10 @@ struct EstateIndex {
     std::map<ServerId, Address> addresses = {};
     /// The port by which existing routes reach a server, under any of its names.
     std::map<ServerId, int> routed_ports = {};
+    /// The domains of all servers and routes.
+    HostDomains domains = {};
+    /// For a server whose connection name also fits another server, that one.
+    std::map<ServerId, ServerId> confusable = {};
     /// The ports of all routes.
     std::set<int> ports = {};
     /// For each server, the databases whose services or broker state a script leaves in doubt.

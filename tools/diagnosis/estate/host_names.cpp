@@ -8,6 +8,11 @@
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
+namespace {
+
+std::string domain_of(std::string_view host) { return ascii::lower(host.substr(first_label(host).size())); }
+
+}  // namespace
 
 Expected<HostNames> HostNames::create(std::vector<Server> const& servers, std::vector<Alias> const& aliases) {
     HostNames result;
@@ -55,6 +60,8 @@ void HostNames::add(Server const& server) {
     ServerId const id = names_.size();
     auto const& facts = server.background.facts;
     Names names{server.port()};
+    names.instance = ServerIdentity::parse(server.connection_name()).instance.value_or("");
+    if (facts.is_provisional) names.provisional_domain = domain_of(ServerIdentity::parse(server.name).host);
     if (!facts.hosts.empty()) names.computer = ascii::lower(server.host());
     for (auto const& address : server.instance.addresses()) {
         auto const parsed = host_and_port(address.text());
@@ -93,6 +100,33 @@ std::vector<HostNames::Entry> HostNames::by_other_form(std::string const& host) 
     return entries;
 }
 
+// The exact name wins over the short or qualified form of it, with two exceptions:
+// - A provisional server answers only to provisional servers of its domain, such as the rest of a lab.
+// - Another instance that is known to listen on the port counts, unless an exact one does too.
+std::vector<HostNames::Entry> HostNames::entries_for(ServerId from, std::string const& host,
+                                                     std::optional<int> port) const {
+    auto const is_hidden = [&](Entry const& one) {
+        auto const& domain = names_[one.server].provisional_domain;
+        return domain && !one.is_alias &&
+               (domain != names_[from].provisional_domain || domain != domain_of(host));
+    };
+    auto exact = values_of(by_host_, host);
+    std::erase_if(exact, is_hidden);
+    if (any_of(exact, [&](Entry const& one) { return one.is_alias || one.port == port; })) return exact;
+    auto entries = exact;
+    for (auto other : by_other_form(host)) {
+        auto const is_same_instance = [&](Entry const& one) {
+            return names_[one.server].instance == names_[other.server].instance;
+        };
+        if (is_hidden(other) ||
+            (!exact.empty() && (other.port != port || other.is_alias || any_of(exact, is_same_instance))))
+            continue;
+        other.is_by_short_name = true;
+        entries.push_back(other);
+    }
+    return entries;
+}
+
 std::vector<HostMatch> HostNames::on_same_computer(ServerId from, int port) const {
     if (names_[from].port == port) return {{from}};
     for (auto const server : values_of(by_computer_, names_[from].computer))
@@ -107,8 +141,7 @@ std::vector<HostMatch> HostNames::resolve(ServerId from, Address const& address)
     if (is_loopback_host(host) && wanted.port)
         if (auto found = on_same_computer(from, *wanted.port); !found.empty()) return found;
 
-    bool const is_exact = by_host_.contains(host);
-    auto const entries = is_exact ? by_host_.at(host) : by_other_form(host);
+    auto const entries = entries_for(from, host, wanted.port);
     bool const is_port_taken = any_of(entries, [&](Entry const& one) { return one.port == wanted.port; });
     std::vector<HostMatch> matches;
     for (auto const& entry : entries) {
@@ -124,7 +157,7 @@ std::vector<HostMatch> HostNames::resolve(ServerId from, Address const& address)
         auto const known = std::find_if(matches.begin(), matches.end(),
                                         [&](HostMatch const& one) { return one.server == entry.server; });
         if (known == matches.end()) {
-            matches.push_back({entry.server, has_port, !is_exact, entry.is_alias, entry.role});
+            matches.push_back({entry.server, has_port, entry.is_by_short_name, entry.is_alias, entry.role});
             continue;
         }
         known->has_port = known->has_port || has_port;

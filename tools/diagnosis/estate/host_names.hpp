@@ -49,12 +49,17 @@ private:
         ListenerRole role = ListenerRole::none;
         /// The user gave the port with the alias, so another port of that host is another instance.
         bool is_port_given = false;
+        bool is_by_short_name = false;
     };
     struct Names {
         std::optional<int> port;
         /// Empty for servers whose addresses name no computer; they are taken to share one.
         std::string computer = {};
         std::string shared_alias = {};
+        /// As in ServerIdentity.
+        std::string instance = {};
+        /// Set for a provisional server: the domain of its name, which can be empty.
+        std::optional<std::string> provisional_domain = {};
     };
     struct AliasTarget {
         HostAndPort address;
@@ -67,6 +72,8 @@ private:
     void add_alias(std::vector<Server> const& servers, AliasTarget const& alias,
                    std::vector<AliasTarget> const& same_host);
     [[nodiscard]] std::vector<Entry> by_other_form(std::string const& host) const;
+    [[nodiscard]] std::vector<Entry> entries_for(ServerId from, std::string const& host,
+                                                 std::optional<int> port) const;
     [[nodiscard]] std::vector<HostMatch> on_same_computer(ServerId from, int port) const;
 
     // Keys are in lower case.

@@ -85,7 +85,14 @@ Instance Server::active_instance() const {
     return Instance::create(std::move(parts)).value_or(instance);
 }
 
+bool Server::is_merged_route(std::string_view database, std::string_view route) const {
+    return any_of(background.facts.merged_names, [&](auto const& merged) {
+        return is_one_of(place_of(database, route).file, merged.second);
+    });
+}
+
 // The name that the user chose may be only a label, so it is used only if the input does not contradict it.
+// A merged name is only an assumption, so it is never used.
 std::string Server::host() const {
     auto label = host_and_port(name).host;
     if (is_loopback_host(label)) label.clear();
@@ -93,7 +100,10 @@ std::string Server::host() const {
     for (auto const& address : instance.addresses())
         if (background.facts.hosts.empty()) hosts.push_back(host_and_port(address.text()).host);
     for (auto const& one : hosts) {
-        if (is_loopback_host(one)) continue;
+        auto const is_merged = [&](auto const& merged) {
+            return ascii::equal_without_case(ServerIdentity::parse(merged.first).host, one);
+        };
+        if (is_loopback_host(one) || any_of(background.facts.merged_names, is_merged)) continue;
         if (!ascii::equal_without_case(first_label(one), first_label(label))) return one;
         if (one.size() > label.size()) label = one;
     }

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 #include <string>
 #include <utility>
@@ -150,6 +151,32 @@ std::optional<Objection> guesses_port(Proposal const& proposal) {
     return std::nullopt;
 }
 
+// Routes in two domains both lead to a server that has only a short name, but at most one of them is right.
+std::optional<Objection> guesses_domain(Proposal const& proposal) {
+    if (!std::holds_alternative<sql::CreateRoute>(proposal.change())) return std::nullopt;
+    auto const& index = proposal.at.estate.index();
+    auto const& address = resulting_route(proposal.change())->address;
+    auto const host = host_and_port(address.text()).host;
+    if (!index.domains.has_several(host) ||
+        !any_of(index.hosts.resolve(proposal.site.server, address),
+                [](HostMatch const& match) { return match.is_by_short_name; }))
+        return std::nullopt;
+    return Objection{
+        Condition::verifiable,
+        fmt::format("The input has {}, and does not say which one is meant. Name it with --alias.",
+                    fmt::join(index.domains.names_of(host), " and "))};
+}
+
+std::optional<Objection> may_reach_other_server(Proposal const& proposal) {
+    auto const& estate = proposal.at.estate;
+    auto const other = estate.index().confusable.find(proposal.site.server);
+    if (other == estate.index().confusable.end()) return std::nullopt;
+    return Objection{Condition::verifiable,
+                     fmt::format("The script would connect to {}, which could also be {}. Give each server "
+                                 "its qualified name with --instance.",
+                                 proposal.server().connection_name(), estate.server(other->second).name)};
+}
+
 std::optional<Objection> breaks_after_failover(Proposal const& proposal) {
     auto const* route = resulting_route(proposal.change());
     if (route == nullptr ||
@@ -238,8 +265,9 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    may_start_copy,
                                    depends_on_unknown_sender,
                                    breaks_after_failover,
-
                                    guesses_port,
+                                   guesses_domain,
+                                   may_reach_other_server,
                                    has_no_known_use};
     Proposal const proposal{at, cause, {at.estate.index().servers.at(cause.fix_server), cause.database}};
     for (auto const check : checks)

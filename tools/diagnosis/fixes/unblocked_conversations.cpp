@@ -10,6 +10,7 @@
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
 #include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
@@ -45,8 +46,11 @@ std::optional<Objection> confirm_trip(Estate const& given, Estate const& fixed,
     if (auto const doubt = doubt_on(fixed, conversation, trip))
         return Objection{Condition::verifiable, fmt::format("This depends on {}.", describe(*doubt))};
     for (auto const& walk : trip.walks)
-        for (auto const& hop : walk.hops)
-            if (hop.ending == Ending::undecided) return Objection{Condition::verifiable, hop.gap->sentence};
+        for (auto const& hop : walk.hops) {
+            auto const gap =
+                hop.ending == Ending::undecided ? hop.gap : namesake_gap(fixed.server(hop.server));
+            if (gap) return Objection{Condition::verifiable, gap->sentence};
+        }
     return check_links(given, conversation, trip, Requirement::established_link);
 }
 

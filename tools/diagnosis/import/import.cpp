@@ -16,6 +16,7 @@
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/assignment.hpp"
+#include "diagnosis/import/sets/assumed_names.hpp"
 #include "diagnosis/import/sets/default_database.hpp"
 #include "diagnosis/import/sets/independent_scripts.hpp"
 #include "diagnosis/import/sets/inputs.hpp"
@@ -39,13 +40,18 @@ struct UnrelatedFile {
 // Applies the selected inputs to their servers, in order.
 class Importer {
 public:
-    Importer(std::vector<InstanceSources> const& sources, ImportOptions const& options)
-        : sources_(sources), options_(options), files_(sources, options), servers_(options.strictness) {}
+    Importer(std::vector<InstanceSources> const& sources, ImportOptions const& options,
+             std::optional<NameCensus> census)
+        : sources_(sources),
+          options_(options),
+          files_(sources, options),
+          servers_(options.strictness, ServerBinding(std::move(census), options.aliases)) {}
 
     // Files without Service Broker statements are skipped, unless they are in `related`.
     std::optional<Error> read(std::set<Source const*> const& related);
     // The skipped files that affect the others, or are all that their server has.
     [[nodiscard]] std::set<Source const*> related_files() const;
+    ServerBinding const& binding() { return servers_.binding(); }
     Expected<Import> take();
 
 private:
@@ -131,7 +137,7 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     if (!groups) return std::move(groups.error());
     for (auto const& group : *groups)
         if (auto fault = check_one_server(group, files_, options_, result_.reported)) return fault;
-    auto assignment = assign_servers(*groups, options_.option_names, result_.reported);
+    auto assignment = assign_servers(*groups, binding(), options_.option_names, result_.reported);
     if (!assignment) return std::move(assignment.error());
     assignment_ = std::move(*assignment);
     declare_servers(*groups);
@@ -142,18 +148,28 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
             if (std::holds_alternative<Project>(input.content)) ++projects_;
     for (auto& group : *groups)
         if (auto fault = read(group)) return fault;
+    for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());
     return unused_database_scope(options_, sources_, connected_);
 }
 
-// The order of the files must not decide what a name means. Qualified names come before short ones, so that a
-// short name sees every domain that it could be in.
+// Exports and saved imports name their servers first, and the names of scripts are bound to those.
 void Importer::declare_servers(std::vector<InputGroup> const& groups) {
-    for (auto const& name : assignment_.distinct) servers_.add_alias(name, name);
-    for (bool const has_domain : {true, false})
-        for (auto const& group : groups)
-            if (!group.server.empty() && ServerIdentity::parse(group.server).has_domain() == has_domain)
-                servers_.declare(group.server);
-    for (auto const& [alias, name] : assignment_.aliases) servers_.add_alias(alias, servers_.declare(name));
+    auto& binding = servers_.binding();
+    for (auto const& name : assignment_.distinct) binding.add({name, name});
+    std::set<std::string> names;
+    for (auto const& group : groups) {
+        if (group.server.empty()) continue;
+        names.insert(group.server);
+        for (auto const& input : group.inputs)
+            if (std::holds_alternative<Export>(input.content)) binding.declare(group.server);
+    }
+    for (auto const& [alias, name] : assignment_.aliases)
+        binding.add({alias, binding.declare(name), BoundName::Kind::stated});
+    for (auto const& [merged, file] : assignment_.merges) {
+        binding.add({merged.name, binding.declare(merged.server), merged.kind});
+        binding.use(merged.name, {file});
+    }
+    binding.declare_all(std::move(names));
 }
 
 std::optional<Error> Importer::read(InputGroup& group) {
@@ -168,6 +184,7 @@ std::optional<Error> Importer::read(InputGroup& group) {
                                    .read_as = "",
                                    .is_by_default = group.server.empty(),
                                    .folder = input.source->folder});
+        if (!group.server.empty()) servers_.binding().use(group.server, {input.source->name});
         if (auto fault = read(input, group.server, variables))
             return in_source(*input.source, std::move(*fault));
         current().is_by_default = current().is_by_default && !current().servers.empty();
@@ -288,14 +305,12 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
 }
 
 std::optional<Error> Importer::add(ImportedInstance instance) {
-    servers_.add_alias(instance.name, instance.name);
-    if (auto const& reported = instance.background.facts.server_name)
-        servers_.add_alias(reported->value, instance.name);
-    // A server that was saved under its short name keeps the domain that a script gave it.
-    auto const own = ServerIdentity::parse(instance.name);
-    for (auto const& host : instance.background.facts.hosts)
-        if (ascii::equal_without_case(first_label(host), own.host))
-            servers_.add_alias(host + own.instance.value_or(""), instance.name);
+    auto& binding = servers_.binding();
+    binding.add({instance.name, instance.name});
+    assignment_.complete.push_back(instance.name);
+    for (auto const& name : restore_names(instance)) binding.add_saved(name);
+    for (auto const& database : instance.instance.databases())
+        for (auto const* route : database.routes.as_given()) binding.count(*route);
     if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second)
         return Error{"", fmt::format("an earlier file already describes the server '{}'; list this file "
                                      "first, or rename its server with {}",
@@ -526,6 +541,7 @@ Expected<Import> Importer::take() {
         result_.instances.push_back({server.name(), std::move(*instance), server.background()});
     }
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
+    record_assumed_names(binding(), assignment_.complete, options_.option_names, result_);
     mark_later_queues(result_);
     leave_out_lost_messages();
     return std::move(result_);
@@ -541,11 +557,21 @@ Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptio
     std::set<Source const*> related;
     if (sources.size() == 1 && sources.front().sources.size() == 1)
         related.insert(sources.front().sources.data());
-    // The first pass shows which databases matter. A second one adds the other files that change them.
     std::optional<Importer> importer;
-    auto fault = importer.emplace(sources, options).read(related);
+    std::optional<NameCensus> census;
+    // If two names may mean one server, the input is read again with all names known. The census only grows.
+    auto const read = [&] {
+        auto failure = importer.emplace(sources, options, census).read(related);
+        while (!failure && importer->binding().needs_another_pass()) {
+            census = importer->binding().seen();
+            failure = importer.emplace(sources, options, census).read(related);
+        }
+        return failure;
+    };
+    // The first reading shows which databases matter. A second one adds the other files that change them.
+    auto fault = read();
     related = importer->related_files();
-    if (!fault && !related.empty()) fault = importer.emplace(sources, options).read(related);
+    if (!fault && !related.empty()) fault = read();
     if (fault) return tl::unexpected(std::move(*fault));
     return importer->take();
 }

@@ -9,6 +9,7 @@
 
 #include "diagnosis/import/catalog/reported.hpp"
 #include "diagnosis/import/catalog/server.hpp"
+#include "diagnosis/import/catalog/server_binding.hpp"
 #include "diagnosis/import/option_names.hpp"
 #include "diagnosis/model/background.hpp"
 #include "formats/json/json_text.hpp"
@@ -96,6 +97,8 @@ struct ImportOptions {
     std::map<std::string, std::string> scoped_databases = {};
     /// `now` is only the system clock, so the `now` of a scenario file replaces it.
     bool prefers_scenario_time = false;
+    /// Other names under which scripts can connect to a server.
+    std::vector<HostAlias> aliases = {};
 };
 
 /// Files of one instance, in their order.

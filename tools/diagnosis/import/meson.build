@@ -22,6 +22,7 @@ import_library = static_library(
         'recognizer.cpp',
         'relevance.cpp',
         'sets/assignment.cpp',
+        'sets/assumed_names.cpp',
         'sets/default_database.cpp',
         'sets/independent_scripts.cpp',
         'sets/inputs.cpp',

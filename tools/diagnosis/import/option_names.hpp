@@ -10,6 +10,7 @@ struct OptionNames {
     std::string instance = "--instance NAME=FILE";
     std::string database = "--database";
     std::string lenient = "--lenient";
+    std::string alias = "--alias HOST=NAME";
 };
 
 }  // namespace ssbroute::formats

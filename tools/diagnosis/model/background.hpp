@@ -18,6 +18,7 @@ enum class Unknown : std::uint8_t {
     services,   ///< which services the server has
     port,       ///< the port of its Service Broker endpoint
     statement,  ///< whether a statement was executed, or what it did
+    host_name,  ///< whether two names mean the same server
 };
 
 struct UnknownEntry {
@@ -30,6 +31,7 @@ inline constexpr std::array unknowns = {
     UnknownEntry{Unknown::services, "services-not-given"},
     UnknownEntry{Unknown::port, "port-not-given"},
     UnknownEntry{Unknown::statement, "statement-not-evaluated"},
+    UnknownEntry{Unknown::host_name, "host-name-assumed"},
 };
 
 constexpr std::string_view id(Unknown unknown) { return unknowns[static_cast<std::size_t>(unknown)].id; }

@@ -136,6 +136,13 @@ struct ServerFacts {
     std::optional<UtcTime> exported_at = {};
     /// Unset if sys.transmission_queue was not exported. False if it had rows, or if rows may be missing.
     std::optional<bool> are_queues_empty = {};
+    /// The short or qualified names that are assumed to mean this server, and the files that use each.
+    ByName<std::vector<std::string>> merged_names = {};
+    /// The servers that were kept apart from this one, although their names may mean it.
+    std::vector<std::string> namesakes = {};
+    /// Only scripts describe it, and a namesake has an export or the only known endpoint. Route addresses
+    /// lead where they would without this server.
+    bool is_provisional = false;
 
     friend bool operator==(ServerFacts const&, ServerFacts const&) = default;
 };

@@ -92,6 +92,7 @@ std::vector<Diagnostic> cannot_tell_reasons(Estate const& estate, Conversation c
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
             auto const& server = estate.server(hop.server);
+            if (auto gap = namesake_gap(server)) found.push_back(note_of(server, std::move(*gap)));
             if ((hop.previous || hop.ending == Ending::passed_on) && !server.endpoint().state && !hop.doubt)
                 found.push_back(note_of(server, {"The state of the Service Broker endpoint was not given."}));
             if (!hop.gap && is_known_to_be(server.background.facts.login_sees_everything, false))

@@ -1,6 +1,7 @@
 #include "diagnosis/walk/gaps.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/host_and_port.hpp"
@@ -113,6 +114,13 @@ Gap routes_gap(std::string const& database) {
             "Add the script that creates the routes, or the rows of sys.routes."};
 }
 
+std::optional<Gap> namesake_gap(Server const& server) {
+    auto const& namesakes = server.background.facts.namesakes;
+    if (namesakes.empty()) return std::nullopt;
+    return Gap{fmt::format("The files for {} may be meant for this server.", fmt::join(namesakes, " or ")),
+               "If so, use the same name or --alias HOST=NAME. Otherwise qualify both names."};
+}
+
 std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop) {
     auto const& server = estate.server(hop.server);
     auto const rule = hop.decision.last_rule;
@@ -133,6 +141,13 @@ std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const&
     auto const destinations = destinations_of(estate, addressee);
     if (any_of(destinations.sites, [&](Site const& site) { return site.server == hop.server; }))
         return std::nullopt;
+    auto const is_on_namesake = [&](Site const& site) {
+        auto const& other = estate.server(site.server);
+        return is_one_of(other.name, server.background.facts.namesakes) ||
+               is_one_of(server.name, other.background.facts.namesakes);
+    };
+    if (hop.decision.misses_service && any_of(destinations.sites, is_on_namesake))
+        return namesake_gap(server);
     if (rule == Rule::forward_1 && !server.knows_forwarding())
         return Gap{
             "The message has to be forwarded, and the endpoint's MESSAGE_FORWARDING setting was not given.",
@@ -225,7 +240,7 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
              fmt::format("the Service Broker endpoint listens on port {} (its port was not given)",
                          *used.port)});
     if (hop.link->to->is_by_short_name)
-        found.push_back({"host-name-assumed", next.name, "",
+        found.push_back({id(Unknown::host_name), next.name, "",
                          fmt::format("{} is another name for {}", used.host, next.name)});
     return found;
 }

@@ -12,6 +12,8 @@ namespace ssbroute::diagnosis {
 /// The database that presumably has the identifier that a hop could not locate; nullptr if there is none.
 Database const* presumed_database(Estate const& estate, Walk const& walk, Hop const& hop);
 Gap routes_gap(std::string const& database);
+/// Set if files that were kept apart from the server may be meant for it. No path through it is then certain.
+std::optional<Gap> namesake_gap(Server const& server);
 Gap identifier_gap(Server const& server, std::string const& database, BrokerIdentifier const& identifier);
 
 /// Why a delay or drop may be an artifact of incomplete input. Empty if the input supports it.

@@ -100,7 +100,8 @@ std::string other_assumptions_text(diagnosis::Estate const& estate,
         if (seen.emplace(one.server, one.sentence).second) others.push_back(std::move(one));
     if (lists_all) return assumptions_text(estate, others);
     auto const is_default = [](diagnosis::Assumed const& one) {
-        return !is_about_statement(one) && (one.database.empty() || is_system_database(one.database));
+        return !is_about_statement(one) && one.id != id(Unknown::host_name) &&
+               (one.database.empty() || is_system_database(one.database));
     };
     if (std::all_of(others.begin(), others.end(), is_default)) return "";
     return labeled_line("note", fmt::format("Not shown: {} about the input. Use --assumptions to list all.",

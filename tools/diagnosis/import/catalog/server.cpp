@@ -366,6 +366,7 @@ Complaints Server::create_route(std::string_view database, std::string_view rout
     if (entry->routes.find(route) != nullptr) judgment.forbid(second_route(route, entry->name));
     if (judgment.has_effect)
         entry->routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    if (auto const* added = entry->routes.find(route)) route_domains_.add(*added);
     return judgment.complaints();
 }
 
@@ -380,6 +381,7 @@ Complaints Server::alter_route(std::string_view database, std::string_view route
     if (judgment.has_effect)
         *existing = made(existing->name, whole,
                          definition.lifetime ? expiry(definition.lifetime, now) : existing->lifetime);
+    route_domains_.add(*existing);
     return judgment.complaints();
 }
 
@@ -395,6 +397,7 @@ Complaints Server::alter_unknown_route(DatabaseEntry& entry, std::string_view ro
     if (!own.has_effect) return own.complaints();
     bool const says_enough = definition.service_name && judge(route, definition, now).has_effect;
     if (says_enough) entry.routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
+    if (auto const* added = entry.routes.find(route)) route_domains_.add(*added);
     complaints.front().is_omission = true;
     complaints.front()
         .message.append(", so ALTER ROUTE could not be applied")
@@ -479,6 +482,7 @@ Complaints Server::set_routes(std::string_view database, std::vector<Route> rout
     Complaints complaints;
     for (auto& route : routes) {
         auto const name = route.name;
+        route_domains_.add(route);
         if (entry.routes.add(name, std::move(route)) == nullptr)
             complaints.push_back({Severity::error, second_route(name, entry.name)});
     }
@@ -560,7 +564,8 @@ void Server::restore(Background const& background) {
                         add_host(host_of(address));
                 loaded_addresses_.clear();
                 break;
-            case Unknown::statement: break;  // the facts have the doubts
+            case Unknown::statement:
+            case Unknown::host_name: break;  // the facts have these
         }
     }
 }

@@ -19,6 +19,7 @@
 #include "diagnosis/import/catalog/in_order.hpp"
 #include "diagnosis/import/catalog/reported.hpp"
 #include "diagnosis/model/background.hpp"
+#include "diagnosis/model/host_domains.hpp"
 #include "model/error.hpp"
 #include "model/instance.hpp"
 #include "model/utc_time.hpp"
@@ -216,6 +217,8 @@ public:
     /// Another name of the computer it runs on; what cannot stand in an address is passed over.
     void add_host(std::string_view host);
     [[nodiscard]] std::vector<std::string> const& hosts() const { return facts_.hosts; }
+    /// The domains in the addresses of all routes that it has or had.
+    [[nodiscard]] HostDomains const& route_domains() const { return route_domains_; }
     /// An identifier that stands for the unknown one of a database.
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
     /// master is shown in the instance only where it matters: where it has a route or a service, and after
@@ -325,6 +328,7 @@ private:
     std::set<std::pair<std::string, std::string>> contracts_;             // with their databases in lowercase
     std::map<std::string, std::shared_ptr<Sender>> senders_;
     std::set<std::string> renewed_;
+    HostDomains route_domains_;
     std::optional<int> assumed_port_;
     bool knows_databases_ = false;
     bool shows_master_ = false;

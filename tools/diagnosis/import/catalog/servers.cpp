@@ -16,35 +16,29 @@ bool is_this_computer(std::string_view host) {
                        [&](auto name) { return ascii::equal_without_case(host, name); });
 }
 
-std::string Servers::resolved(std::string_view name) const {
-    auto const found = matching(name);
-    return found.size() == 1 ? found.front() : std::string(name);
-}
-
-std::string Servers::declare(std::string_view name) {
-    auto server = resolved(name);
-    add_alias(name, server);
-    return server;
-}
-
 Server& Servers::named(std::string_view name) {
     auto place = places_.find(ascii::lower(name));
     if (place == places_.end()) {
-        auto const server = declare(name);
+        auto const server = binding_.declare(name);
         place = places_.emplace(ascii::lower(server), servers_.size()).first;
         if (place->second == servers_.size()) {
             servers_.emplace_back(server, strictness_);
             auto const host = ServerIdentity::parse(server).host;
             if (!is_this_computer(host)) servers_.back().add_host(host);
         }
-        if (auto const given = ServerIdentity::parse(name); given.has_domain())
+        if (auto const given = ServerIdentity::parse(name);
+            given.has_domain() && binding_.resolve(name).kind == BoundName::Kind::merged)
             servers_[place->second].add_host(given.host);
+        auto const index = place->second;
+        place = places_.emplace(ascii::lower(name), index).first;
     }
     used_.insert(place->second);
     return servers_[place->second];
 }
 
-bool Servers::has(std::string_view name) const { return places_.contains(ascii::lower(resolved(name))); }
+bool Servers::has(std::string_view name) const {
+    return places_.contains(ascii::lower(binding_.resolve(name).server));
+}
 
 void Servers::assume_ports() {
     constexpr int conventional_port = 4022;  // CREATE ENDPOINT
@@ -56,7 +50,10 @@ void Servers::assume_ports() {
         bool const is_alone = std::all_of(hosts.begin(), hosts.end(), [&](auto const& host) {
             return servers_of.at(ascii::lower(host)) == 1;
         });
-        if (is_alone) server.assume_port(conventional_port);
+        // A named instance also shares the computer of a server that has only the short name.
+        auto const name = ServerIdentity::parse(server.name());
+        bool const is_sibling = name.has_domain() && name.instance != "" && servers_of.contains(name.key());
+        if (is_alone && !is_sibling) server.assume_port(conventional_port);
     }
 }
 
@@ -68,11 +65,7 @@ std::size_t Servers::doubt_all(Change const& change, Doubt const& cause) {
 
 std::vector<std::shared_ptr<Procedure const>>& Servers::procedures(std::string_view server,
                                                                    std::string_view procedure) {
-    return procedures_[{ascii::lower(resolved(server)), ascii::lower(procedure)}];
-}
-
-void Servers::add_alias(std::string_view alias, std::string_view name) {
-    names_.add(ServerIdentity::parse(alias), name);
+    return procedures_[{ascii::lower(binding_.resolve(server).server), ascii::lower(procedure)}];
 }
 
 std::vector<std::string> Servers::take_used() {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "diagnosis/import/catalog/server.hpp"
-#include "diagnosis/model/server_identity.hpp"
+#include "diagnosis/import/catalog/server_binding.hpp"
 #include "model/broker_identifier.hpp"
 
 namespace ssbroute::formats {
@@ -35,11 +35,13 @@ struct Procedure {
     Place place = {};
 };
 
-/// Instances in the order of their first use. Names have the form of sqlcmd's `-S`, and ServerNames compares
-/// them. An ambiguous name gets a server of its own.
+/// Instances in the order of their first use. Names have the form of sqlcmd's `-S`, and ServerBinding says
+/// which server each one means.
 class Servers {
 public:
-    explicit Servers(Strictness strictness = Strictness::as_the_server) : strictness_(strictness) {}
+    explicit Servers(Strictness strictness = Strictness::as_the_server,
+                     ServerBinding binding = ServerBinding())
+        : strictness_(strictness), binding_(std::move(binding)) {}
 
     /// The server of this name, made where it is met for the first time. It stays where it is.
     Server& named(std::string_view name);
@@ -58,14 +60,7 @@ public:
     /// scripts.
     std::set<std::string>& broker_files() { return broker_files_; }
 
-    /// The servers that a name can refer to.
-    [[nodiscard]] std::vector<std::string> matching(std::string_view name) const {
-        return names_.find(ServerIdentity::parse(name));
-    }
-    /// Registers a name without creating its server. Returns the name of that server.
-    std::string declare(std::string_view name);
-    /// Registers `alias` for exactly the server `name`.
-    void add_alias(std::string_view alias, std::string_view name);
+    ServerBinding& binding() { return binding_; }
     /// The servers that `named` has returned since the last call.
     std::vector<std::string> take_used();
 
@@ -74,12 +69,10 @@ public:
     BrokerIdentifier stand_in();
 
 private:
-    [[nodiscard]] std::string resolved(std::string_view name) const;
-
     Strictness strictness_;
+    ServerBinding binding_;
     std::deque<Server> servers_;
     std::unordered_map<std::string, std::size_t> places_;  // into servers_, by names in lower case
-    ServerNames names_;
     std::map<std::pair<std::string, std::string>, std::vector<std::shared_ptr<Procedure const>>> procedures_;
     std::set<std::string> broker_files_;
     std::set<std::size_t> used_;

@@ -47,24 +47,26 @@ TEST(Servers, StandInsAreGuidsThatDiffer) {
     EXPECT_NE(first, servers.stand_in());
 }
 
-TEST(Servers, MatchShortAndQualifiedNames) {
-    Servers servers;
-    servers.named("db");
-    for (auto const* name : {"DB.east.example", "tcp:db,1433", "db\\MSSQLSERVER"})
+Servers servers_for(std::set<std::string> const& names) {
+    NameCensus census{.used = names};
+    for (auto const& name : names) census.domains.add(ServerIdentity::parse(name).host);
+    Servers servers(Strictness::as_the_server, ServerBinding(census));
+    servers.binding().declare_all({});
+    return servers;
+}
+
+TEST(Servers, MergeShortAndQualifiedNamesOfOneDomain) {
+    auto servers = servers_for({"db", "DB.east.example", "db\\TEST", "db.east.example\\test"});
+    for (auto const* name : {"DB.east.example", "tcp:db,1433", "db\\MSSQLSERVER", "np:db"})
         EXPECT_EQ(servers.named(name).name(), "db") << name;
-    for (auto const* name : {"db.west.example", "db\\TEST", "db,1500", "10.0.0.1", "10.0.0.2"})
-        EXPECT_EQ(servers.named(name).name(), name);
-    EXPECT_EQ(servers.named("np:db").name(), "db");
+    for (auto const* name : {"db,1500", "10.0.0.1", "10.0.0.2"}) EXPECT_EQ(servers.named(name).name(), name);
     EXPECT_EQ(servers.named("db.east.example\\test").name(), "db\\TEST");
 }
 
-TEST(Servers, PickNoneForAnAmbiguousName) {
-    Servers servers;
-    servers.named("db.east.example");
-    EXPECT_EQ(servers.named("db").name(), "db.east.example");
-    servers.named("db.west.example");
-    EXPECT_FALSE(servers.has("db"));
-    EXPECT_EQ(servers.matching("db").size(), 2U);
+TEST(Servers, KeepAShortNameApartFromTwoDomains) {
+    auto servers = servers_for({"db", "db.east.example", "db.west.example\\TEST"});
+    for (auto const* name : {"db.east.example", "db"}) EXPECT_EQ(servers.named(name).name(), name);
+    EXPECT_EQ(servers.binding().namesakes("db"), std::vector<std::string>{"db.east.example"});
 }
 
 }  // namespace

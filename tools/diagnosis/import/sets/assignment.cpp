@@ -6,10 +6,12 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <unordered_map>
 
 #include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/model/server_identity.hpp"
+#include "model/ascii.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -37,9 +39,9 @@ struct ExportPart {
 
 class ServerAssigner {
 public:
-    ServerAssigner(std::vector<InputGroup>& groups, OptionNames const& option_names,
-                   std::vector<Reported>& reported)
-        : groups_(groups), option_names_(option_names), reported_(reported) {}
+    ServerAssigner(std::vector<InputGroup>& groups, ServerBinding const& binding,
+                   OptionNames const& option_names, std::vector<Reported>& reported)
+        : groups_(groups), binding_(binding), option_names_(option_names), reported_(reported) {}
 
     Expected<ServerAssignment> assign() {
         for (auto& group : groups_) collect(group);
@@ -47,16 +49,13 @@ public:
             if (!part.server.empty() && !part.rows.name().empty()) add_to_named_server(part);
         for (auto const& name : named_)
             if (!first_exports_.contains(name)) names_.add(ServerIdentity::parse(name), name);
-        // Full names come first, so that a bare machine name sees every instance that it could mean.
-        for (bool const has_full_name : {true, false})
-            for (auto const& part : parts_)
-                if (part.group.server.empty() && !part.rows.name().empty() &&
-                    part.rows.server_name.has_value() == has_full_name)
-                    find_server(part);
+        for (auto const* part : self_named_parts()) find_server(*part);
         assign_defaults();
         for (auto const& part : parts_) {
             if (part.server.empty()) continue;
             if (part.rows.is_whole || part.group.server.empty()) result_.distinct.push_back(part.server);
+            if (part.rows.is_whole && !kept_apart_.contains(part.server))
+                result_.complete.push_back(part.server);
             if (part.rows.is_whole) supersede_earlier_export(part);
             if (!part.rows.name().empty()) add_alias(part);
         }
@@ -85,7 +84,7 @@ private:
             if (auto const* json = std::get_if<Json>(&input.content); json != nullptr && group.server.empty())
                 add_names_of_import(*json);
             if (std::holds_alternative<Json>(input.content) && !group.server.empty())
-                result_.distinct.push_back(group.server);
+                add_saved_server(group.server, true);
             if (read == nullptr) continue;
             if (read->servers.size() > 1 && !group.server.empty()) keep_rows_of(group.server, *read, input);
             for (std::size_t i = 0; i < read->servers.size(); ++i)
@@ -98,7 +97,14 @@ private:
         if (!json.contains("instances")) return;
         for (auto const& instance : json["instances"])
             if (instance.contains("name") && instance["name"].is_string())
-                named_.insert(result_.distinct.emplace_back(instance["name"].get<std::string>()));
+                add_saved_server(instance["name"].get<std::string>(),
+                                 instance.contains("facts") && instance["facts"].contains("server_name"));
+    }
+
+    void add_saved_server(std::string const& name, bool is_name_confirmed) {
+        named_.insert(name);
+        saved_.emplace(name, is_name_confirmed);
+        result_.distinct.push_back(name);
     }
 
     void keep_rows_of(std::string const& server, Export const& read, InputFile& input) {
@@ -151,25 +157,68 @@ private:
         if (candidates_.insert(server).second) result_.candidates.push_back(server);
     }
 
-    // A reported name becomes an alias only if it identifies exactly one server.
+    // A machine name becomes an alias only if it identifies exactly one server.
     void add_alias(ExportPart const& part) {
         auto const name = part.rows.name();
-        if (!named_.contains(name) && names_.find(ServerIdentity::parse(name)).size() == 1)
+        if (!named_.contains(name) && !merged_.contains(name) &&
+            (part.rows.server_name || names_.find(ServerIdentity::parse(name)).size() == 1))
             result_.aliases.emplace_back(name, part.server);
+    }
+
+    // The exports that name their own server. The first of several names for one server becomes its name, and
+    // a bare machine name comes last, so that it sees every instance that it could mean.
+    [[nodiscard]] std::vector<ExportPart const*> self_named_parts() const {
+        std::vector<ExportPart const*> parts;
+        for (auto const& part : parts_)
+            if (part.group.server.empty() && !part.rows.name().empty()) parts.push_back(&part);
+        auto const rank = [](ExportPart const* part) {
+            return std::tuple(!part->rows.server_name, !part->rows.is_whole,
+                              reported_identity(part->rows).has_domain());
+        };
+        std::stable_sort(parts.begin(), parts.end(),
+                         [&](auto const* a, auto const* b) { return rank(a) < rank(b); });
+        return parts;
+    }
+
+    // The short or qualified form in which a server has this host. A label has it from its export.
+    [[nodiscard]] std::string host_of(std::string const& server, ServerIdentity const& wanted) const {
+        auto const own = ServerIdentity::parse(server);
+        auto const first = first_exports_.find(server);
+        return own.key() == wanted.key() || first == first_exports_.end()
+                   ? own.host
+                   : reported_identity(first->second->rows).host;
+    }
+
+    // Whether an export goes to the one server that its name matches. It never takes a name that only scripts
+    // give.
+    bool joins(ExportPart const& part, std::string const& server) {
+        auto const identity = reported_identity(part.rows);
+        auto const host = host_of(server, identity);
+        if (ascii::equal_without_case(host, identity.host)) return true;
+        auto const saved = saved_.find(server);
+        bool const is_described = first_exports_.contains(server) || candidates_.contains(server) ||
+                                  (saved != saved_.end() && (saved->second || !part.rows.is_whole));
+        if (!is_described || !binding_.may_merge(identity.host, host)) {
+            if (is_described || saved != saved_.end()) kept_apart_.insert(part.rows.name());
+            return false;
+        }
+        merged_.insert(part.rows.name());
+        result_.merges.emplace_back(BoundName{part.rows.name(), server, BoundName::Kind::merged}, part.file);
+        return true;
     }
 
     void find_server(ExportPart const& part) {
         auto const identity = reported_identity(part.rows);
-        auto const servers = names_.find(identity);
+        auto servers = names_.find(identity);
         if (servers.size() > 1) return fail(ambiguous_server({part.file}, servers, option_names_));
+        if (!servers.empty() && !joins(part, servers.front())) servers.clear();
         part.server = servers.empty() ? part.rows.name() : servers.front();
         if (servers.empty() && (candidates_.contains(part.server) || named_.contains(part.server)))
             fail(needs_instance_option(
                 part.file,
                 fmt::format("this export is from another instance on {} and does not say which", part.server),
                 option_names_));
-        if (servers.empty() || (identity.instance && identity.has_domain()))
-            names_.add(identity, part.server);
+        if (servers.empty()) names_.add(identity, part.server);
         add_candidate(part.server);
     }
 
@@ -214,11 +263,15 @@ private:
     }
 
     std::vector<InputGroup>& groups_;
+    ServerBinding const& binding_;
     OptionNames const& option_names_;
     std::vector<Reported>& reported_;
     std::vector<ExportPart> parts_;
     std::set<std::string, LessWithoutCase> named_;  // by the caller
     std::set<std::string, LessWithoutCase> candidates_;
+    std::map<std::string, bool, LessWithoutCase> saved_;  // and whether more than a script gave the name
+    std::set<std::string, LessWithoutCase> merged_;       // names in exports
+    std::set<std::string, LessWithoutCase> kept_apart_;   // likewise
     ServerNames names_;
     std::map<std::string, ExportPart const*, LessWithoutCase> first_exports_;
     std::map<std::string, ExportPart const*, LessWithoutCase> whole_exports_;
@@ -233,9 +286,9 @@ private:
 
 }  // namespace
 
-Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, OptionNames const& option_names,
-                                          std::vector<Reported>& reported) {
-    return ServerAssigner(groups, option_names, reported).assign();
+Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
+                                          OptionNames const& option_names, std::vector<Reported>& reported) {
+    return ServerAssigner(groups, binding, option_names, reported).assign();
 }
 
 Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,

@@ -17,14 +17,19 @@ struct ServerAssignment {
     std::vector<std::pair<std::string, std::string>> aliases = {};
     /// The servers of complete exports and saved imports. They stay apart even if their names match.
     std::vector<std::string> distinct = {};
+    /// The servers that are certainly different from each other: saved ones, and those of complete exports
+    /// whose name leaves no doubt.
+    std::vector<std::string> complete = {};
+    /// The names in exports that were merged with another form of them, and their files.
+    std::vector<std::pair<BoundName, std::string>> merges = {};
     /// The files that could describe any of the candidates.
     std::vector<std::string> ambiguous = {};
 };
 
 /// Sets `InputFile::servers`. A name from the caller wins over the name in an export. If the caller names no
 /// server and the exports name only one, it is imported as `(local)`, like any single server.
-Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, OptionNames const& option_names,
-                                          std::vector<Reported>& reported);
+Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
+                                          OptionNames const& option_names, std::vector<Reported>& reported);
 
 /// Refuses files that could describe any of several servers.
 Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,

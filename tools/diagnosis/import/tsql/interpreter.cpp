@@ -309,12 +309,10 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
 void Interpreter::connect(Connection const& connection) {
     bool const is_start = is_this_computer(connection.host) && !connection.instance && !connection.port;
     paths_.arrive(execution_resumes_);
-    if (auto const found = servers_.matching(connection.server); !is_start && found.size() > 1)
-        remarks_.add(
-            omission(connection.place, Severity::warning,
-                     fmt::format("'{}' could be {}, so it is treated as another server; use the full name",
-                                 shortened(connection.server),
-                                 shortened(fmt::format("{}", fmt::join(found, " or "))))));
+    if (start_.is_dry_run)
+        servers_.binding().count(connection.host);
+    else if (!is_start)
+        servers_.binding().use(connection.server, connection.place);
     session_.connect(is_start ? start_.server : connection.server);
     new_database_.clear();
 }

@@ -1,0 +1,133 @@
+#include "diagnosis/import/sets/assumed_names.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <set>
+
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/tsql/sqlcmd.hpp"
+#include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
+#include "text/utf_8.hpp"
+
+namespace ssbroute::formats {
+namespace {
+
+class NameRecorder {
+public:
+    NameRecorder(ServerBinding const& binding, OptionNames const& option_names, Import& import)
+        : binding_(binding), option_names_(option_names), import_(import) {
+        for (auto& one : import.instances) facts_.emplace(one.name, &one.background.facts);
+        for (auto const& source : import.sources)
+            for (auto const& server : source.servers) {
+                places_.emplace(server, Place{source.file});
+                if (!source.is_script) exported_.insert(server);
+            }
+    }
+
+    void record_merges() {
+        for (auto const& [name, places] : binding_.uses()) {
+            auto const bound = binding_.resolve(name);
+            if (bound.kind != BoundName::Kind::merged || !facts_.contains(bound.server)) continue;
+            auto& files = facts_.at(bound.server)->merged_names[bound.name];
+            for (auto const& place : places) diagnosis::add_once(files, place.file);
+        }
+    }
+
+    void record_namesakes(std::string const& server) {
+        auto others = binding_.namesakes(server);
+        std::erase_if(others, [&](std::string const& other) { return !facts_.contains(other); });
+        for (auto const& other : others) {
+            link(server, other);
+            link(other, server);
+        }
+        // Between two scripts, the warning is about the short name.
+        auto const is_exported = [&](std::string const& one) { return exported_.contains(one); };
+        if (!others.empty() &&
+            (!ServerIdentity::parse(server).has_domain() || diagnosis::any_of(others, is_exported)))
+            warn(server, others);
+    }
+
+    // Replaces the assumptions of a saved import, whose facts may have grown.
+    void list_assumptions(ImportedInstance& one) const {
+        auto& assumptions = one.background.assumptions;
+        std::erase_if(assumptions, [](Assumption const& any) { return any.unknown == Unknown::host_name; });
+        auto const name = shown_name(one.name);
+        for (auto const& merged : one.background.facts.merged_names)
+            assumptions.push_back(
+                {Unknown::host_name, "", fmt::format("{} is another name for {}", merged.first, name)});
+        for (auto const& other : one.background.facts.namesakes)
+            assumptions.push_back(
+                {Unknown::host_name, "", fmt::format("{} and {} are different servers", name, other)});
+    }
+
+private:
+    [[nodiscard]] std::string shown_name(std::string const& server) const {
+        auto const& reported = facts_.at(server)->server_name;
+        return server == local_server && reported ? reported->value : server;
+    }
+
+    void link(std::string const& server, std::string const& other) {
+        auto& facts = *facts_.at(server);
+        diagnosis::add_once(facts.namesakes, shown_name(other));
+        std::sort(facts.namesakes.begin(), facts.namesakes.end());
+        if (!exported_.contains(server) &&
+            (exported_.contains(other) || (!facts.endpoint.port && facts_.at(other)->endpoint.port)))
+            facts.is_provisional = true;
+    }
+
+    void warn(std::string const& server, std::vector<std::string> others) {
+        for (auto& other : others) other = shown_name(other);
+        auto const& domains = binding_.seen().domains.names_of(ServerIdentity::parse(server).host);
+        auto const reason =
+            domains.size() > 1 ? fmt::format(" (the input has {})", fmt::join(domains, " and ")) : "";
+        auto const uses = binding_.uses().find(server);
+        import_.reported.push_back(omission(
+            uses != binding_.uses().end() ? uses->second.front() : places_[server], Severity::warning,
+            fmt::format("'{}' could be {}, but is treated as another server{}; to bind them, use the "
+                        "same name or {}; to keep them apart, qualify both names",
+                        shortened(server), shortened(fmt::format("{}", fmt::join(others, " or "))),
+                        shortened(reason), option_names_.alias)));
+    }
+
+    ServerBinding const& binding_;
+    OptionNames const& option_names_;
+    Import& import_;
+    std::map<std::string, ServerFacts*> facts_;
+    std::map<std::string, Place> places_;  // the first file of each server
+    std::set<std::string> exported_;       // the servers that more than scripts describe
+};
+
+}  // namespace
+
+void record_assumed_names(ServerBinding const& binding, std::vector<std::string> const& complete,
+                          OptionNames const& option_names, Import& import) {
+    NameRecorder recorder(binding, option_names, import);
+    recorder.record_merges();
+    std::set<std::string, LessWithoutCase> const settled(complete.begin(), complete.end());
+    for (auto const& one : import.instances)
+        if (!settled.contains(one.name)) recorder.record_namesakes(one.name);
+    for (auto& one : import.instances) recorder.list_assumptions(one);
+}
+
+std::vector<BoundName> restore_names(ImportedInstance& saved) {
+    auto& facts = saved.background.facts;
+    auto const own = ServerIdentity::parse(facts.server_name ? facts.server_name->value : saved.name);
+    auto const is_given = [&](std::string const& host) {
+        return ascii::equal_without_case(host, ServerIdentity::parse(saved.name).host);
+    };
+    if (facts.merged_names.empty())
+        for (auto const& host : facts.hosts)
+            if (first_label(host) != host && ascii::equal_without_case(first_label(host), own.host) &&
+                !is_given(host))
+                facts.merged_names.try_emplace(host + own.instance.value_or(""));
+    std::vector<BoundName> names;
+    if (facts.server_name) names.push_back({facts.server_name->value, saved.name, BoundName::Kind::stated});
+    for (auto const& merged : facts.merged_names)
+        names.push_back({merged.first, saved.name, BoundName::Kind::merged});
+    return names;
+}
+
+}  // namespace ssbroute::formats

@@ -1,0 +1,20 @@
+// The last step of an import: records which names were merged, and which servers may still be the same.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "diagnosis/import/catalog/server_binding.hpp"
+#include "diagnosis/import/import.hpp"
+
+namespace ssbroute::formats {
+
+/// Adds the facts, assumptions and warnings. Two of the `complete` servers are never taken to be the same.
+void record_assumed_names(ServerBinding const& binding, std::vector<std::string> const& complete,
+                          OptionNames const& option_names, Import& import);
+
+/// The names of a saved server other than its own. Earlier releases saved a merged name only as a host, so
+/// this adds it to the facts.
+std::vector<BoundName> restore_names(ImportedInstance& saved);
+
+}  // namespace ssbroute::formats
