@@ -119,21 +119,17 @@ Instance without_assumed_services(ServerId id, Instance const& instance, EstateI
     return *Instance::create(std::move(parts));
 }
 
-// The value says whether a fix may copy the address, which takes a route that is certainly this server's.
-std::map<Address, bool> addresses_in_routes(Server const& server) {
-    std::map<Address, bool> addresses;
+// The addresses in a server's routes, each with the spelling that a fix may copy, if there is one.
+std::map<Address, std::optional<Address>> addresses_in_routes(Server const& server) {
+    std::map<Address, std::optional<Address>> addresses;
     for (auto const& database : server.instance.databases())
         for (auto const* route : database.routes.as_given())
-            for (auto& address : network_addresses_of(*route))
-                addresses[std::move(address)] |= !server.is_merged_route(database.name, route->name);
+            for (auto const& address : network_addresses_of(*route)) {
+                auto& spelling = addresses[address];
+                if (!server.is_merged_route(database.name, route->name))
+                    spelling = preferred_address(spelling.value_or(address), address);
+            }
     return addresses;
-}
-
-// Keeps the smallest value, so that the order of the servers does not matter.
-template <typename Value>
-void keep_smallest(std::map<ServerId, Value>& values, ServerId server, Value const& value) {
-    auto& kept = values.try_emplace(server, value).first->second;
-    if (value < kept) kept = value;
 }
 
 // A short name can reach a server of that name in any domain, and the script's check of @@SERVERNAME passes
@@ -155,13 +151,16 @@ void index_connection_names(std::vector<Server> const& servers, EstateIndex& ind
 void link_server(ServerId id, Server& server, EstateIndex& index) {
     std::vector<Address> own;
     for (auto const& host : server.background.facts.hosts) index.domains.add(host);
-    for (auto const& [address, may_copy] : addresses_in_routes(server)) {
+    for (auto const& [address, spelling] : addresses_in_routes(server)) {
         auto const matches = index.hosts.resolve(id, address);
         auto const [host, port] = host_and_port(address.text());
         index.domains.add(host);
         if (port) index.ports.insert(*port);
         for (auto const& match : matches) {
-            if (port && match.has_port) keep_smallest(index.routed_ports, match.server, *port);
+            if (port && match.has_port) {
+                auto& routed = index.routed_ports.try_emplace(match.server, *port).first->second;
+                routed = std::min(routed, *port);
+            }
             index.neighbors[id].insert(match.server);
             index.neighbors[match.server].insert(id);
         }
@@ -170,8 +169,10 @@ void link_server(ServerId id, Server& server, EstateIndex& index) {
         bool const leads_there = match.role == ListenerRole::none || match.role == ListenerRole::primary;
         if (match.server == id && leads_there && !server.instance.is_own_address(address))
             own.push_back(address);
-        if (may_copy && match.server != id && !match.is_alias && !is_loopback_host(host))
-            keep_smallest(index.addresses, match.server, address);
+        bool const is_own_name = !match.is_alias || index.hosts.is_computer_name(match.server, host);
+        if (!spelling || match.server == id || !is_own_name || is_loopback_host(host)) continue;
+        auto& used = index.addresses.try_emplace(match.server, *spelling).first->second;
+        used = preferred_address(used, *spelling);
     }
     if (own.empty()) return;
     auto parts = parts_of(server.instance);

@@ -170,6 +170,10 @@ std::vector<HostMatch> HostNames::resolve(ServerId from, Address const& address)
     return matches;
 }
 
+bool HostNames::is_computer_name(ServerId server, std::string_view host) const {
+    return ascii::equal_without_case(first_label(names_[server].computer), first_label(host));
+}
+
 std::string HostNames::shared_alias(ServerId server) const { return names_[server].shared_alias; }
 
 }  // namespace ssbroute::diagnosis

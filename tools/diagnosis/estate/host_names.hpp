@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -38,6 +39,8 @@ public:
     static Expected<HostNames> create(std::vector<Server> const& servers, std::vector<Alias> const& aliases);
 
     [[nodiscard]] std::vector<HostMatch> resolve(ServerId from, Address const& address) const;
+    /// Whether the host is the server's computer in some domain, as opposed to a listener or a DNS alias.
+    [[nodiscard]] bool is_computer_name(ServerId server, std::string_view host) const;
     /// An alias that the server shares with another, which is taken to be a listener; empty if there is none.
     [[nodiscard]] std::string shared_alias(ServerId server) const;
 

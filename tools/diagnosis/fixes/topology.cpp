@@ -104,8 +104,7 @@ bool stays_valid(TripHop const& at, Address const& address, HostMatch const& mat
                first_label(listener_of(at.estate.server(match.server), destination.database)));
 }
 
-// The address by which another table already sends this service's messages to the server. Among
-// several tables the smallest address wins, so that their order does not matter.
+// The address by which another table already sends this service's messages to the server.
 std::optional<Address> address_in_use(TripHop const& at, ServerId to, Site const& destination) {
     std::optional<Address> found;
     for (auto const& table : values_of(at.estate.index().tables, at.service().text())) {
@@ -117,7 +116,7 @@ std::optional<Address> address_in_use(TripHop const& at, ServerId to, Site const
                 !stays_valid(at, route.address, *match, destination) ||
                 at.estate.server(table.server).is_merged_route(table.database, route.name))
                 continue;
-            if (!found || route.address < *found) found = route.address;
+            found = preferred_address(found.value_or(route.address), route.address);
             break;
         }
     }

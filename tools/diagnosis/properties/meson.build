@@ -26,8 +26,20 @@ script_properties = executable(
 test(
     'script properties',
     script_properties,
+    args: '--gtest_filter=-ServerNames.*',
     protocol: 'gtest',
     env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
     suite: 'property-tests',
     timeout: 900,
 )
+foreach name, inputs : {'server names': 20, 'server names (long)': 200}
+    test(
+        name,
+        script_properties,
+        args: '--gtest_filter=ServerNames.*',
+        protocol: 'gtest',
+        env: {'RC_PARAMS': 'max_success=@0@ seed=20260101'.format(inputs)},
+        suite: name.endswith('(long)') ? ['property-tests', 'long'] : 'property-tests',
+        timeout: 900,
+    )
+endforeach

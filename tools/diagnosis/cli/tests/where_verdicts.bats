@@ -210,6 +210,12 @@ local_dialog() {
     [[ $stderr == *"'db' could be db.east or db.west"* ]]
 }
 
+@test "a script for one of two domains leaves its server in doubt until --alias binds it" {
+    local scripts=$':connect depot.east\nALTER DATABASE Parts SET DISABLE_BROKER;\nGO\n:connect depot.west\nUSE App;'
+    answers 'cannot-tell not-given' "$scripts"
+    answers 'blocked broker-disabled' "$scripts" '' OFF --alias depot.east=depot
+}
+
 @test "a saved import keeps servers whose names match" {
     local instance='"instance": {"databases": [{"name": "msdb", "routes": []}]}'
     echo "{\"instances\": [{\"name\": \"db\", $instance}, {\"name\": \"db.example\", $instance}]}" >saved.json

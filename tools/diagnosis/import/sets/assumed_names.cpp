@@ -60,7 +60,7 @@ public:
                 {Unknown::host_name, "", fmt::format("{} is another name for {}", merged.first, name)});
         for (auto const& other : one.background.facts.namesakes)
             assumptions.push_back(
-                {Unknown::host_name, "", fmt::format("{} and {} are different servers", name, other)});
+                {Unknown::host_name, "", fmt::format("the files for {} are not meant for {}", other, name)});
     }
 
 private:

@@ -50,7 +50,9 @@ Source depot(std::string const& store_host = "store.live.test") {
     return export_of("DEPOT", "Stock", "Till", store_host);
 }
 
-Source script(std::string const& server, std::string const& text = "CREATE DATABASE Extra") {
+constexpr auto extra = "CREATE DATABASE Extra USE Extra CREATE QUEUE Q";
+
+Source script(std::string const& server, std::string const& text = extra) {
     return {server + ".sql", fmt::format(":connect {}\n{}\nGO\n", server, text)};
 }
 
@@ -105,7 +107,7 @@ Result result_of(std::vector<Source> sources, std::vector<Alias> const& aliases 
 }
 
 TEST(ServerNames, AreMergedAndListedIfTheHostHasOneDomain) {
-    auto const result = result_of({store(), depot(), script("store.live.test")});
+    auto const result = result_of({store(), depot("store"), script("store.live.test")});
     EXPECT_THAT(result.servers, UnorderedElementsAre("STORE", "DEPOT"));
     EXPECT_EQ(result.verdict, Verdict::arrives);
     EXPECT_THAT(result.assumptions, Contains("store.live.test is another name for STORE"));
@@ -114,8 +116,8 @@ TEST(ServerNames, AreMergedAndListedIfTheHostHasOneDomain) {
 
 TEST(ServerNames, StayApartAndInDoubtIfARouteHasAnotherDomain) {
     Source const by_variable = {"v.sql",
-                                ":setvar Site lab\n:connect store.$(Site).test\nCREATE DATABASE Extra\n"};
-    Source const unnamed = {"u.sql", "CREATE DATABASE Extra"};
+                                ":setvar Site lab\n:connect store.$(Site).test\n" + std::string(extra)};
+    Source const unnamed = {"u.sql", extra};
     for (auto const& groups : {Groups{{"", {store(), depot(), by_variable}}},
                                Groups{{"", {store(), depot()}}, {"store.lab.test", {unnamed}}}}) {
         Result const result(groups);
@@ -127,7 +129,7 @@ TEST(ServerNames, StayApartAndInDoubtIfARouteHasAnotherDomain) {
 
 TEST(ServerNames, AnExportDoesNotReplaceItsNamesakeInAnotherDomain) {
     Result const result(
-        {{"", {store(), depot()}}, {"depot.lab.test", {export_of("DEPOT", "Trial", "", "")}}});
+        {{"", {store(), depot()}}, {"depot.lab.test", {export_of("DEPOT", "Sandbox", "", "")}}});
     EXPECT_THAT(result.servers, UnorderedElementsAre("STORE", "DEPOT", "depot.lab.test"));
     EXPECT_EQ(result.verdict, Verdict::cannot_tell);
 }
@@ -167,16 +169,18 @@ TEST(ServerNames, AMergeSuppliesNoAddress) {
     earlier_release.instances.front().background.facts.merged_names.clear();
     for (auto const& one : {import, earlier_release})
         EXPECT_THAT(result_of({saved(one)}).verified, ElementsAre("DEPOT TCP://STORE:4022"));
-    EXPECT_THAT(
-        Result({{"", {store("depot"), depot("")}}, {"store.lab.test", {{"u.sql", "CREATE DATABASE Extra"}}}})
-            .verified,
-        ElementsAre("DEPOT TCP://STORE:4022"));
+    EXPECT_THAT(Result({{"", {store("depot"), depot("")}}, {"store.lab.test", {{"u.sql", extra}}}}).verified,
+                ElementsAre("DEPOT TCP://STORE:4022"));
 }
 
 TEST(ServerNames, NoFixIsVerifiedThatDependsOnAChoiceOfDomain) {
     auto const live = route_to("store.live.test");
     EXPECT_THAT(result_of({store(), depot(""), live}).verified,
                 ElementsAre("DEPOT TCP://store.live.test:4022"));
+    EXPECT_THAT(
+        result_of({store(), depot(""), live, script("store.lab.test")}, {{"store.live.test", "STORE"}})
+            .verified,
+        ElementsAre("DEPOT TCP://store.live.test:4022"));
     auto const old =
         script("attic",
                "USE msdb CREATE ROUTE Old WITH SERVICE_NAME = 'Old', ADDRESS = 'TCP://store.old.test:4022'");
@@ -192,7 +196,7 @@ TEST(ServerNames, NoFixIsVerifiedForAConnectionNameThatFitsTwoServers) {
     auto const with_name = [](std::string const& name) {
         return Result({{"", {store()}},
                        {name, {depot("")}},
-                       {"depot.lab.test", {export_of("DEPOT", "Trial", "", "")}}});
+                       {"depot.lab.test", {export_of("DEPOT", "Sandbox", "", "")}}});
     };
     EXPECT_THAT(with_name("depot.live.test").verified, ElementsAre("depot.live.test TCP://STORE:4022"));
     EXPECT_THAT(with_name("production").verified, IsEmpty());
@@ -207,7 +211,8 @@ TEST(ServerNames, AComparisonPairsAServerByItsMergedName) {
         return servers;
     };
     auto const before = servers_of({script("hub"), script("db.east.test")});
-    auto const after = servers_of({script("hub"), script("db.east.test"), script("db", "USE Extra")});
+    auto const after =
+        servers_of({script("hub"), script("db.east.test"), script("db", "USE Extra CREATE QUEUE Second")});
     EXPECT_TRUE(diagnosis::compare_estates(before, after, script_time(), {}).is_same());
     EXPECT_TRUE(diagnosis::compare_estates(after, before, script_time(), {}).is_same());
 }
