@@ -126,7 +126,7 @@ std::map<Address, std::optional<Address>> addresses_in_routes(Server const& serv
         for (auto const* route : database.routes.as_given())
             for (auto const& address : network_addresses_of(*route)) {
                 auto& spelling = addresses[address];
-                if (!server.is_merged_route(database.name, route->name))
+                if (!server.is_unconfirmed_route(database.name, route->name))
                     spelling = preferred_address(spelling.value_or(address), address);
             }
     return addresses;

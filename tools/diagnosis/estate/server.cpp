@@ -85,10 +85,10 @@ Instance Server::active_instance() const {
     return Instance::create(std::move(parts)).value_or(instance);
 }
 
-bool Server::is_merged_route(std::string_view database, std::string_view route) const {
-    return any_of(background.facts.merged_names, [&](auto const& merged) {
-        return is_one_of(place_of(database, route).file, merged.second);
-    });
+bool Server::is_unconfirmed_route(std::string_view database, std::string_view route) const {
+    return background.facts.is_provisional || any_of(background.facts.merged_names, [&](auto const& merged) {
+               return is_one_of(place_of(database, route).file, merged.second);
+           });
 }
 
 // The name that the user chose may be only a label, so it is used only if the input does not contradict it.

@@ -114,7 +114,7 @@ std::optional<Address> address_in_use(TripHop const& at, ServerId to, Site const
             auto const match = match_for(at.estate, at.hop.server, route.address, to);
             if (!match || !match->has_port || !route.address.is_well_formed() ||
                 !stays_valid(at, route.address, *match, destination) ||
-                at.estate.server(table.server).is_merged_route(table.database, route.name))
+                at.estate.server(table.server).is_unconfirmed_route(table.database, route.name))
                 continue;
             found = preferred_address(found.value_or(route.address), route.address);
             break;

@@ -184,7 +184,10 @@ TEST(ServerNames, NoFixIsVerifiedThatDependsOnAChoiceOfDomain) {
     auto const old =
         script("attic",
                "USE msdb CREATE ROUTE Old WITH SERVICE_NAME = 'Old', ADDRESS = 'TCP://store.old.test:4022'");
-    for (auto const& other : {script("store.lab.test"), script("depot.lab.test"), old}) {
+    auto const lab = script(
+        "depot.lab.test",
+        "USE Stock CREATE ROUTE Back WITH SERVICE_NAME = 'Till', ADDRESS = 'TCP://store.lab.test:4022'");
+    for (auto const& other : {script("store.lab.test"), script("depot.lab.test"), lab, old}) {
         auto const result = result_of({store(), depot(""), live, other});
         EXPECT_EQ(result.verdict, Verdict::blocked) << other.name;
         EXPECT_THAT(result.verified, IsEmpty()) << other.name;
