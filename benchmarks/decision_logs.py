@@ -45,7 +45,7 @@ def serve_command(program: Path, requests: Path) -> list[Any]:
 
 
 def throughput(build: Path, measure: Measure, count: int = 100_000) -> Iterator[Result]:
-    program, in_process = build / "ssbroute", [build / "benchmarks/in-process-benchmark", "is-permitted"]
+    program, in_process = build / "ssbroute", build / "benchmarks/in-process-benchmark"
     records = records_by_kind(program)["permitted"]
     scenarios = "\n".join(json.dumps(record["scenario"]) for record in itertools.islice(itertools.cycle(records), count))
     with tempfile.TemporaryDirectory(dir=build) as folder:
@@ -55,7 +55,7 @@ def throughput(build: Path, measure: Measure, count: int = 100_000) -> Iterator[
         timers: dict[str, Callable[[], float]] = {
             "serve": lambda: measure(serve_command(program, requests))[0],
             "check-decisions": lambda: measure([program, "check-decisions", log])[0],
-            "is_permitted": lambda: float(subprocess.check_output(in_process, input=scenarios, text=True)),
+            "is_permitted": lambda: float(subprocess.check_output([in_process, "is-permitted"], input=scenarios, text=True)),
         }
         for name, seconds in timers.items():
             yield f"{name}, thousands of decisions per second", count / statistics.median(seconds() for _ in range(RUNS)) / 1000, None

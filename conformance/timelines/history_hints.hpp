@@ -16,12 +16,12 @@ struct JudgedHistory {
     delivery::Timeline const& timeline;
     delivery::History const& steps;
     /// Whether the steps are the logs of several instances, which are merged before they are judged.
-    bool merges_logs;
-    Answers answers;
-    delivery::JudgeOptions options;
-    delivery::Check::Verdict verdict;
+    bool merges_logs = false;
+    Answers answers = 0;
+    delivery::JudgeOptions options = {};
+    delivery::Check::Verdict verdict = delivery::Check::Verdict::permitted;
     /// The readings that the judge asked for.
-    Answers consulted;
+    Answers consulted = 0;
 };
 
 struct HistoryHints {

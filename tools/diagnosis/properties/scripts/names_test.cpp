@@ -209,7 +209,8 @@ TEST(ServerNames, NoFixIsVerifiedForAConnectionNameThatFitsTwoServers) {
 TEST(ServerNames, AComparisonPairsAServerByItsMergedName) {
     auto const servers_of = [](std::vector<Source> sources) {
         std::vector<diagnosis::Server> servers;
-        for (auto& one : import_of(std::move(sources)).instances)
+        auto const imported = import_of(std::move(sources));
+        for (auto const& one : imported.instances)
             servers.push_back({one.name, one.instance, one.background});
         return servers;
     };
