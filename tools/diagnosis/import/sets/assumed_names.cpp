@@ -69,12 +69,12 @@ private:
         return server == local_server && reported ? reported->value : server;
     }
 
-    void link(std::string const& server, std::string const& other) {
-        auto& facts = *facts_.at(server);
-        diagnosis::add_once(facts.namesakes, shown_name(other));
+    void link(std::string const& from, std::string const& to) {
+        auto& facts = *facts_.at(from);
+        diagnosis::add_once(facts.namesakes, shown_name(to));
         std::sort(facts.namesakes.begin(), facts.namesakes.end());
-        if (!exported_.contains(server) &&
-            (exported_.contains(other) || (!facts.endpoint.port && facts_.at(other)->endpoint.port)))
+        if (!exported_.contains(from) &&
+            (exported_.contains(to) || (!facts.endpoint.port && facts_.at(to)->endpoint.port)))
             facts.is_provisional = true;
     }
 
