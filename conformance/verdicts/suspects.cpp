@@ -40,7 +40,7 @@ std::ptrdiff_t count_mistakes(Suspect const& suspect) {
 // for less than being in scope. A mirror address rarely agrees by chance, so it counts for more.
 auto tier_of(Suspect const& suspect, ServiceName const& service) {
     return std::tuple(suspect.agreement == Agreement::exact_with_mirror, suspect.is_in_scope,
-                      relevance_of(*suspect.route, service) != Relevance::other_service);
+                      relevance_of(*suspect.row.route, service) != Relevance::other_service);
 }
 
 std::ptrdiff_t common_prefix_length(Route const& route, ServiceName const& service) {
@@ -53,8 +53,8 @@ std::ptrdiff_t common_prefix_length(Route const& route, ServiceName const& servi
 // Higher is more likely.
 auto rank_of(Suspect const& suspect, ServiceName const& service) {
     return std::tuple(tier_of(suspect, service), suspect.agreement, !suspect.mistakes.table,
-                      -count_mistakes(suspect), relevance_of(*suspect.route, service),
-                      common_prefix_length(*suspect.route, service));
+                      -count_mistakes(suspect), relevance_of(*suspect.row.route, service),
+                      common_prefix_length(*suspect.row.route, service));
 }
 
 }  // namespace

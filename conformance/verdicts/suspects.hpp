@@ -43,7 +43,8 @@ struct RequiredMistakes {
     friend bool operator==(RequiredMistakes const&, RequiredMistakes const&) = default;
 };
 
-struct Suspect : TableRoute {
+struct Suspect {
+    TableRoute row = {};
     /// The route is in a searched table, and is a catch-all route or names the service in any letter case.
     bool is_in_scope = false;
     /// A permitted path chooses the route.

@@ -43,7 +43,7 @@ WrongOutcome with_suspects(WrongOutcome explanation, PermittedPaths const& paths
             explained.push_back(one.mistakes);
             extend(explanation, reason_against(one));
         } else if (listed.size() < max_listed) {
-            listed.push_back(route_label(paths, one));
+            listed.push_back(route_label(paths, one.row));
         }
     }
     if (listed.empty()) return explanation;
@@ -150,15 +150,15 @@ WrongOutcome wrong_hop(PermittedPaths& paths, ReportedHop const& hop) {
         std::all_of(suspects.begin(), suspects.end(), [](Suspect const& one) { return one.is_permitted; });
     return with_suspects({}, paths, suspects, [&](Suspect const& one) -> WrongOutcome {
         auto const opening = fmt::format("{} {} {}", &one == suspects.data() ? "That is" : "It is also",
-                                         role_in(*one.route), route_label(paths, one));
-        if (!one.is_permitted) return excluded_route(paths, one, opening);
-        auto const& choice = *paths.choosing(*one.route);
+                                         role_in(*one.row.route), route_label(paths, one.row));
+        if (!one.is_permitted) return excluded_route(paths, one.row, opening);
+        auto const& choice = *paths.choosing(*one.row.route);
         auto const next = step_after_choice(paths, choice);
         // A reading can exempt another route with the same address from LOOP-1.
         bool const is_right = are_all_permitted && next.rule != Rule::loop_1;
         return {opening + (is_right ? ". The route is right, but " : ", which is permitted, but ") +
-                    fault_after_choice(hop, *one.route, next),
-                {one.route},
+                    fault_after_choice(hop, *one.row.route, next),
+                {one.row.route},
                 choice.way};
     });
 }
@@ -255,14 +255,14 @@ WrongOutcome wrong_delivery(PermittedPaths& paths, Deliver const& delivery) {
     if (locating || paths.searched_tables().empty())
         std::erase_if(suspects, [](Suspect const& one) { return one.is_permitted || !one.is_in_scope; });
     return with_suspects(opening, paths, suspects, [&](Suspect const& one) {
-        return excluded_route(paths, one, fmt::format("Route {} is LOCAL", route_label(paths, one)));
+        return excluded_route(paths, one.row, fmt::format("Route {} is LOCAL", route_label(paths, one.row)));
     });
 }
 
 // ---- Requesting a route
 
 // Why a route that is for the dynamic routing service, or nearly so, does not cause a request.
-WrongOutcome why_no_request(PermittedPaths& paths, Suspect const& one) {
+WrongOutcome why_no_request(PermittedPaths& paths, TableRoute one) {
     auto const label = route_label(paths, one);
     if (auto const& service = one.route->remote_service_name->text(); service != dynamic_routing_service)
         return {citing(Rule::name_1, fmt::format("Route {} is for {}, but the name must be exactly {}", label,
@@ -295,7 +295,7 @@ WrongOutcome wrong_route_request(PermittedPaths& paths) {
         return {citing(Rule::match_4,
                        "No route may be requested here: there is no route to the dynamic routing service")};
     return with_suspects({citing(Rule::match_4, "No route may be requested here")}, paths, suspects,
-                         [&](Suspect const& one) { return why_no_request(paths, one); });
+                         [&](Suspect const& one) { return why_no_request(paths, one.row); });
 }
 
 }  // namespace
