@@ -117,11 +117,10 @@ void search_timings(JudgedHistory const& judged, Reruns& reruns, HistoryHints& h
 std::size_t hint_budget(std::size_t work) { return 2'500'000 + 3 * work; }
 
 HistoryHints find_hints(JudgedHistory const& judged, std::size_t budget) {
-    using Verdict = delivery::Check::Verdict;
     HistoryHints hints;
-    if (judged.verdict == Verdict::permitted) return hints;
+    if (judged.verdict == delivery::Check::Verdict::permitted) return hints;
     // For a missing step, longer times would only move its deadline past the end of the recording.
-    bool const tries_timings = judged.verdict != Verdict::incomplete;
+    bool const tries_timings = judged.verdict != delivery::Check::Verdict::incomplete;
     // The combinations of readings could use any budget, so half of it is reserved for the times.
     auto const reserved = tries_timings ? budget / 2 : 0;
     Reruns for_readings(judged, budget - reserved);
