@@ -50,7 +50,7 @@ class Server:
         return path
 
 
-# Builds an estate of a given size, either healthy or with a fault on its first server.
+# Builds an estate of a given size, either healthy or with faults. `diff` compares only its first server.
 Shape = Callable[[int, bool], list[Server]]
 
 
@@ -75,6 +75,15 @@ def servers(size: int, healthy: bool) -> list[Server]:
         branch.add_route("Branch", "Clearing", "head")
         branch.enqueue("Branch", branch_service(number), "Clearing")
     return similar_names(size, healthy) + branches
+
+
+def servers_without_routes(size: int, healthy: bool) -> list[Server]:
+    """Every second branch lacks its route, so each fix has many other routes to take its address from."""
+    head, *branches = servers(size, True)
+    if not healthy:
+        for branch in branches[::2]:
+            branch.views["sys.routes"].pop()
+    return [head, *branches]
 
 
 def chain(size: int, hub_database: str, has_all_routes: bool) -> list[Server]:
@@ -127,10 +136,15 @@ def commands(folder: Path, shape: Shape, size: int) -> dict[str, list[str | Path
     return {
         "import": ["import", *inputs],
         "where": ["where", *inputs],
+        "where --to": ["where", "--to", "Clearing", *inputs],
         "where --fix": ["where", "--fix", folder / "fix.sql", *inputs],
         "lint": ["lint", *inputs],
         "diff": ["diff", exports[0], shape(size, True)[0].export(folder / "healthy.json")],
     }
+
+
+def growth_label(shape: Shape, size: int) -> str:
+    return f"{10 * size:,} {shape.__name__.replace('_', ' ')} / {size:,}"
 
 
 def lines(program: Path, measure: Measure) -> Iterator[Result]:
@@ -142,7 +156,10 @@ def lines(program: Path, measure: Measure) -> Iterator[Result]:
                             (stores, 100), (stores_of_a_restored_hub, 100)):
             small, large = (commands(Path(folder), shape, count) for count in (size, 10 * size))
             for name in ("where", "where --fix", "lint", "diff"):
-                yield f"{name}, {10 * size:,} {shape.__name__.replace('_', ' ')} / {size:,}", ratio(large[name], small[name]), MAX_GROWTH
+                yield f"{name}, {growth_label(shape, size)}", ratio(large[name], small[name]), MAX_GROWTH
+        for name, shape, size in (("where", servers_without_routes, 200), ("where --to", databases, 1_000)):
+            small, large = (commands(Path(folder), shape, count) for count in (size, 10 * size))
+            yield f"{name} on {growth_label(shape, size)}", ratio(large[name], small[name]), MAX_GROWTH
         largest = commands(Path(folder), servers, MANY_SERVERS)
         yield f"where / import, {MANY_SERVERS:,} servers", ratio(largest["where"], largest["import"]), None
         seconds, memory = measure([program, *largest["where"]])

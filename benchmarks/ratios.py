@@ -32,6 +32,7 @@ CORPUS_REPEATED = 20
 CORPUS_REPEATED_BY_WASM = 100
 CONFORM_RUNS = 5
 FEW_ROUTES_TO_READ = 10_000
+FEW_QUEUES = 3_000
 IMPORT_RUNS = 11
 FEW_CASES, MANY_CASES = 100_000, 1_000_000
 FEW_MESSAGES, MANY_MESSAGES = 100_000, 1_000_000
@@ -183,6 +184,19 @@ def reading_lines(build):
     return [*lines, ("peak memory of these imports, GB", gigabytes, 1)]
 
 
+def dropping_lines(build: pathlib.Path) -> list[results.Result]:
+    def seconds(count: int) -> float:
+        statements = ["CREATE DATABASE Sales", "USE Sales"]
+        statements += [f"CREATE QUEUE Q{number}; CREATE SERVICE S{number} ON QUEUE Q{number}" for number in range(count)]
+        statements += [f"DROP SERVICE S{number}; DROP QUEUE Q{number}" for number in range(count)]
+        script = build / "queues.sql"
+        script.write_text("\nGO\n".join(statements), encoding="utf-8")
+        return time_and_memory([build / "ssbroute", "import", script], statuses=(0,))[0]
+
+    ratio = statistics.median(seconds(10 * FEW_QUEUES) / seconds(FEW_QUEUES) for _ in range(IMPORT_RUNS))
+    return [(f"import of {10 * FEW_QUEUES:,} created and dropped queues / {FEW_QUEUES:,}", ratio, 15)]
+
+
 def chain(build, messages, forwarders):
     return [build / "benchmarks" / "delivery-benchmark", "chain", str(messages), str(forwarders)]
 
@@ -237,7 +251,7 @@ def main():
         "oracle": lambda: oracle_lines(build, arguments.package),
         "logs": lambda: decision_logs.lines(build / "ssbroute", time_and_memory),
         "library": lambda: library_lines(build) + ctest_example.lines(build),
-        "import": lambda: reading_lines(build),
+        "import": lambda: reading_lines(build) + dropping_lines(build),
         "simulation": lambda: delivery_lines(build) + [
             line for module in (over_time, outages, route_changes)
             for line in module.lines(build / "ssbroute", time_and_memory)],

@@ -200,6 +200,15 @@ void index_databases(ServerId id, Instance const& instance, EstateIndex& index) 
         index.forwarders.push_back(id);
 }
 
+void index_service_addresses(Server const& server, EstateIndex& index) {
+    for (auto const& database : server.instance.databases())
+        for (auto const* route : database.routes.as_given())
+            if (route->remote_service_name && route->address.is_network() &&
+                !server.is_unconfirmed_route(database.name, route->name))
+                index.service_addresses[{*route->remote_service_name, route->broker_instance}].emplace(
+                    route->address.text());
+}
+
 void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
     for (auto const& [name, facts] : estate.server(id).background.facts.databases)
         if (!facts.doubted_services.empty() || facts.broker.doubt() != nullptr)
@@ -289,6 +298,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
         index->servers.emplace(servers[id].name, id);
         servers[id].identified = identified_databases(servers[id].instance);
         link_server(id, servers[id], *index);
+        index_service_addresses(servers[id], *index);
         nodes->push_back(std::make_shared<Node const>(id, std::move(servers[id]), *index));
         index_databases(id, estate.targets(id), *index);
     }

@@ -69,6 +69,9 @@ struct EstateIndex {
     std::vector<std::set<ServerId>> neighbors = {};
     /// The address by which existing routes reach a server.
     std::map<ServerId, Address> addresses = {};
+    /// The network addresses that a fix may copy, as spelled, by the service and identifier of their routes.
+    std::map<std::pair<ServiceName, std::optional<BrokerIdentifier>>, std::set<std::string>>
+        service_addresses = {};
     /// The port by which existing routes reach a server, under any of its names.
     std::map<ServerId, int> routed_ports = {};
     /// The domains of all servers and routes.

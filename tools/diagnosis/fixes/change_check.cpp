@@ -93,22 +93,25 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     return std::nullopt;
 }
 
+Objection missing_view(std::string_view database, std::string_view view) {
+    return {Condition::verifiable,
+            fmt::format("This may affect database {}, whose {} were not given.", database, view)};
+}
+
 // A fix affects the other databases of its server too: a start releases their messages, and a new route
 // competes with their services. The export must therefore include both views. A single
 // database that could not be read is only an assumption.
 std::optional<Objection> depends_on_missing_view(Proposal const& proposal) {
     auto const& server = proposal.server();
-    if (proposal.changes_route() &&
-        (proposal.at.walk.is_return() || resulting_route(proposal.change())->address.is_local()))
-        return std::nullopt;
-    for (auto const& database : server.instance.databases()) {
-        if (database.name == "msdb" || server.facts(database.name).is_unreadable) continue;
-        if (proposal.changes_route()
-                ? has_unknown_services(proposal.at.estate, {proposal.site.server, database.name})
-                : !user_services(database).empty() && lacks_exported_routes(server, database))
-            return Objection{Condition::verifiable,
-                             fmt::format("This may affect database {}, whose {} were not given.",
-                                         database.name, proposal.changes_route() ? "services" : "routes")};
+    if (!proposal.changes_route()) {
+        for (auto const& database : server.instance.databases())
+            if (database.name != "msdb" && !server.facts(database.name).is_unreadable &&
+                !user_services(database).empty() && lacks_exported_routes(server, database))
+                return missing_view(database.name, "routes");
+    } else if (!proposal.at.walk.is_return() && !resulting_route(proposal.change())->address.is_local()) {
+        for (auto const& site :
+             values_of(proposal.at.estate.index().unlisted_databases, proposal.site.server))
+            if (!server.facts(site.database).is_unreadable) return missing_view(site.database, "services");
     }
     return std::nullopt;
 }

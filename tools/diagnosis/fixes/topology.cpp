@@ -104,23 +104,18 @@ bool stays_valid(TripHop const& at, Address const& address, HostMatch const& mat
                first_label(listener_of(at.estate.server(match.server), destination.database)));
 }
 
-// The address by which another table already sends this service's messages to the server.
+// The address by which another table already sends this service's messages to the server. Routes with the
+// message's identifier come first.
 std::optional<Address> address_in_use(TripHop const& at, ServerId to, Site const& destination) {
-    std::optional<Address> found;
-    for (auto const& table : values_of(at.estate.index().tables, at.service().text())) {
-        auto const routes = at.estate.database(table).routes.named(at.service().text());
-        auto const same = at.identifier() ? routes.with_identifier(*at.identifier()) : RouteSet();
-        for (auto const& route : same.empty() ? routes.without_identifier().all() : same.all()) {
-            auto const match = match_for(at.estate, at.hop.server, route.address, to);
-            if (!match || !match->has_port || !route.address.is_well_formed() ||
-                !stays_valid(at, route.address, *match, destination) ||
-                at.estate.server(table.server).is_unconfirmed_route(table.database, route.name))
-                continue;
-            found = preferred_address(found.value_or(route.address), route.address);
-            break;
+    for (auto const& identifier : {at.identifier(), std::optional<BrokerIdentifier>()})
+        for (auto const& text : values_of(at.estate.index().service_addresses, {at.service(), identifier})) {
+            Address address(text);
+            auto const match = match_for(at.estate, at.hop.server, address, to);
+            if (match && match->has_port && address.is_well_formed() &&
+                stays_valid(at, address, *match, destination))
+                return address;
         }
-    }
-    return found;
+    return std::nullopt;
 }
 
 NextAddress address_of_server(TripHop const& at, ServerId id, Site const& destination) {
