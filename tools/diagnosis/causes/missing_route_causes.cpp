@@ -79,7 +79,7 @@ MaybeCause route_in_another_database(TripHop const& at) {
                                 fmt::format("Database {} has no route for '{}'. Route {} is in {}, and each "
                                             "database uses only its own routes.",
                                             own.database, at.service().text(), route.name, table.database),
-                                add_route(at, is_shared ? nullptr : &route));
+                                add_route(at, is_shared ? nullptr : &route, table.database));
     }
     return std::nullopt;
 }

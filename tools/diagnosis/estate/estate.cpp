@@ -302,6 +302,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
         nodes->push_back(std::make_shared<Node const>(id, std::move(servers[id]), *index));
         index_databases(id, estate.targets(id), *index);
     }
+    for (auto& one : index->tables) std::sort(one.second.begin(), one.second.end());
     estate.service_names_ = std::make_shared<NameIndex const>(all_service_names(*index));
     estate.index_ = index;
     // This needs the identifiers of all servers.

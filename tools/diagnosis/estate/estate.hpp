@@ -61,7 +61,7 @@ struct EstateIndex {
     Identifiers identifiers = {};
     /// The services that appear only in the FROM SERVICE clause of a script.
     std::set<std::pair<Site, ServiceName>> assumed_services = {};
-    /// The databases that have a route for each service.
+    /// The databases that have a route for each service, sorted so that file order selects none of them.
     std::unordered_map<std::string, std::vector<Site>> tables = {};
     /// For each database, the routes whose service name is their own name.
     std::map<Site, std::vector<std::string>> self_named_routes = {};

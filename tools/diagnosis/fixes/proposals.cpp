@@ -148,12 +148,16 @@ bool has_incoming_route(Estate const& estate, Site const& site) {
 
 }  // namespace
 
-sql::Fix add_route(TripHop const& at, Route const* model) {
+sql::Fix add_route(TripHop const& at, Route const* model, std::optional<std::string> const& model_database) {
     sql::Fix fix{sql::EnableBroker{}};
     auto addressee = at.walk.addressee(at.hop);
     if (!at.identifier() && model != nullptr) addressee.identifier = model->broker_instance;
     auto const destinations = destinations_of(at.estate, addressee);
-    bool const copies = model != nullptr && !misses_destination(at, *model, addressee, destinations);
+    auto const& server = at.estate.server(at.hop.server);
+    bool const copies =
+        model != nullptr &&
+        !server.is_unconfirmed_route(model_database.value_or(at.table().database), model->name) &&
+        !misses_destination(at, *model, addressee, destinations);
     Route route{"",
                 at.service(),
                 at.identifier(),

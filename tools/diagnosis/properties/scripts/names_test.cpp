@@ -173,6 +173,35 @@ TEST(ServerNames, AMergeSuppliesNoAddress) {
                 ElementsAre("DEPOT TCP://STORE:4022"));
 }
 
+TEST(ServerNames, AFixCopiesARouteOnlyFromAScriptWithTheExactName) {
+    for (std::string const model :
+         {"CREATE DATABASE Lab USE Lab CREATE ROUTE Back WITH SERVICE_NAME = 'Till'",
+          "USE msdb CREATE ROUTE Back WITH SERVICE_NAME = 'Till'"}) {
+        auto const verified_with = [&](std::string const& server) {
+            return result_of({store("depot"), depot(""),
+                              script(server, model + ", ADDRESS = 'TCP://store.lab.test:4022'")})
+                .verified;
+        };
+        EXPECT_THAT(verified_with("depot.lab.test"), ElementsAre("DEPOT TCP://STORE:4022")) << model;
+        EXPECT_THAT(verified_with("depot"), ElementsAre("DEPOT TCP://store.lab.test:4022")) << model;
+    }
+}
+
+TEST(ServerNames, AFixCopiesTheSameRouteInEitherFileOrder) {
+    auto const with_route = [](std::string const& database, std::string const& host) {
+        return script("depot",
+                      fmt::format("CREATE DATABASE {0} USE {0} CREATE ROUTE Back WITH SERVICE_NAME = 'Till', "
+                                  "ADDRESS = 'TCP://{1}:4022'",
+                                  database, host));
+    };
+    auto const audit = with_route("Audit", "store.live.test");
+    auto billing = with_route("Billing", "store");
+    billing.name = "billing.sql";
+    auto const verified = result_of({store(), depot(""), audit, billing}).verified;
+    EXPECT_THAT(verified, Not(IsEmpty()));
+    EXPECT_EQ(result_of({store(), depot(""), billing, audit}).verified, verified);
+}
+
 TEST(ServerNames, NoFixIsVerifiedThatDependsOnAChoiceOfDomain) {
     auto const live = route_to("store.live.test");
     EXPECT_THAT(result_of({store(), depot(""), live}).verified,
@@ -250,11 +279,12 @@ std::vector<Source> any_files() {
         side("depot", "Stock", "Till", *rc::gen::arbitrary<bool>() ? any_spelling("store") : "")};
     for (int count = *rc::gen::element(1, 2, 3); count > 0; --count) {
         auto const server = any_spelling(*rc::gen::element<std::string>("store", "depot", "hub"));
+        auto const service = *rc::gen::element<std::string>("Far", "Till");
         files.push_back(
             script(server + *rc::gen::element<std::string>("", "", "\\AUDIT"),
-                   fmt::format("CREATE DATABASE D{0} USE D{0} CREATE ROUTE Far WITH SERVICE_NAME = 'Far', "
-                               "ADDRESS = 'TCP://{1}:4022'",
-                               count, any_spelling("store"))));
+                   fmt::format("CREATE DATABASE D{0} USE D{0} CREATE ROUTE Far WITH SERVICE_NAME = '{1}', "
+                               "ADDRESS = 'TCP://{2}:4022'",
+                               count, service, any_spelling("store"))));
     }
     for (std::size_t i = 0; i < files.size(); ++i) files[i].name.insert(0, std::to_string(i));
     return files;
