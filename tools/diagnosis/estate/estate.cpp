@@ -210,9 +210,11 @@ void index_service_addresses(Server const& server, EstateIndex& index) {
 }
 
 void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
-    for (auto const& [name, facts] : estate.server(id).background.facts.databases)
+    for (auto const& [name, facts] : estate.server(id).background.facts.databases) {
         if (!facts.doubted_services.empty() || facts.broker.doubt() != nullptr)
             index.doubted_databases[id].push_back(name);
+        if (facts.role || facts.is_unreadable) index.replicas_and_unread_databases[id].push_back(name);
+    }
     for (auto const& database : estate.routing(id).databases())
         if (Site site{id, database.name}; has_unknown_services(estate, site))
             index.unlisted_databases[id].push_back(std::move(site));

@@ -43,8 +43,8 @@ std::vector<std::string> unlisted_candidates(Estate const& estate, Addressee con
 // nothing, whatever its services are.
 std::optional<Gap> inaccessible_database(Estate const& estate, Addressee const& addressee, ServerId id) {
     auto const& server = estate.server(id);
-    for (auto const& [name, facts] : server.background.facts.databases) {
-        if (!facts.is_unreadable && !facts.role) continue;
+    for (auto const& name : values_of(estate.index().replicas_and_unread_databases, id)) {
+        auto const& facts = server.facts(name);
         auto const* database = server.instance.database(name);
         if (database == nullptr) continue;
         bool const may_be_meant = addressee.identifier && server.knows_identifier(name)
