@@ -46,6 +46,17 @@ setup() {
     [[ $output == *alone.hpp:1:*modernize-use-using* ]]
 }
 
+@test "faults are reported in templates and in code that a library's macro declares" {
+    cat >>new.cpp <<'CPP'
+#include <gtest/gtest.h>
+template <typename T> T twice(T one) { T other = std::move(one); return one + other; }
+TEST(Planted, Fault) { if (twice(std::string("a")).size() == 0) FAIL(); }
+CPP
+    run tidy
+    [[ $output == *new.cpp:3:*bugprone-use-after-move* ]]
+    [[ $output == *new.cpp:4:*readability-container-size-empty* ]]
+}
+
 @test "another clone uses the same cache entry" {
     echo 'auto name() { return __FILE__; }' >>new.cpp
     tidy

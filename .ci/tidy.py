@@ -3,6 +3,8 @@
 
 Library headers take most of the time, so the files of one target are checked as one translation unit. Findings are limited to the
 files named. A clean unit is cached by its preprocessed text, and the cache is shared between clones.
+
+SSBROUTE_TIDY_PLUGIN is the path of the compiled skip_system_headers.cpp. Without it, the run takes several times as long.
 """
 import concurrent.futures
 import hashlib
@@ -18,7 +20,10 @@ from pathlib import Path
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ssbroute" / "clang-tidy"
 CONFIGURATION = Path(".clang-tidy").resolve()
-SETTINGS = CONFIGURATION.read_bytes() + Path(__file__).read_bytes() + subprocess.check_output(["clang-tidy", "--version"])
+PLUGIN_SOURCE = Path(__file__).resolve().with_name("skip_system_headers.cpp")
+LOAD_PLUGIN = [f"--load={plugin}"] if (plugin := os.environ.get("SSBROUTE_TIDY_PLUGIN")) else []
+VERSION = subprocess.check_output(["clang-tidy", "--version"])
+SETTINGS = b"".join(file.read_bytes() for file in (CONFIGURATION, PLUGIN_SOURCE, Path(__file__))) + VERSION
 # Clang's analyzer skips included .cpp files unless the main file's name contains "UnifiedSource".
 UNIT_NAME = "UnifiedSource.cpp"
 # Shallow mode analyzes every function but follows only calls of small ones. Deep mode spends its budget inside library code.
@@ -38,6 +43,11 @@ def target_of(entry: dict[str, str]) -> Unit:
     return Unit([Path(source).resolve() for source in sources], flags)
 
 
+def plugin_target() -> Unit:
+    headers = subprocess.check_output(["llvm-config", "--includedir"], text=True).strip()
+    return Unit([PLUGIN_SOURCE], ["-std=c++17", f"-isystem{headers}"])
+
+
 def nearest(targets: list[Unit], file: Path) -> Unit:
     return max(targets, key=lambda target: max(len(os.path.commonpath([file, source])) for source in target.files))
 
@@ -47,7 +57,7 @@ def units_for(build: Path, files: list[Path]) -> list[Unit]:
     targets = [target_of(entry) for entry in entries if entry["file"].endswith(".cpp")]
     remaining = set(files)
     units = []
-    for target in targets:
+    for target in [*targets, plugin_target()]:
         if chosen := [file for file in target.files if file in remaining]:
             units.append(replace(target, files=chosen))
             remaining.difference_update(chosen)
@@ -70,7 +80,7 @@ def findings(build: Path, unit: Unit, files: list[Path]) -> str:
             return ""
         done = subprocess.run(
             ["clang-tidy", "--quiet", f"--config-file={CONFIGURATION}", f"--line-filter={line_filter}", "--header-filter=.*", source,
-             "--", *unit.flags, *ANALYZER], cwd=build, text=True, capture_output=True, check=False)
+             *LOAD_PLUGIN, "--", *unit.flags, *ANALYZER], cwd=build, text=True, capture_output=True, check=False)
     if done.returncode != 0:
         return done.stdout or f"clang-tidy exited with status {done.returncode} on {unit.files[0]}\n{done.stderr}"
     stamp.touch()
