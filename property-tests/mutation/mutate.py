@@ -19,6 +19,7 @@ import os
 import pathlib
 import re
 import resource
+import shlex
 import shutil
 import subprocess
 import sys
@@ -29,7 +30,8 @@ import mutants
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 WORK = ROOT / "build-mutants"
-TREE, BUILD = WORK / "tree", WORK / "build"
+TREE = WORK / "tree"
+BUILD = TREE / "build"
 FOLDERS = ["src/model", "src/routing", "src/delivery"]
 DEFINITIONS = "src/routing/route_definition.cpp"
 EQUIVALENT = pathlib.Path(__file__).with_name("equivalent.json")
@@ -50,6 +52,8 @@ Value const& ssbroute_first(Value const& value) {
     return first;
 }
 """
+# Begins each mutated file. The pragma silences the warnings that mutants cause.
+PREAMBLE = '#pragma GCC system_header\n#include "mutant.hpp"\n'
 UNIT_TESTS = ["src/unit-tests", "src/delivery/delivery-tests"]
 PROPERTY_TESTS = "property-tests/property-tests"
 PROGRAMS = ["ssbroute", "golden/checks/corpus-test", "golden/checks/timeline-test", "tools/diagnosis/tests/definition-test",
@@ -82,32 +86,37 @@ def write_tree(files: list[mutants.File], disabled: set[int]) -> None:
     for name in tracked:
         (TREE / name).parent.mkdir(parents=True, exist_ok=True)
         copy_if_new(str(ROOT / name), str(TREE / name))
+    write_if_new(TREE / "src/mutant.hpp", MUTANT_HEADER)
     for file in files:
-        write_if_new(TREE / file.name, file.rewritten(disabled))
+        if file.mutants:
+            write_if_new(TREE / file.name, PREAMBLE + file.rewritten(disabled))
+
+
+def configure() -> None:
+    """Uses the compiler options of ./dev build, so that ccache supplies every target without a mutant."""
+    environment = {**os.environ, "CXXFLAGS": shlex.quote(f"-fmacro-prefix-map={BUILD}/=")}
+    if shutil.which("ccache"):
+        environment.setdefault("CXX", "ccache g++")
+    options = ["-Dtests=enabled", "-Ddefault_library=static", f"-Dwerror={os.environ.get('SSBROUTE_WERROR', 'false')}"]
+    subprocess.run(["meson", "setup", BUILD, TREE, *options], env=environment, check=True, stdout=sys.stderr)
 
 
 def build(files: list[mutants.File], programs: list[str], jobs: int) -> set[int]:
     """Builds the programs with all mutants but those that do not compile, whose numbers it returns."""
-    header = WORK / "mutant.hpp"
-    WORK.mkdir(exist_ok=True)
-    write_if_new(header, MUTANT_HEADER)
     disabled: set[int] = set()
     write_tree(files, disabled)
     if not (BUILD / "build.ninja").exists():
-        subprocess.run(
-            ["meson", "setup", BUILD, TREE, "-Dunity=on", "-Dunity_size=1000", "-Doptimization=1", "-Dwarning_level=0",
-             "-Dtests=enabled", f"-Dcpp_args=-include {header} -w", "-Ddefault_library=static"],
-            check=True, stdout=sys.stderr)
+        configure()
     while True:
-        done = subprocess.run(["ninja", "-k", "0", f"-j{jobs}", "-C", BUILD, *programs], text=True, capture_output=True, check=False)
+        done = subprocess.run(["ninja", "-k", "0", f"-j{jobs}", "-C", BUILD, *programs], env={**os.environ, "CCACHE_BASEDIR": str(TREE)},
+                              text=True, capture_output=True, check=False)
         if done.returncode == 0:
             return disabled
         faulty = faulty_mutants(done.stdout)
         if not faulty - disabled:
             sys.exit("the mutated tree does not build:\n" + done.stdout[-4000:])
         disabled |= faulty
-        for file in files:
-            write_if_new(TREE / file.name, file.rewritten(disabled))
+        write_tree(files, disabled)
 
 
 def faulty_mutants(output: str) -> set[int]:
