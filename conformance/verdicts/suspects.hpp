@@ -54,6 +54,14 @@ struct Suspect {
 };
 
 /// The most likely route, followed by all that explain the outcome equally well. Empty if no route agrees.
+/// The ranks are:
+///  1. A route with both the reported address and the reported mirror address.
+///  2. The searched table's catch-all routes and its routes for this service, in any letter case.
+///  3. Such routes in other tables, and routes for a similar service name.
+///  4. Routes for other services. These are never blamed for a delivery or a route request.
+/// Within a rank, a route that gives exactly the reported outcome comes first. Any route that needs no more
+/// mistakes is a suspect too: a router may have lost a mirror address, or used an expired route that has
+/// none.
 std::vector<Suspect> suspects_of(PermittedPaths const& paths, RouteClues const& clues);
 
 }  // namespace ssbroute::conformance
