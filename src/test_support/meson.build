@@ -31,6 +31,8 @@ precompiled_header = custom_target(
     command: [
         compile,
         ['-D_FILE_OFFSET_BITS=64', '-I' + meson.project_source_root() / 'src', '-fpch-instantiate-templates', '-fpch-codegen'],
+        # Without timestamps, a new checkout produces the same bytes, so ccache can reuse what was compiled with them.
+        ['-Xclang', '-fno-pch-timestamp'],
         ['-MD', '-MF', '@DEPFILE@', '@INPUT@', '-o', '@OUTPUT@'],
     ],
 )
