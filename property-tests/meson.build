@@ -67,14 +67,7 @@ foreach name, part : {'decision-properties': decision_properties, 'law-and-timel
     )
 endforeach
 
-# Both sets in one program, for the mutation tests and the site.
-property_tests = executable('property-tests', link_whole: [property_runner, decision_properties, further_properties], kwargs: property_options)
-# Which rules and readings each property is about; the site shows it.
-properties = custom_target(
-    'properties.json',
-    output: 'properties.json',
-    capture: true,
-    command: [property_tests, '--list-properties'],
-)
+# Both sets in one program, for the mutation tests.
+executable('property-tests', link_whole: [property_runner, decision_properties, further_properties], kwargs: property_options)
 
 subdir('fuzzing')

@@ -10,11 +10,20 @@ import json
 import pathlib
 import re
 import sys
+from typing import NamedTuple
 
 RULE_COMMENT = re.compile(r"^\s*///? ([A-Z]+-\d+)\. ")
 HELPER = re.compile(r"^ *///? Part of ([A-Z]+-\d+(?: and [A-Z]+-\d+)*)\..*\n(?: *//.*\n)*[^(;]*?([\w:]+)\(", re.MULTILINE)
 PROPERTY = re.compile(r'^PROPERTY\(\s*(\w+),((?:\s*"[^"]*")+),', re.MULTILINE)
 CODE = ("src", "tools/diagnosis")
+MAIN_INVARIANTS = "property-tests/main_invariants_test.cpp"
+
+
+class Property(NamedTuple):
+    name: str
+    path: str
+    line: int
+    about: list[str]
 
 
 def contents(folder: pathlib.Path) -> list[pathlib.Path]:
@@ -56,16 +65,21 @@ def places_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
     return locations
 
 
-def properties_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
-    properties: dict[str, list[str]] = {}
+def properties_of_rules(root: pathlib.Path) -> dict[str, list[Property]]:
+    """The properties that name each id. Those that name it first state the rule, so they lead, beginning with the main invariants."""
+    properties: dict[str, list[Property]] = {}
     for path in sorted((root / "property-tests").glob("*_test.cpp")):
         text = path.read_text(encoding="utf-8")
-        found = PROPERTY.findall(text)
-        if len(found) != text.count("\nPROPERTY("):
+        matches = list(PROPERTY.finditer(text))
+        if len(matches) != text.count("\nPROPERTY("):
             sys.exit(f"{path}: a PROPERTY does not name its rules in a string literal")
-        for name, about in found:
-            for identifier in re.findall(r"[\w-]+", about):
-                properties.setdefault(identifier, []).append(f"{name} ({path.relative_to(root).as_posix()})")
+        for match in matches:
+            line = text.count("\n", 0, match.start()) + 1
+            found = Property(match[1], path.relative_to(root).as_posix(), line, re.findall(r"[\w-]+", match[2]))
+            for identifier in found.about:
+                properties.setdefault(identifier, []).append(found)
+    for identifier, members in properties.items():
+        members.sort(key=lambda one: (one.about[0] != identifier, one.path != MAIN_INVARIANTS))
     return properties
 
 
@@ -79,7 +93,8 @@ def main() -> None:
     elif sys.argv[1] == "rules":
         text, read = json.dumps(places_of_rules(folder)), [path for name in CODE for path in contents(folder / name)]
     else:
-        text, read = json.dumps(properties_of_rules(folder)), contents(folder / "property-tests")
+        listed = {rule: [f"{one.name} ({one.path})" for one in members] for rule, members in properties_of_rules(folder).items()}
+        text, read = json.dumps(listed), contents(folder / "property-tests")
     output.write_text(text + "\n", encoding="utf-8")
     names = " ".join(str(path).replace(" ", "\\ ") for path in read)
     depfile.write_text(f"{output}: {names}\n", encoding="utf-8")

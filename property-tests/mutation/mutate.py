@@ -29,6 +29,9 @@ from typing import Callable, Iterable
 import mutants
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.append(str(ROOT / "packaging/compiler"))
+import bundle  # noqa: E402
+
 WORK = ROOT / "build-mutants"
 TREE = WORK / "tree"
 BUILD = TREE / "build"
@@ -185,13 +188,13 @@ def differs_from_model() -> Judge:
 
 
 @functools.cache
-def listed_properties() -> list[dict[str, str]]:
-    return json.loads(subprocess.check_output([BUILD / PROPERTY_TESTS, "--list-properties"]))["properties"]
+def listed_properties() -> dict[str, list[bundle.Property]]:
+    return bundle.properties_of_rules(TREE)
 
 
 def breaks_a_property_about(rules: Iterable[str]) -> Judge:
     """Runs only the properties that name one of the rules. An assertion must fail: too few interesting runs do not count."""
-    names = [f"{one['section']}.{one['name']}" for one in listed_properties() if any(rule in one["about"] for rule in rules)]
+    names = [f"*.{one.name}" for rule in rules for one in listed_properties().get(rule, [])]
     return fails(PROPERTY_TESTS, f"--gtest_filter={':'.join(names)}", SSBROUTE_IGNORE_SHARES="1")
 
 

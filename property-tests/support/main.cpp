@@ -1,8 +1,7 @@
-// Runs the properties as tests, or lists them with the rules that they are about.
+// Runs the properties as tests.
 #include <algorithm>
 #include <cstdlib>
 #include <gtest/gtest.h>
-#include <iostream>
 #include <map>
 #include <rapidcheck.h>
 #include <sstream>
@@ -10,7 +9,6 @@
 
 #include "delivery/rules/reading_over_time.hpp"
 #include "delivery/rules/rule_over_time.hpp"
-#include "formats/json/json_text.hpp"
 #include "routing/reading.hpp"
 #include "routing/route_definition.hpp"
 #include "routing/rule.hpp"
@@ -104,26 +102,11 @@ void add_tests() {
     add_test<PropertiesNameTheirRules>("properties", "NameTheirRules", __FILE__);
 }
 
-// {"properties": [{"name": ..., "section": ..., "about": [...], "at_least_percent": ...}, ...]}
-void list_properties() {
-    formats::OrderedJson list = formats::OrderedJson::array();
-    for (auto const& property : properties())
-        list.push_back({{"name", property.name},
-                        {"section", property.section()},
-                        {"about", property.rules_and_readings()},
-                        {"at_least_percent", property.share.percent}});
-    std::cout << formats::OrderedJson{{"properties", list}}.dump(2) << '\n';
-}
-
 }  // namespace
 }  // namespace ssbroute::testing
 
 // What is thrown in a test program ends it, with the words of the exception.
 int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape)
-    if (argc == 2 && std::string_view(argv[1]) == "--list-properties") {
-        ssbroute::testing::list_properties();
-        return 0;
-    }
     ::testing::InitGoogleTest(&argc, argv);
     ssbroute::testing::add_tests();
     return RUN_ALL_TESTS();

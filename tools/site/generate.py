@@ -136,7 +136,7 @@ def main(build, output):
     pages = output / "pages"
     pages.mkdir(parents=True)
     program = build / "ssbroute"
-    measured = Measured(ROOT, build / "property-tests/properties.json", printed(program, "lint", "--list", "--format", "json"))
+    measured = Measured(ROOT, printed(program, "lint", "--list", "--format", "json"))
     corpus = Corpus((build / "golden/corpus.jsonl").read_text(encoding="utf-8"), measured)
     timelines = Timelines(ROOT / "golden/timelines", program, measured)
     documents = Documents(ROOT, pages)

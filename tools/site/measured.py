@@ -4,7 +4,7 @@ import pathlib
 import sys
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("golden/checks", "packaging/compiler")]
-from bundle import places_of_rules  # noqa: E402
+from bundle import places_of_rules, properties_of_rules  # noqa: E402
 from shown import cases_that_show  # noqa: E402
 
 # The folders whose code states the rules in the words of the specification.
@@ -12,11 +12,10 @@ DECIDING = ("src/model/", "src/routing/", "src/delivery/")
 
 
 class Measured:
-    def __init__(self, root, properties, findings):
-        self._root = root
+    def __init__(self, root, findings):
         self._cases = cases_that_show(root / "golden")
         self._places = places_of_rules(root)
-        self._properties = json.loads(properties.read_text(encoding="utf-8"))["properties"]
+        self._properties = properties_of_rules(root)
         self._findings = json.loads(findings)
 
     def places(self, identifier):
@@ -30,11 +29,7 @@ class Measured:
 
     def properties(self, identifier):
         """(file, line, name) of each property that is about it."""
-        for one in self._properties:
-            if identifier in one["about"]:
-                path = f"property-tests/{one['section']}_test.cpp"
-                lines = (self._root / path).read_text(encoding="utf-8").splitlines()
-                yield path, 1 + next(n for n, line in enumerate(lines) if one["name"] in line), one["name"]
+        return [(one.path, one.line, one.name) for one in self._properties.get(identifier, [])]
 
     def findings(self, identifier):
         """(id, severity, text) of each finding of lint that rests on it."""
