@@ -328,8 +328,8 @@ bool may_divert(Statement const& statement) {
            !std::holds_alternative<Assignment>(statement.what);
 }
 
-// sp_dboption, of SQL Server 2008 and earlier, accepts any unique part of an option's name. Without a value,
-// it only prints the setting.
+// sp_dboption, of SQL Server 2008 and earlier, finds its option with LIKE '%name%'. Without a value, it
+// only prints the setting.
 Changes changes_of_dboption(std::string const& database, std::string const& option,
                             std::string const& value) {
     constexpr std::array<std::pair<std::string_view, Aspect>, 3> restrictions = {
@@ -338,7 +338,7 @@ Changes changes_of_dboption(std::string const& database, std::string const& opti
     bool const lifts = ascii::equal_without_case(value, "false") || ascii::equal_without_case(value, "off");
     Changes changes;
     for (auto const& [name, aspect] : restrictions)
-        if (name.find(ascii::lower(known_name(option))) != std::string_view::npos)
+        if (is_like(name, "%" + ascii::lower(known_name(option)) + "%"))
             changes.push_back({aspect, lifts ? Action::adds : Action::alters, known_name(database)});
     return changes;
 }

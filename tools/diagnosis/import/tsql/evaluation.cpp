@@ -106,11 +106,6 @@ Truth is_ordered(Value const& a, ComparisonOfValues::Operator comparison, Value 
     return known((*x < *y) == (comparison == Operator::less || comparison == Operator::less_or_equal));
 }
 
-// LIKE with % and _; the patterns are without [...].
-bool is_like(std::string_view text, std::string_view pattern) {
-    return matches_sequence(pattern, text, '%', [](char a, char b) { return a == '_' || a == b; });
-}
-
 // Whether a row passes the comparison of one of its columns.
 Truth passes(Value const& cell, Comparison::Operator comparison, std::vector<Value> const& values,
              Case letters) {
@@ -257,6 +252,10 @@ std::size_t Value::size() const {
     auto bytes = text.size();
     for (auto const& one : alternatives) bytes += one.size();
     return bytes;
+}
+
+bool is_like(std::string_view text, std::string_view pattern) {
+    return matches_sequence(pattern, text, '%', [](char a, char b) { return a == '_' || a == b; });
 }
 
 Value one_of(Value const& first, Value const& second) {

@@ -53,6 +53,9 @@ struct Value {
 /// A value that is one of the two.
 Value one_of(Value const& first, Value const& second);
 
+/// Case-sensitive LIKE, with `%` and `_` but without `[...]`.
+bool is_like(std::string_view text, std::string_view pattern);
+
 /// What @@ERROR, @@TRANCOUNT, XACT_STATE() and OBJECT_ID depend on. By default they are not known.
 struct SessionState {
     bool may_have_failed = true;

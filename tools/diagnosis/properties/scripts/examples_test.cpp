@@ -262,6 +262,8 @@ TEST(Doubt, CoversTheObjectsThatOtherStatementsName) {
         {"+?+", "EXEC master..sp_dboption @optvalue = 'on', @optname = 'read', @dbname = 'Books'"},
         {"+?+", "ALTER DATABASE Books SET OFFLINE EXEC sp_dboption 'Books', 'offline', 'false'"},
         {"+++", "EXEC sp_dboption 'Books', 'offline', 'false' EXEC sp_dboption 'Books', 'offline'"},
+        {"+?+", "EXEC sp_dboption 'Books', 'read_only', 'true'"},
+        {"+?+", "EXEC sp_dboption 'Books', 'Single%user', 'true'"},
         {"+++", "EXEC sp_dboption 'Books', 'autoshrink', 'true'"},
         {"+?+", "RESTORE DATABASE Books FROM DISK = 'b'"},
         {"++-", "RESTORE DATABASE Samples FROM DISK = 'b' DROP ROUTE Out"},
