@@ -107,6 +107,10 @@ public:
     /// further than it must.
     bool any_route(std::string_view database, std::function<bool(Route const&)> const& test) const;
     bool any_service(std::string_view database, std::function<bool(ServiceName const&)> const& test) const;
+    /// The same for the name and service of each remote service binding that may have the `wanted` name. Each
+    /// is empty if it is not known.
+    bool any_binding(std::string_view database, std::optional<std::string> const& wanted,
+                     std::function<bool(std::string_view, std::string_view)> const& test) const;
     /// Whether something has said which databases there are, and not only what some of them hold.
     [[nodiscard]] bool knows_its_databases() const { return knows_databases_; }
     /// Whether all routes, or services, of a database were given.
@@ -238,6 +242,9 @@ public:
     void set_services(std::string_view database, std::vector<ServiceName> services,
                       std::vector<ServiceName> const& without_contract = {});
 
+    /// sys.remote_service_bindings, whole.
+    void set_bindings(std::string_view database, Known<std::vector<std::string>> services);
+
     /// The database may have routes and services that the export could not see.
     void mark_incomplete(std::string_view database);
 
@@ -272,6 +279,8 @@ private:
         bool started_empty = false;
         /// The service of each remote service binding that a script created, by lowercase name.
         std::map<std::string, std::string> bindings = {};
+        /// The services of the other bindings, whose names were not exported.
+        std::set<std::string> unnamed_bindings = {};
         /// Some services have queues that are not in `queue_statuses`.
         bool has_exported_services = false;
         /// Set by scripts. Otherwise the role in `facts` says it.

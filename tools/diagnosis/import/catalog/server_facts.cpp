@@ -159,6 +159,30 @@ void Server::drop_binding(std::string_view database, std::string_view binding, P
     bound->place = place;
 }
 
+void Server::set_bindings(std::string_view database, Known<std::vector<std::string>> services) {
+    auto& entry = database_or_new(database);
+    entry.unnamed_bindings = {services.value.begin(), services.value.end()};
+    std::erase_if(entry.bindings,
+                  [&](auto const& one) { return !entry.unnamed_bindings.contains(one.second); });
+    for (auto const& named : entry.bindings) entry.unnamed_bindings.erase(named.second);
+    entry.facts.bound_services = std::move(services);
+}
+
+bool Server::any_binding(std::string_view database, std::optional<std::string> const& wanted,
+                         std::function<bool(std::string_view, std::string_view)> const& test) const {
+    auto const* entry = databases_.find(database);
+    if (entry == nullptr) return false;
+    auto const& named = entry->bindings;
+    auto const passes = [&](auto const& one) { return test(one.first, one.second); };
+    if (auto const found = named.find(ascii::lower(wanted.value_or(""))); found != named.end())
+        return passes(*found);
+    if (!wanted && std::any_of(named.begin(), named.end(), passes)) return true;
+    // After a DROP of an exported binding, it is not known which services remain.
+    return std::any_of(
+        entry->unnamed_bindings.begin(), entry->unnamed_bindings.end(),
+        [&](std::string const& service) { return test("", entry->facts.bound_services ? service : ""); });
+}
+
 DatabaseFacts Server::facts_of(DatabaseEntry const& entry) {
     auto result = entry.facts;
     for (auto& named : result.services) {
@@ -190,6 +214,7 @@ void Server::restore_facts(ServerFacts const& saved) {
         auto* entry = databases_.find(database);
         if (entry == nullptr) continue;
         entry->facts = std::move(known);
+        if (entry->facts.bound_services) set_bindings(database, *entry->facts.bound_services);
         for (auto const& service : entry->facts.services) index_service(database, service.first);
     }
 }

@@ -53,7 +53,7 @@ public:
         } else {
             rows_.contracts.for_each([this](auto const& contracts) { write_contracts(contracts); });
             rows_.bindings.for_each([this](auto const& bindings) {
-                server_.facts(bindings.database).bound_services = {bindings.elements, bindings.place};
+                server_.set_bindings(bindings.database, {bindings.elements, bindings.place});
             });
         }
         auto& is_empty = server_.facts().are_queues_empty;

@@ -30,15 +30,16 @@ std::optional<QueriedView> view(std::vector<std::optional<Name>> const& parts) {
         std::string_view name;
         QueriedView view;
     };
-    constexpr std::array<Known, 9> known{{{"routes", QueriedView::routes},
-                                          {"services", QueriedView::services},
-                                          {"service_queues", QueriedView::queues},
-                                          {"objects", QueriedView::objects},
-                                          {"databases", QueriedView::databases},
-                                          {"endpoints", QueriedView::endpoints},
-                                          {"symmetric_keys", QueriedView::symmetric_keys},
-                                          {"service_contract_usages", QueriedView::contract_usages},
-                                          {"service_broker_endpoints", QueriedView::endpoints}}};
+    constexpr std::array<Known, 10> known{{{"routes", QueriedView::routes},
+                                           {"services", QueriedView::services},
+                                           {"remote_service_bindings", QueriedView::bindings},
+                                           {"service_queues", QueriedView::queues},
+                                           {"objects", QueriedView::objects},
+                                           {"databases", QueriedView::databases},
+                                           {"endpoints", QueriedView::endpoints},
+                                           {"symmetric_keys", QueriedView::symmetric_keys},
+                                           {"service_contract_usages", QueriedView::contract_usages},
+                                           {"service_broker_endpoints", QueriedView::endpoints}}};
     auto const& name = parts.back()->text;
     if (parts.size() > 3) return std::nullopt;  // of another server
     if (ascii::equal_without_case(name, "sysdatabases")) return QueriedView::databases;

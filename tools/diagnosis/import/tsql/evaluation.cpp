@@ -425,6 +425,7 @@ Truth Evaluation::exists(CatalogueQuery const& query) {
     switch (query.view) {
         case QueriedView::routes: return exists_route(query);
         case QueriedView::services: return exists_service(query);
+        case QueriedView::bindings: return exists_binding(query);
         case QueriedView::databases: return exists_database(query);
         case QueriedView::endpoints: return exists_endpoint(query);
         case QueriedView::symmetric_keys: return exists_key(query);
@@ -471,6 +472,23 @@ Truth Evaluation::exists_service(CatalogueQuery const& query) {
         server_.any_service(database, look_at);
     }
     missed_rows_ |= search.found() == Truth::no && !server_.knows_services(database);
+    return search.found();
+}
+
+Truth Evaluation::exists_binding(CatalogueQuery const& query) {
+    auto const database = database_of(query);
+    auto const wanted = evaluated(query, *this);
+    if (!server_.has_database(database)) return Truth::not_known;
+    auto const& bound = server_.facts(database).bound_services;
+    if (bound.doubt() != nullptr) return Truth::not_known;
+    Search search(wanted, query.view, work_);
+    server_.any_binding(database, wanted_name(wanted), [&](std::string_view name, std::string_view service) {
+        return search.row([&](std::string_view column) {
+            if (column == "name" && !name.empty()) return text_value(name);
+            return column == "remote_service_name" && !service.empty() ? text_value(service) : Value();
+        });
+    });
+    missed_rows_ |= search.found() == Truth::no && !bound;
     return search.found();
 }
 

@@ -109,6 +109,7 @@ private:
     Truth exists(CatalogueQuery const& query);
     Truth exists_route(CatalogueQuery const& query);
     Truth exists_service(CatalogueQuery const& query);
+    Truth exists_binding(CatalogueQuery const& query);
     Truth exists_database(CatalogueQuery const& query);
     Truth exists_endpoint(CatalogueQuery const& query);
     Truth exists_queue(CatalogueQuery const& query);

@@ -374,6 +374,7 @@ enum class QueriedView : std::uint8_t {
     endpoints,
     symmetric_keys,
     contract_usages,
+    bindings,
     queues,
     objects
 };
