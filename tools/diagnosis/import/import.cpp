@@ -391,8 +391,11 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
                     [&](std::string const& used) { return ascii::equal_without_case(used, server); });
     if (source.is_by_default && assignment_.candidates.size() > 1)
         assignment_.ambiguous.push_back(source.file);
-    if (source.is_by_default && script.concerns_routing)
-        servers_.named(server).facts().unnamed_scripts.push_back(source.file);
+    if (source.is_by_default && script.concerns_routing) {
+        auto& facts = servers_.named(server).facts();
+        facts.unnamed_scripts.push_back(source.file);
+        if (script.has_connect) facts.reconnecting_scripts.push_back(source.file);
+    }
     is_group_idle_ = is_group_idle_ && !script.concerns_routing;
     for (auto& one : script.messages) {
         senders_[result_.messages.size()] = std::move(one.senders);

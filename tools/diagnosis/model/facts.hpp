@@ -143,6 +143,8 @@ struct ServerFacts {
     /// Only scripts describe it, and a namesake has an export or the only known endpoint. Route addresses
     /// lead where they would without this server.
     bool is_provisional = false;
+    /// The `unnamed_scripts` that go on to name a server with `:connect`.
+    std::vector<std::string> reconnecting_scripts = {};
 
     friend bool operator==(ServerFacts const&, ServerFacts const&) = default;
 };

@@ -41,6 +41,22 @@ Gap server_not_given(TripHop const& at) {
     return gap;
 }
 
+// Whether one script creates both services over one connection, which shows that they share a server.
+bool are_created_together(TripHop const& at, std::string const& origin) {
+    auto const file_of = [&](std::string const& database, ServiceName const& service) {
+        auto const& services = at.server().facts(database).services;
+        auto const found = services.find(service.text());
+        return found == services.end() ? std::string() : found->second.place.file;
+    };
+    auto const& facts = at.server().background.facts;
+    auto const file = file_of(at.hop.database, at.service());
+    auto const replies_to_same_file = [&](Walk const& walk) {
+        return walk.is_return() && file_of(origin, walk.message.to_service_name) == file;
+    };
+    return any_of(at.trip.walks, replies_to_same_file) && is_one_of(file, facts.unnamed_scripts) &&
+           !is_one_of(file, facts.reconnecting_scripts);
+}
+
 // Scripts that name no server are read into one, which makes every service look local.
 std::optional<Gap> merged_scripts(TripHop const& at) {
     if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.is_return()) return std::nullopt;
@@ -50,6 +66,7 @@ std::optional<Gap> merged_scripts(TripHop const& at) {
     auto const& to = at.server().facts(at.hop.database).place.file;
     if (from == to || from.empty() || to.empty() || (!is_one_of(from, unnamed) && !is_one_of(to, unnamed)))
         return std::nullopt;
+    if (are_created_together(at, origin)) return std::nullopt;
     return Gap{fmt::format("Delivery assumes that {} and {} describe the same server.", from, to),
                "Name the server of each file to confirm that, or to keep them apart."};
 }

@@ -248,6 +248,7 @@ private:
     bool concerns_routing_ = false;
     bool mentions_broker_ = false;  // in the script or a file that it includes
     bool is_setup_ = false;
+    bool has_connect_ = false;
     ClosingCleanup cleanup_;
     std::string new_database_;  // created since the last USE
 };
@@ -303,7 +304,8 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
             std::nullopt,
             session_.take_definitions(),
             session_.take_attempts(),
-            is_setup_};
+            is_setup_,
+            has_connect_};
 }
 
 void Interpreter::connect(Connection const& connection) {
@@ -313,6 +315,7 @@ void Interpreter::connect(Connection const& connection) {
         servers_.binding().count(connection.host);
     else if (!is_start)
         servers_.binding().use(connection.server, connection.place);
+    has_connect_ = true;
     session_.connect(is_start ? start_.server : connection.server);
     new_database_.clear();
 }

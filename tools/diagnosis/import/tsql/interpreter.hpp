@@ -79,6 +79,7 @@ struct ScriptResult {
     Changes attempts = {};
     /// It creates or enables a Service Broker object, or has a dialog.
     bool is_setup = false;
+    bool has_connect = false;
 };
 
 /// Executes a script in UTF-8, statement by statement.
