@@ -3,11 +3,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "diagnosis/import/catalog/reported.hpp"
+#include "diagnosis/model/fact.hpp"
 
 namespace ssbroute::formats {
 
@@ -48,6 +50,10 @@ public:
 
     /// GO n.
     std::size_t times = 1;
+    /// Why the client may not send it as it is. Consecutive batches with the same doubt run together.
+    std::optional<Doubt> doubt;
+    /// The client may split it further, so a procedure in it may end before the batch does.
+    bool may_be_split = false;
 
 private:
     struct Origin {

@@ -143,6 +143,8 @@ private:
     ScriptResult refuse_as_too_large(std::string const& file);
     void connect(Connection const& connection);
     void run_batch(Batch const& batch, Parsed const& parsed);
+    // Applies the doubts about whether the client sends the batch, and with which text.
+    void doubt_batch(Batch const& batch);
     // Reports what the parser found. Returns whether the batch runs.
     bool compiles(Parsed const& parsed);
     // Ends the script if its cleanup would drop the database of one of its messages.
@@ -228,6 +230,8 @@ private:
     Goal script_end_ = paths_.new_target();
     Goal execution_resumes_ = paths_.new_target();  // SET NOEXEC OFF
     Goal batch_end_ = paths_.new_target();
+    Goal changeset_end_ = paths_.new_target();
+    std::optional<Doubt> changeset_doubt_;
     std::optional<Goal> catch_block_;
     Frame frame_;
     Statement const* statement_ = nullptr;
@@ -295,6 +299,7 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
         else
             connect(std::get<Connection>(step));
     }
+    paths_.arrive(changeset_end_);
     paths_.arrive(execution_resumes_);
     paths_.arrive(script_end_);
     session_.disconnect();
@@ -321,11 +326,13 @@ void Interpreter::connect(Connection const& connection) {
 }
 
 bool Interpreter::compiles(Parsed const& parsed) {
-    for (auto const& reported : parsed.reported) {
+    for (auto reported : parsed.reported) {
+        if (changeset_doubt_) reported.certainty = Certainty::assumed;
+        reported.message = shown(std::move(reported.message));
         if (reported.weight() == Severity::error) fail(reported.place);
-        remarks_.add(reported);
+        remarks_.add(std::move(reported));
     }
-    if (!parsed.rejected_at || servers_.strictness() == Strictness::lenient) return true;
+    if (!parsed.rejected_at || changeset_doubt_ || servers_.strictness() == Strictness::lenient) return true;
     remarks_.add({*parsed.rejected_at, Severity::warning,
                   "this syntax error keeps the whole batch from running; use --lenient to apply it anyway"});
     return false;
@@ -349,7 +356,23 @@ void Interpreter::skip_cleanup() {
     }
 }
 
+void Interpreter::doubt_batch(Batch const& batch) {
+    if (std::exchange(changeset_doubt_, batch.doubt) != batch.doubt) {
+        paths_.arrive(changeset_end_);
+        if (batch.doubt) paths_.fork(changeset_end_, *batch.doubt);
+    }
+    if (!paths_.is_reachable()) return;
+    auto const& text = batch.text();
+    if (batch.doubt && batch.may_be_split)
+        session_.doubt(changes_of({batch.doubt->place, Unsimulated{"", text, {}}}, scope().database),
+                       *batch.doubt);
+    if (has_unknown_text(text))
+        session_.doubt(changes_in_unknown_pieces(text, scope().database),
+                       {batch.place_of(text.find(unknown_text)), "a Liquibase property"});
+}
+
 void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
+    doubt_batch(batch);
     concerns_routing_ = concerns_routing_ || concerns_routing(parsed.statements) ||
                         std::any_of(parsed.reported.begin(), parsed.reported.end(),
                                     [](Reported const& one) { return one.certainty == Certainty::certain; });

@@ -18,6 +18,7 @@ tsql_library = static_library(
         'expression_builder.cpp',
         'fact_recorder.cpp',
         'interpreter.cpp',
+        'liquibase.cpp',
         'markdown.cpp',
         'paths.cpp',
         'procedures.cpp',

@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "diagnosis/import/tsql/excerpt.hpp"
+#include "diagnosis/import/tsql/liquibase.hpp"
 #include "diagnosis/import/tsql/prose.hpp"
 #include "diagnosis/import/tsql/sqlcmd_line.hpp"
+#include "diagnosis/import/tsql/statement.hpp"
 #include "text/trim.hpp"
 #include "text/whole_number.hpp"
 
@@ -30,16 +32,6 @@ constexpr std::string_view blanks_and_line_ends = " \t\r\n\v\f";
 bool is_curly_quote(std::string_view text) {
     auto const first = text.substr(0, 3);
     return first == "\u2018" || first == "\u2019" || first == "\u201C" || first == "\u201D";
-}
-
-// Whether the text begins with a line comment whose first words are these, in any case.
-bool begins_with_comment(std::string_view text, std::string_view words) {
-    text = trim_start(text);
-    if (!text.starts_with("--")) return false;
-    text = trim_start(text.substr(2), " \t");
-    return ascii::equal_without_case(text.substr(0, words.size()), words) &&
-           (text.size() == words.size() ||
-            blanks_and_line_ends.find(text[words.size()]) != std::string_view::npos);
 }
 
 Connection connection(std::string server, Place place) {
@@ -79,24 +71,29 @@ private:
     struct OpenFile {
         std::string name;
         Batch::Position position;
-        // Liquibase runs each changeset of such a file separately.
-        bool is_liquibase_changelog = false;
+        bool is_changelog = false;
+        liquibase::Changelog changelog = {};
+        // The index of the first step of the current changeset.
+        std::size_t changeset_start = 0;
     };
 
     void read_file(Source const& source) {
-        files_.push_back({source.name,
-                          {batch_.add_file(source.name)},
-                          begins_with_comment(source.text, "liquibase formatted sql")});
+        files_.push_back({source.name, {batch_.add_file(source.name)}, liquibase::is_changelog(source.text)});
+        file().changeset_start = script_.steps.size();
         std::string_view text = source.text;
         while (!text.empty() && !has_left_ && script_.elements() <= most_elements) {
             auto const end = text.find('\n');
             auto const line = text.substr(0, end == std::string_view::npos ? text.size() : end + 1);
             text.remove_prefix(line.size());
             auto const next_line = file().position.line + 1;
-            read_line(line);
+            if (file().is_changelog)
+                read_changelog_line(line);
+            else
+                read_line(line);
             file().position.line = next_line;
             file().position.column = 1;
         }
+        if (file().changelog.doubt() && !has_left_) end_changeset();
         files_.pop_back();
     }
 
@@ -104,12 +101,12 @@ private:
     [[nodiscard]] Place here() { return {file().name, file().position.line, file().position.column}; }
     void report(Severity severity, std::string message) {
         script_.reported.push_back({here(), severity, std::move(message)});
+        if (file().changelog.doubt()) script_.reported.back().certainty = Certainty::assumed;
     }
 
     void read_line(std::string_view line) {
         if (within_ == Within::code) {
             auto const without_end = line.substr(0, line.find('\n'));
-            if (file().is_liquibase_changelog && begins_with_comment(without_end, "changeset")) end_batch(1);
             if (auto const command = tsql::sqlcmd_line(without_end)) {
                 file().position.column +=
                     std::min(without_end.find_first_not_of(blanks_and_line_ends), without_end.size());
@@ -122,6 +119,47 @@ private:
             }
         }
         scan(line);
+    }
+
+    // Liquibase changelogs.
+
+    void read_changelog_line(std::string_view line) {
+        bool const is_ignored = file().changelog.ignores_next_line();
+        if (within_ == Within::code) {
+            if (liquibase::starts_changeset(line)) end_changeset();
+            file().changelog.read(line, here());
+        }
+        auto const& delimiter = file().changelog.custom_delimiter();
+        auto const text = trim_end(line, blanks_and_line_ends);
+        bool const is_delimited = !delimiter.empty() && within_ == Within::code &&
+                                  text.ends_with(delimiter) && !text.ends_with("*/") &&
+                                  text.find("--") == std::string_view::npos;
+        batch_.may_be_split = !delimiter.empty() && !is_delimited;
+        read_line(is_delimited ? text.substr(0, text.size() - delimiter.size()) : line);
+        // A stray quote in an ignored line must not hide the lines after it.
+        if (within_ == Within::code ? is_delimited : is_ignored) {
+            within_ = Within::code;
+            end_batch(1);
+        }
+    }
+
+    void end_changeset() {
+        end_batch(1);
+        auto const first = std::exchange(file().changeset_start, script_.steps.size());
+        for (auto i = first; i < script_.steps.size(); ++i)
+            if (auto* batch = std::get_if<Batch>(&script_.steps[i]); batch != nullptr && !batch->doubt)
+                batch->doubt = file().changelog.doubt();
+    }
+
+    void read_property(std::string_view reference) {
+        take();
+        if (undefined_.emplace(reference).second)
+            report(Severity::note, fmt::format("the Liquibase property {} is treated as an unknown value",
+                                               tsql::excerpt(reference)));
+        batch_.refuse_end();
+        batch_.append(unknown_text, file().position, Batch::Piece::in_its_place);
+        leave_out(reference);
+        position_ += reference.size();
     }
 
     // Batches.
@@ -301,6 +339,9 @@ private:
 
     void read_dollar(std::string_view rest) {
         has_code_ = true;
+        if (auto const property = liquibase::property_reference(rest);
+            file().is_changelog && !property.empty())
+            return read_property(property);
         auto const name = tsql::variable_reference(rest);
         if (!name) {
             ++position_;

@@ -148,12 +148,31 @@ private:
                kind == Kind::while_statement;
     }
 
+    // Whether the node has a Liquibase property, and no undefined SQLCMD variable.
+    [[nodiscard]] bool has_property(Node const& node) const {
+        auto const text = source_.text(node);
+        return source_.is_refused(node) && has_unknown_text(text) &&
+               text.find("$(") == std::string_view::npos;
+    }
+
+    // Expressions can evaluate to an unknown value, and the password of a master key is never read.
+    static bool accepts_unknown_values(Statement const& statement) {
+        auto const* setting = std::get_if<Setting>(&statement.what);
+        return changes_of(statement, "").empty() ||
+               (setting != nullptr && std::holds_alternative<Setting::MasterKey>(setting->what));
+    }
+
     // The server may well have run the statement, with its variables filled in.
     void handle_refused(Node const& node, Statements& statements, Statements::iterator added) {
         Statements parsed(std::make_move_iterator(added), std::make_move_iterator(statements.end()));
         statements.erase(added, statements.end());
         if (concerns_routing(parsed)) damaged_.push_back({node.begin, node.end});
+        bool const is_partly_known = has_property(node);
         for (auto& one : parsed) {
+            if (is_partly_known && accepts_unknown_values(one)) {
+                statements.push_back(std::move(one));
+                continue;
+            }
             if (auto* const assignment = std::get_if<Assignment>(&one.what))
                 for (auto& operand : assignment->value.operands) operand.kind = Operand::Kind::other;
             if (auto* const module = std::get_if<Module>(&one.what)) module->statements.clear();
@@ -162,7 +181,10 @@ private:
                 continue;
             if (std::holds_alternative<ExecuteString>(one.what) || !changes_of(one, "").empty())
                 put(node, statements,
-                    Unsimulated{first_words(source_.text(), node.begin), "", {std::move(one)}});
+                    Unsimulated{shown(first_words(source_.text(), node.begin)) +
+                                    (is_partly_known ? " with a Liquibase property" : ""),
+                                "",
+                                {std::move(one)}});
             else
                 statements.push_back(std::move(one));
         }
@@ -173,7 +195,10 @@ private:
         auto const place = source_.place(node);
         count(source_.text(node).size() / 2);  // its tokens
         Tokens const tokens(source_.text(node));
-        Statement unparsed{place, Unsimulated{"syntax error", std::string(source_.text(node)), {}}};
+        Statement unparsed{
+            place, Unsimulated{has_property(node) ? "a statement with a Liquibase property" : "syntax error",
+                               std::string(source_.text(node)),
+                               {}}};
         bool matters = !changes_of(unparsed, "").empty();
         if (matters) statements.push_back(std::move(unparsed));
         for (std::size_t at = 0; at < tokens.size(); ++at) {
