@@ -342,6 +342,11 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (servers[i].empty()) continue;
         auto& server = servers_.named(servers[i]);
+        if (auto warning = outdated_export(current().file, rows.servers[i], server.facts().exported_at,
+                                           "an earlier file")) {
+            report({std::move(*warning)});
+            continue;
+        }
         current().servers.push_back(server.name());
         auto reported = apply_rows(rows.servers[i], server);
         if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;

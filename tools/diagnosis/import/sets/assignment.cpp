@@ -56,8 +56,8 @@ public:
             if (part.rows.is_whole || part.group.server.empty()) result_.distinct.push_back(part.server);
             if (part.rows.is_whole && !kept_apart_.contains(part.server))
                 result_.complete.push_back(part.server);
-            if (part.rows.is_whole) supersede_earlier_export(part);
             if (!part.rows.name().empty()) add_alias(part);
+            if (part.rows.is_whole) keep_newest_export(part);
         }
         if (fault_) return tl::unexpected(*fault_);
         return std::move(result_);
@@ -245,7 +245,7 @@ private:
         }
     }
 
-    void supersede_earlier_export(ExportPart const& part) {
+    void keep_newest_export(ExportPart const& part) {
         auto const* earlier = std::exchange(whole_exports_[part.server], &part);
         if (earlier == nullptr) return;
         for (auto const* one : {&part, earlier})
@@ -255,6 +255,12 @@ private:
                     fmt::format("cannot tell whether {} and {} are exports of two servers", earlier->file,
                                 part.file),
                     option_names_));
+        if (auto warning =
+                outdated_export(part.file, part.rows, earlier->rows.properties.utc_time, earlier->file)) {
+            reported_.push_back(std::move(*warning));
+            whole_exports_[part.server] = earlier;
+            return part.server.clear();
+        }
         earlier->server.clear();
         reported_.push_back(
             {{part.file},
@@ -289,6 +295,16 @@ private:
 Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
                                           OptionNames const& option_names, std::vector<Reported>& reported) {
     return ServerAssigner(groups, binding, option_names, reported).assign();
+}
+
+std::optional<Reported> outdated_export(std::string const& file, ServerRows const& rows,
+                                        std::optional<UtcTime> other_time, std::string const& other_file) {
+    auto const& time = rows.properties.utc_time;
+    if (!rows.is_whole || !time || !other_time || *time >= *other_time) return std::nullopt;
+    return Reported{
+        {file},
+        Severity::warning,
+        fmt::format("this export is skipped, because {} has a newer export of the same server", other_file)};
 }
 
 Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,

@@ -1,6 +1,7 @@
 // The second step of an import: which server each file describes.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,6 +31,10 @@ struct ServerAssignment {
 /// server and the exports name only one, it is imported as `(local)`, like any single server.
 Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
                                           OptionNames const& option_names, std::vector<Reported>& reported);
+
+/// The warning for a complete export that is older than another one of its server, and so must be skipped.
+std::optional<Reported> outdated_export(std::string const& file, ServerRows const& rows,
+                                        std::optional<UtcTime> other_time, std::string const& other_file);
 
 /// Refuses files that could describe any of several servers.
 Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
