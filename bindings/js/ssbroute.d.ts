@@ -197,6 +197,8 @@ export interface Remark {
     message: string;
     /** A part of the input was left out, although it could affect an answer. */
     is_omission?: boolean;
+    /** True for a warning that never fails a check. */
+    is_advisory?: boolean;
 }
 
 /** The instances that scripts and exports describe. */

@@ -21,6 +21,7 @@
 #include "diagnosis/import/sets/independent_scripts.hpp"
 #include "diagnosis/import/sets/inputs.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
+#include "diagnosis/import/sets/undone_scripts.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
 #include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/model/message_age.hpp"
@@ -59,7 +60,8 @@ private:
     std::optional<Error> read(InputGroup& group);
     std::optional<Error> read(InputFile& input, std::string const& instance, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
-    std::optional<Error> read_export(Export& rows, std::vector<std::string> const& servers);
+    std::optional<Error> read_export(Export& rows, std::vector<std::string> const& servers,
+                                     std::string const& instance);
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
     void add_script(ScriptResult script, std::string const& server);
@@ -91,6 +93,8 @@ private:
     std::vector<ImportedInstance> given_;  // in JSON, and not touched since
     std::unordered_set<std::string> given_names_;
     std::size_t projects_ = 0;
+    std::size_t unread_exports_ = 0;
+    UndoneScripts undone_;
     std::span<InputFile const> unread_;  // the rest of the current group
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
@@ -144,8 +148,10 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     if (options_.prefers_scenario_time) result_.scenario_time = scenario_time(*groups, result_.reported);
     options_.now = result_.scenario_time.value_or(options_.now);
     for (auto const& group : *groups)
-        for (auto const& input : group.inputs)
+        for (auto const& input : group.inputs) {
             if (std::holds_alternative<Project>(input.content)) ++projects_;
+            if (std::holds_alternative<Export>(input.content)) ++unread_exports_;
+        }
     for (auto& group : *groups)
         if (auto fault = read(group)) return fault;
     for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());
@@ -209,7 +215,7 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
     }
     if (auto const* json = std::get_if<Json>(&input.content)) return read_json(file, *json, instance);
     load_given_instances();
-    if (auto* rows = std::get_if<Export>(&input.content)) return read_export(*rows, input.servers);
+    if (auto* rows = std::get_if<Export>(&input.content)) return read_export(*rows, input.servers, instance);
     servers_.take_used();
     auto const* project = std::get_if<Project>(&input.content);
     auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
@@ -230,6 +236,8 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
     }
     if (!script.definitions.empty()) folder_scripts_.push_back({file, std::move(script.definitions)});
     add_script(std::move(script), input.servers.front());
+    for (auto const& server : current().servers)
+        undone_.add_script({file, current().folder, instance}, servers_.named(server));
     return std::nullopt;
 }
 
@@ -261,6 +269,7 @@ ScriptResult Importer::read_script_file(InputFile& input, ScriptVariables& varia
     start.lists_definitions = current().is_by_default && !current().folder.empty();
     start.is_created_later = [this](std::string const& name) { return is_created_later(name); };
     start.is_dry_run = input.is_unrelated;
+    start.precedes_export = unread_exports_ > 0;
     if (!current().folder.empty()) start.unrelated_severity = Severity::warning;
     if (!scoped) return run_script(script, start, servers_, variables);
     // $(DatabaseName) follows the script's database, and later scripts get the earlier value back.
@@ -331,7 +340,9 @@ void Importer::load_given_instances() {
     given_.clear();
 }
 
-std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string> const& servers) {
+std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string> const& servers,
+                                           std::string const& instance) {
+    --unread_exports_;
     std::vector<std::string_view> views;
     views.reserve(rows.views.size());
     for (auto const view : rows.views) views.push_back(name(view));
@@ -348,7 +359,8 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
             continue;
         }
         current().servers.push_back(server.name());
-        auto reported = apply_rows(rows.servers[i], server);
+        auto reported =
+            undone_.apply_export({current().file, current().folder, instance}, rows.servers[i], server);
         if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
         report(std::move(reported));
         report(settle_enqueue_times(rows.servers[i].messages,
@@ -375,6 +387,7 @@ ScriptResult Importer::read_project(Project const& project, InputFile const& inp
                                     counted(project.members.size(), "file"));
     ScriptStart start{server, database, options_.now, files_.as_project()};
     start.unrelated_severity = Severity::note;
+    start.precedes_export = unread_exports_ > 0;
     if (!input.is_unrelated) return publish(project, start, servers_);
     Servers scratch;
     auto result = publish(project, start, scratch);
@@ -536,6 +549,7 @@ Expected<Import> Importer::take() {
     reconcile_independent_scripts(folder_scripts_, servers_, result_.reported);
     for (auto const& [key, files] : skipped_)
         result_.reported.push_back(skip_summary(key.first, key.second, files));
+    report(undone_.warnings(options_.option_names));
     servers_.assume_ports();
     // If no file describes a server, it is as it is when it is new.
     if (servers_.all().empty() && given_.empty())

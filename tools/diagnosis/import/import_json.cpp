@@ -111,8 +111,8 @@ Expected<Severity> read_severity(Json const& value) {
 }
 
 Expected<Reported> read_reported(Json const& value) {
-    ObjectReader reader(value,
-                        {"file", "line", "column", "severity", "message", "is_certain", "is_omission"});
+    ObjectReader reader(
+        value, {"file", "line", "column", "severity", "message", "is_certain", "is_omission", "is_advisory"});
     Reported reported;
     reported.place.file = reader.required_text("file");
     reported.place.line = reader.made("line", reader.require("line"), read_count_from_one).value_or(1);
@@ -121,6 +121,7 @@ Expected<Reported> read_reported(Json const& value) {
         reader.made("severity", reader.require("severity"), read_severity).value_or(Severity::error);
     reported.message = reader.required_text("message");
     if (!reader.flag("is_certain", true)) reported.certainty = Certainty::assumed;
+    reported.is_advisory = reader.flag("is_advisory", false);
     // Earlier releases did not save this member.
     reported.is_omission = reader.flag("is_omission", reported.message.starts_with(dialog_not_evaluated));
     if (reader.fault()) return tl::unexpected(*reader.fault());
@@ -172,6 +173,7 @@ OrderedJson write_reported(Reported const& reported) {
                          {"severity", std::string(name(reported.severity))},
                          {"message", reported.message}};
     if (reported.certainty == Certainty::assumed) value["is_certain"] = false;
+    if (reported.is_advisory && reported.weight() >= Severity::warning) value["is_advisory"] = true;
     if (reported.is_omission) value["is_omission"] = true;
     return value;
 }

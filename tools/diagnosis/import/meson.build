@@ -27,6 +27,7 @@ import_library = static_library(
         'sets/independent_scripts.cpp',
         'sets/inputs.cpp',
         'sets/one_server.cpp',
+        'sets/undone_scripts.cpp',
     ),
     # When an InputFile is moved, g++ 14 warns about the alternatives that its variant does not hold.
     cpp_args: cpp.get_supported_arguments('-Wno-maybe-uninitialized'),

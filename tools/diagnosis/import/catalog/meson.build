@@ -1,7 +1,7 @@
 # An instance while scripts and exports of it are read.
 catalogue_library = static_library(
     'ssbroute-catalogue',
-    files('lifetime.cpp', 'server.cpp', 'server_binding.cpp', 'server_doubts.cpp', 'server_facts.cpp', 'servers.cpp'),
+    files('lifetime.cpp', 'server.cpp', 'server_binding.cpp', 'server_doubts.cpp', 'server_facts.cpp', 'server_states.cpp', 'servers.cpp'),
     dependencies: [diagnosis_model_dep, formats_dep],
 )
 catalogue_dep = declare_dependency(link_with: catalogue_library, dependencies: [diagnosis_model_dep, formats_dep])

@@ -184,6 +184,13 @@ public:
     /// Whether the change concerns Service Broker objects, or a database that this server has or had.
     [[nodiscard]] bool is_concerned_by(Change change) const;
 
+    /// Records a change that a script has for this server, whether or not it takes effect.
+    void add_attempt(Change change) { attempts_.push_back(std::move(change)); }
+    Changes take_attempts() { return std::exchange(attempts_, {}); }
+    /// A text that differs whenever the facts behind the change do. Unset if the change names no single
+    /// object.
+    std::optional<std::string> state_of(Change const& change);
+
     // What statements do.
 
     /// A database that is named but was not made here: it is taken to exist, enabled, with AutoCreatedLocal.
@@ -296,6 +303,7 @@ private:
     static void add_route_effects(DatabaseEntry const& entry, Change const& change, Changes& found);
     static void add_service_effects(DatabaseEntry const& entry, Change const& change, Changes& found);
     static void add_queue_effects(DatabaseEntry const& entry, Change const& change, Changes& found);
+    Fact<bool> queue_status(DatabaseEntry const& entry, Change const& change);
     void defer(Change const& change, Doubt const& cause);
     void apply_deferred(DatabaseEntry const& entry);
 
@@ -337,6 +345,7 @@ private:
     std::set<std::pair<std::string, std::string>> contracts_;             // with their databases in lowercase
     std::map<std::string, std::shared_ptr<Sender>> senders_;
     std::set<std::string> renewed_;
+    Changes attempts_;
     HostDomains route_domains_;
     std::optional<int> assumed_port_;
     bool knows_databases_ = false;

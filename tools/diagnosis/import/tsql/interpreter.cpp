@@ -750,9 +750,13 @@ void Interpreter::operator()(If const& one) {
     for (auto const& branch : one.branches) {
         auto const holds = truth(branch.condition, &one);
         if (holds == Truth::yes) {
+            for (auto const& other : one.branches)
+                if (&other > &branch) session_.skip(other.statements);
+            session_.skip(one.otherwise);
             run(branch.statements);
             return paths_.arrive(end);
         }
+        if (holds != Truth::not_known) session_.skip(branch.statements);
         if (holds != Truth::not_known ||
             (branch.statements.empty() && one.otherwise.empty() && one.branches.size() == 1))
             continue;

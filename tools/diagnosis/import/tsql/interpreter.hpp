@@ -51,6 +51,8 @@ struct ScriptStart {
     bool is_dry_run = false;
     /// The highest severity of a remark, if the script has no Service Broker statement.
     Severity unrelated_severity = Severity::error;
+    /// An export is read later, so each server records the changes that the script attempts.
+    bool precedes_export = false;
 };
 
 /// A statement that creates a database, a service or a route, and is known to run.

@@ -176,6 +176,7 @@ Session::Result Session::apply(Statement const& statement) {
     bool is_error_uncertain = false;
     for (auto const& change : changes) {
         record_attempt(change);
+        if (start_.precedes_export) catalog.add_attempt(change);
         doubt_named_databases(change, statement.place);
         if (open.most > 0) {
             auto effects = catalog.effects(change);
@@ -223,6 +224,19 @@ void Session::record_attempt(Change change) {
     if (start_.is_dry_run) attempts_.push_back(std::move(change));
 }
 
+void Session::skip(std::vector<Statement> const& statements) {
+    if (!start_.precedes_export || !servers_.has(server_name_)) return;
+    constexpr std::size_t work_of_an_attempt = 64;
+    auto database = scope().database;
+    any_statement(statements, [&](Statement const& one) {
+        if (auto const* use = std::get_if<UseDatabase>(&one.what)) database = known_name(use->database.text);
+        if (is_in_broker_file && std::holds_alternative<ExecuteString>(one.what))
+            server().add_attempt({.database = database});
+        for (auto& change : changes_of(one, database)) server().add_attempt(std::move(change));
+        return !work_.take(work_of_an_attempt);
+    });
+}
+
 void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
     if (!is_in_broker_file) std::erase_if(changes, is_unspecific);
     for (auto const& change : changes) record_attempt(change);
@@ -239,6 +253,7 @@ void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
         {cause.place, Severity::note,
          fmt::format("not evaluated: {}; the facts that it can change are in doubt", cause.statement)});
     for (auto const& change : changes) {
+        if (start_.precedes_export) server().add_attempt(change);
         doubt_named_databases(change, cause.place);
         work_.take(server().doubt(change, cause));
         if (on_all_servers) work_.take(servers_.doubt_all(change, cause));

@@ -48,6 +48,9 @@ public:
     /// Registers the names of the queues in a batch of the script, before any batch runs.
     void note_queues(std::vector<Statement> const& statements);
 
+    /// Records the changes in a branch that was not taken, because it might be taken after a later export.
+    void skip(std::vector<Statement> const& statements);
+
     /// Reports the statement, and doubts the facts that the changes affect, here or on every server read so
     /// far.
     void doubt(Changes changes, Doubt const& cause, bool on_all_servers = false);
