@@ -24,9 +24,13 @@ void add_names(ServerNames& names, diagnosis::Server const& server) {
 
 formats::ImportOptions with_aliases(formats::ImportOptions options,
                                     std::vector<diagnosis::Alias> const& aliases) {
+    options.accepts_aliases = true;
     for (auto const& alias : aliases) {
         auto const address = diagnosis::host_and_port(alias.host);
-        options.aliases.push_back({address.host, alias.server, address.port.has_value()});
+        if (formats::has_client_port(alias.host))
+            options.aliases.push_back({alias.host, alias.server});
+        else
+            options.aliases.push_back({address.host, alias.server, address.port.has_value()});
     }
     return options;
 }
@@ -72,6 +76,10 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
     for (auto& alias : resolved)
         if (auto const found = names.find(ServerIdentity::parse(alias.server)); found.size() == 1)
             alias.server = found.front();
+    // An alias for HOST,PORT only binds scripts. If its server is unknown, it stays so that it is rejected.
+    std::erase_if(resolved, [&](diagnosis::Alias const& alias) {
+        return formats::has_client_port(alias.host) && ids.contains(ascii::lower(alias.server));
+    });
     return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
                                      import.scenario_time.value_or(now));
 }

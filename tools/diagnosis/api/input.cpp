@@ -42,7 +42,7 @@ formats::ImportOptions read_import_options(formats::ObjectReader& reader) {
         options.scoped_databases = std::move(*databases);
     if (reader.flag("lenient", false)) options.strictness = formats::Strictness::lenient;
     options.option_names = {"the file's server field", "the database option", "the lenient option",
-                            "the aliases option"};
+                            "the alias"};
     return options;
 }
 

@@ -4,16 +4,9 @@
 
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
-#include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
-
-std::string_view group_of_listener(ServerFacts const& facts, std::string_view listener) {
-    for (auto const& [name, group] : facts.listener_groups)
-        if (ascii::equal_without_case(name, listener)) return group;
-    return {};
-}
 
 bool is_dns_name(std::string_view host) {
     return host.find_first_not_of("0123456789.") != std::string_view::npos &&
@@ -21,20 +14,6 @@ bool is_dns_name(std::string_view host) {
 }
 
 }  // namespace
-
-ListenerRole role_behind(Server const& server, std::string_view listener) {
-    auto const group = group_of_listener(server.background.facts, listener);
-    bool is_primary = false;
-    bool is_secondary = false;
-    for (auto const& [name, facts] : server.background.facts.databases) {
-        if (!group.empty() && facts.group_id != group) continue;
-        is_primary = is_primary || is_known_to_be(facts.role, ReplicaRole::primary);
-        is_secondary = is_secondary || is_known_to_be(facts.role, ReplicaRole::secondary) ||
-                       is_known_to_be(facts.role, ReplicaRole::resolving);
-    }
-    if (is_primary != is_secondary) return is_primary ? ListenerRole::primary : ListenerRole::secondary;
-    return is_primary || !group.empty() ? ListenerRole::unknown : ListenerRole::none;
-}
 
 std::string listener_of(Server const& server, std::string_view database) {
     auto const& facts = server.background.facts;

@@ -316,6 +316,7 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
 std::optional<Error> Importer::add(ImportedInstance instance) {
     auto& binding = servers_.binding();
     binding.add({instance.name, instance.name});
+    binding.add_listeners(instance.name, instance.background.facts);
     assignment_.complete.push_back(instance.name);
     for (auto const& name : restore_names(instance)) binding.add_saved(name);
     for (auto const& database : instance.instance.databases())
@@ -363,6 +364,9 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
             undone_.apply_export({current().file, current().folder, instance}, rows.servers[i], server);
         if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
         report(std::move(reported));
+        bool const may_give_roles = !rows.servers[i].databases.empty() || !rows.servers[i].listeners.empty();
+        if (may_give_roles && !server.facts().listeners.empty())
+            servers_.binding().add_listeners(server.name(), server.background().facts);
         report(settle_enqueue_times(rows.servers[i].messages,
                                     rows.servers[i].properties.utc_time.value_or(options_.now)));
         if (result_.messages.empty()) result_.messages.reserve(rows.servers[i].messages.size());
@@ -563,7 +567,7 @@ Expected<Import> Importer::take() {
         result_.instances.push_back({server.name(), std::move(*instance), server.background()});
     }
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
-    record_assumed_names(binding(), assignment_.complete, options_.option_names, result_);
+    record_assumed_names(servers_, assignment_.complete, options_, result_);
     mark_later_queues(result_);
     leave_out_lost_messages();
     return std::move(result_);

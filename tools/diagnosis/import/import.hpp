@@ -99,6 +99,8 @@ struct ImportOptions {
     bool prefers_scenario_time = false;
     /// Other names under which scripts can connect to a server.
     std::vector<HostAlias> aliases = {};
+    /// Whether the user can give aliases, so that a warning may recommend one.
+    bool accepts_aliases = false;
 };
 
 /// Files of one instance, in their order.

@@ -10,7 +10,8 @@ struct OptionNames {
     std::string instance = "--instance NAME=FILE";
     std::string database = "--database";
     std::string lenient = "--lenient";
-    std::string alias = "--alias HOST=NAME";
+    /// Followed by `HOST=NAME`.
+    std::string alias = "--alias";
 };
 
 }  // namespace ssbroute::formats

@@ -117,8 +117,9 @@ Gap routes_gap(std::string const& database) {
 std::optional<Gap> namesake_gap(Server const& server) {
     auto const& namesakes = server.background.facts.namesakes;
     if (namesakes.empty()) return std::nullopt;
-    return Gap{fmt::format("The files for {} may be meant for this server.", fmt::join(namesakes, " or ")),
-               "If so, use the same name or --alias HOST=NAME. Otherwise qualify both names."};
+    return Gap{
+        fmt::format("The files for {} may be meant for this server.", fmt::join(namesakes, " or ")),
+        "If so, use one name for both in the original input. The warning about these names has the details."};
 }
 
 std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop) {

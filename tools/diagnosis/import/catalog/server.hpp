@@ -221,6 +221,10 @@ public:
     /// CREATE or ALTER ENDPOINT ... FOR SERVICE_BROKER; what is not given stays. There is one at most.
     void set_endpoint(std::optional<int> port, std::optional<MessageForwarding> forwarding);
 
+    /// Records that a script created the endpoint, and did not just alter it.
+    void mark_endpoint_created() { is_endpoint_created_ = true; }
+    [[nodiscard]] bool is_endpoint_created() const { return is_endpoint_created_; }
+
     /// DROP ENDPOINT: no port is known any more, and nothing is forwarded.
     void drop_endpoint(Place const& place);
     /// The port, if nothing says it and there may be an endpoint; for a server whose computer has a name.
@@ -350,6 +354,7 @@ private:
     std::optional<int> assumed_port_;
     bool knows_databases_ = false;
     bool shows_master_ = false;
+    bool is_endpoint_created_ = false;
 };
 
 }  // namespace ssbroute::formats

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "diagnosis/model/listener_role.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -51,6 +52,8 @@ std::set<std::string> ServerBinding::candidates(ServerIdentity const& wanted) co
 }
 
 BoundName ServerBinding::resolve(std::string_view name) const {
+    if (auto const found = listener_names_.find(ascii::lower(name)); found != listener_names_.end())
+        return found->second;
     auto const wanted = ServerIdentity::parse(name);
     std::map<std::string, BoundName> exact;  // by server
     for (auto const* one : similar_to(wanted)) {
@@ -71,6 +74,34 @@ std::vector<std::string> ServerBinding::namesakes(std::string const& server) con
         if (other != server && !is_in_other_domain(server, ServerIdentity::parse(other)))
             others.push_back(other);
     return others;
+}
+
+std::vector<ListenerReplica> ServerBinding::replicas_behind(std::string_view name) const {
+    auto wanted = ServerIdentity::parse(name);
+    wanted.instance = "";
+    std::vector<ListenerReplica> replicas;
+    if (auto const found = seen_.replicas.find(wanted.key()); found != seen_.replicas.end())
+        for (auto one : found->second) {
+            one.server = resolve(one.server).server;
+            if (wanted.matches(ServerIdentity::parse(one.listener)) &&
+                !is_in_other_domain(one.server, wanted))
+                replicas.push_back(std::move(one));
+        }
+    return replicas;
+}
+
+std::set<std::string> ServerBinding::portless_neighbors(std::string_view name) const {
+    auto wanted = ServerIdentity::parse(name);
+    auto const found = entries_.find(wanted.key());
+    if (!has_client_port(wanted.instance.value_or("")) || found == entries_.end()) return {};
+    std::set<std::string> servers;
+    for (auto const& [identity, bound] : found->second) {
+        wanted.instance = identity.instance;
+        if (!has_client_port(bound.server) && identity.matches(wanted) &&
+            !is_in_other_domain(bound.server, wanted))
+            servers.insert(bound.server);
+    }
+    return servers;
 }
 
 void ServerBinding::insert(BoundName bound) {
@@ -101,6 +132,32 @@ void ServerBinding::add_saved(BoundName const& bound) {
     add(bound);
 }
 
+void ServerBinding::add_listeners(std::string const& server, ServerFacts const& facts) {
+    for (auto const& listener : facts.listeners) {
+        seen_.domains.add(listener);
+        bool const is_primary = diagnosis::role_behind(facts, listener) == diagnosis::ListenerRole::primary;
+        seen_.replicas[ServerIdentity::parse(listener).key()].insert({listener, server, is_primary});
+    }
+}
+
+// A listener means its only primary, unless an export or an alias gives the name to one server.
+void ServerBinding::bind_to_primary(std::string const& name) {
+    auto const wanted = ServerIdentity::parse(name);
+    std::map<std::string, std::string> primaries;  // with the listener as each exports it
+    for (auto const& one : replicas_behind(name))
+        if (one.is_primary) primaries.emplace(one.server, one.listener);
+    if (primaries.size() != 1 || candidates(wanted).contains(resolve(name).server)) return;
+    auto const& [primary, listener] = *primaries.begin();
+    // A listener has its own port, but an instance name may select another instance on the primary's host.
+    if (wanted.instance.value_or("").starts_with('\\') &&
+        wanted.instance != ServerIdentity::parse(primary).instance)
+        return;
+    bool const is_exact = ascii::equal_without_case(wanted.host, listener);
+    if (is_exact || may_merge(wanted.host, listener))
+        listener_names_[ascii::lower(name)] = {name, primary,
+                                               is_exact ? BoundName::Kind::stated : BoundName::Kind::merged};
+}
+
 // An alias with a port binds only another form of the server's name, and none renames a server of an export.
 void ServerBinding::bind_aliases(std::set<std::string> const& undeclared) {
     if (aliases_.empty()) return;
@@ -112,7 +169,8 @@ void ServerBinding::bind_aliases(std::set<std::string> const& undeclared) {
         auto const found = known.find(ServerIdentity::parse(alias.server));
         if (found.size() != 1) continue;
         auto const target = ServerIdentity::parse(found.front());
-        auto const name = alias.host + target.instance.value_or("");
+        auto const name =
+            has_client_port(alias.host) ? alias.host : alias.host + target.instance.value_or("");
         if (!alias.has_port || ServerIdentity::parse(name).matches(target))
             insert({name, declare(found.front()), BoundName::Kind::stated});
     }
@@ -123,6 +181,7 @@ void ServerBinding::declare_all(std::set<std::string> names) {
     names.insert(seen_.used.begin(), seen_.used.end());
     for (auto const& bound : seen_.saved) add(bound);
     bind_aliases(names);
+    for (auto const& name : names) bind_to_primary(name);
     for (bool const has_domain : {false, true})
         for (auto const& name : names)
             if (ServerIdentity::parse(name).has_domain() == has_domain) declare(name);
@@ -153,8 +212,10 @@ bool ServerBinding::needs_another_pass() const {
             return ServerIdentity::parse(alias.host).key() == ServerIdentity::parse(server).key();
         });
     };
+    auto const is_listener = [&](std::string const& name) { return !replicas_behind(name).empty(); };
     return census_ != seen_ &&
-           (has_rival_names_ || std::any_of(late_servers_.begin(), late_servers_.end(), is_aliased));
+           (has_rival_names_ || std::any_of(seen_.used.begin(), seen_.used.end(), is_listener) ||
+            std::any_of(late_servers_.begin(), late_servers_.end(), is_aliased));
 }
 
 }  // namespace ssbroute::formats

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/model/facts.hpp"
 #include "diagnosis/model/host_domains.hpp"
 #include "diagnosis/model/place.hpp"
 #include "diagnosis/model/server_identity.hpp"
@@ -19,10 +20,26 @@ namespace ssbroute::formats {
 
 /// The caller's statement that a host is a certain server.
 struct HostAlias {
+    /// `HOST`, or `HOST,PORT` for one instance.
     std::string host;
     std::string server;
     /// It holds for one Service Broker port, so the host itself may be another computer.
     bool has_port = false;
+};
+
+/// Whether a name has the form `HOST,PORT`. Clients connect to that port, and routes do not.
+inline bool has_client_port(std::string_view name) { return name.find(',') != std::string_view::npos; }
+
+/// A server whose export lists an availability group listener.
+struct ListenerReplica {
+    std::string listener;
+    std::string server;
+    bool is_primary = false;
+
+    friend bool operator==(ListenerReplica const&, ListenerReplica const&) = default;
+    friend bool operator<(ListenerReplica const& a, ListenerReplica const& b) {
+        return std::tie(a.listener, a.server, a.is_primary) < std::tie(b.listener, b.server, b.is_primary);
+    }
 };
 
 /// A name in the form of sqlcmd's `-S`, and the server that it means.
@@ -50,6 +67,8 @@ struct NameCensus {
     std::set<std::string> used = {};
     /// The other names of the servers in saved imports.
     std::set<BoundName> saved = {};
+    /// By the ServerIdentity::key of the listener.
+    std::map<std::string, std::set<ListenerReplica>> replicas = {};
 
     friend bool operator==(NameCensus const&, NameCensus const&) = default;
 };
@@ -65,6 +84,7 @@ public:
 
     void add(BoundName bound);
     void add_saved(BoundName const& bound);
+    void add_listeners(std::string const& server, ServerFacts const& facts);
     /// Binds the aliases, these names and those of the census. Call it after adding the names of exports.
     void declare_all(std::set<std::string> names);
     /// Binds a name, and returns its server.
@@ -80,6 +100,10 @@ public:
     [[nodiscard]] BoundName resolve(std::string_view name) const;
     /// The other servers that a server may be, in alphabetical order.
     [[nodiscard]] std::vector<std::string> namesakes(std::string const& server) const;
+    /// The servers that export a listener with this name, in its short or qualified form.
+    [[nodiscard]] std::vector<ListenerReplica> replicas_behind(std::string_view name) const;
+    /// For `HOST,PORT`, the servers on that host that are named without a port.
+    [[nodiscard]] std::set<std::string> portless_neighbors(std::string_view name) const;
     /// For each name, its first use in each file.
     [[nodiscard]] std::map<std::string, std::vector<Place>> const& uses() const { return uses_; }
 
@@ -96,6 +120,7 @@ private:
 
     void insert(BoundName bound);
     void bind_aliases(std::set<std::string> const& undeclared);
+    void bind_to_primary(std::string const& name);
     // The names of the same instance on a host with the same first label.
     [[nodiscard]] std::vector<Entry const*> similar_to(ServerIdentity const& wanted) const;
     // The servers that nothing tells apart from this name.
@@ -106,6 +131,7 @@ private:
     std::vector<HostAlias> aliases_;
     NameCensus seen_;
     std::map<std::string, std::vector<Entry>> entries_;  // by ServerIdentity::key
+    std::map<std::string, BoundName> listener_names_;    // by lowercase name
     std::map<std::string, std::vector<Place>> uses_;
     std::set<std::string> late_servers_;  // those that declare_all did not know
     bool has_rival_names_ = false;

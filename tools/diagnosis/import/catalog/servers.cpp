@@ -27,7 +27,8 @@ Server& Servers::named(std::string_view name) {
             if (!is_this_computer(host)) servers_.back().add_host(host);
         }
         if (auto const given = ServerIdentity::parse(name);
-            given.has_domain() && binding_.resolve(name).kind == BoundName::Kind::merged)
+            given.has_domain() && binding_.resolve(name).kind == BoundName::Kind::merged &&
+            binding_.replicas_behind(name).empty())
             servers_[place->second].add_host(given.host);
         auto const index = place->second;
         place = places_.emplace(ascii::lower(name), index).first;

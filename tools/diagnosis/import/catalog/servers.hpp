@@ -61,6 +61,7 @@ public:
     std::set<std::string>& broker_files() { return broker_files_; }
 
     ServerBinding& binding() { return binding_; }
+    [[nodiscard]] ServerBinding const& binding() const { return binding_; }
     /// The servers that `named` has returned since the last call.
     std::vector<std::string> take_used();
 

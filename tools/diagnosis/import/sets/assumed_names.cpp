@@ -17,8 +17,10 @@ namespace {
 
 class NameRecorder {
 public:
-    NameRecorder(ServerBinding const& binding, OptionNames const& option_names, Import& import)
-        : binding_(binding), option_names_(option_names), import_(import) {
+    NameRecorder(Servers const& servers, ImportOptions const& options, Import& import)
+        : binding_(servers.binding()), options_(options), import_(import) {
+        for (auto const& server : servers.all())
+            if (server.is_endpoint_created()) endpoint_creators_.insert(server.name());
         for (auto& one : import.instances) facts_.emplace(one.name, &one.background.facts);
         for (auto const& source : import.sources)
             for (auto const& server : source.servers) {
@@ -37,17 +39,18 @@ public:
     }
 
     void record_namesakes(std::string const& server) {
-        auto others = binding_.namesakes(server);
-        std::erase_if(others, [&](std::string const& other) { return !facts_.contains(other); });
-        for (auto const& other : others) {
-            link(server, other);
-            link(other, server);
+        if (!exported_.contains(server)) {
+            if (record_listener(server)) return;
+            record_client_port(server);
         }
+        auto const others = link_all(server, binding_.namesakes(server));
         // Between two scripts, the warning is about the short name.
         auto const is_exported = [&](std::string const& one) { return exported_.contains(one); };
         if (!others.empty() &&
             (!ServerIdentity::parse(server).has_domain() || diagnosis::any_of(others, is_exported)))
-            warn(server, others);
+            warn(server, others,
+                 fmt::format("{}; to bind them, use the same name{}; to keep them apart, qualify both names",
+                             rival_domains(server), or_alias("HOST", "NAME")));
     }
 
     // Replaces the assumptions of a saved import, whose facts may have grown.
@@ -78,33 +81,84 @@ private:
             facts.is_provisional = true;
     }
 
-    void warn(std::string const& server, std::vector<std::string> others) {
-        for (auto& other : others) other = shown_name(other);
+    // Returns those of the others that were imported.
+    std::vector<std::string> link_all(std::string const& server, std::vector<std::string> others) {
+        std::erase_if(others, [&](std::string const& other) { return !facts_.contains(other); });
+        for (auto const& other : others) {
+            link(server, other);
+            link(other, server);
+        }
+        return others;
+    }
+
+    // A listener that was not bound to its primary may mean any replica. Returns whether the server is one.
+    bool record_listener(std::string const& server) {
+        auto replicas = binding_.namesakes(server);
+        auto const behind = binding_.replicas_behind(server);
+        if (behind.empty()) return false;
+        for (auto const& one : behind) diagnosis::add_once(replicas, one.server);
+        warn(server, link_all(server, replicas),
+             fmt::format("{}, because the input does not identify one primary replica for this listener; "
+                         "list the primary's export first, and use its name instead",
+                         rival_domains(server)));
+        return true;
+    }
+
+    // Exports lack the port for clients, so HOST,PORT may mean any exported instance on that host.
+    void record_client_port(std::string const& server) {
+        auto const& port = facts_.at(server)->endpoint.port;
+        std::vector<std::string> others;
+        for (auto const& other : binding_.portless_neighbors(server)) {
+            if (!exported_.contains(other)) continue;
+            auto const& other_port = facts_.at(other)->endpoint.port;
+            bool const has_own_endpoint =
+                endpoint_creators_.contains(server) && port && other_port && port->value != other_port->value;
+            if (!has_own_endpoint) others.push_back(other);
+        }
+        if (others.empty()) return;
+        auto advice = "; to bind them, use the same name" +
+                      or_alias(server, others.size() == 1 ? shown_name(others.front()) : "NAME");
+        if (options_.accepts_aliases)
+            advice +=
+                "; to keep them apart, name the export HOST,PORT with " + options_.option_names.instance;
+        warn(server, link_all(server, others), advice);
+    }
+
+    [[nodiscard]] std::string rival_domains(std::string const& server) const {
         auto const& domains = binding_.seen().domains.names_of(ServerIdentity::parse(server).host);
-        auto const reason =
-            domains.size() > 1 ? fmt::format(" (the input has {})", fmt::join(domains, " and ")) : "";
+        return domains.size() > 1 ? shortened(fmt::format(" (the input has {})", fmt::join(domains, " and ")))
+                                  : "";
+    }
+
+    [[nodiscard]] std::string or_alias(std::string const& host, std::string const& server) const {
+        return options_.accepts_aliases
+                   ? fmt::format(" or {} {}={}", options_.option_names.alias, host, server)
+                   : "";
+    }
+
+    void warn(std::string const& server, std::vector<std::string> others, std::string const& details) {
+        for (auto& other : others) other = shown_name(other);
         auto const uses = binding_.uses().find(server);
         import_.reported.push_back(omission(
             uses != binding_.uses().end() ? uses->second.front() : places_[server], Severity::warning,
-            fmt::format("'{}' could be {}, but is treated as another server{}; to bind them, use the "
-                        "same name or {}; to keep them apart, qualify both names",
-                        shortened(server), shortened(fmt::format("{}", fmt::join(others, " or "))),
-                        shortened(reason), option_names_.alias)));
+            fmt::format("'{}' could be {}, but is treated as another server{}", shortened(server),
+                        shortened(fmt::format("{}", fmt::join(others, " or "))), details)));
     }
 
     ServerBinding const& binding_;
-    OptionNames const& option_names_;
+    ImportOptions const& options_;
     Import& import_;
     std::map<std::string, ServerFacts*> facts_;
     std::map<std::string, Place> places_;  // the first file of each server
     std::set<std::string> exported_;       // the servers that more than scripts describe
+    std::set<std::string> endpoint_creators_;
 };
 
 }  // namespace
 
-void record_assumed_names(ServerBinding const& binding, std::vector<std::string> const& complete,
-                          OptionNames const& option_names, Import& import) {
-    NameRecorder recorder(binding, option_names, import);
+void record_assumed_names(Servers const& servers, std::vector<std::string> const& complete,
+                          ImportOptions const& options, Import& import) {
+    NameRecorder recorder(servers, options, import);
     recorder.record_merges();
     std::set<std::string, LessWithoutCase> const settled(complete.begin(), complete.end());
     for (auto const& one : import.instances)

@@ -5,13 +5,14 @@
 #include <vector>
 
 #include "diagnosis/import/catalog/server_binding.hpp"
+#include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/import/import.hpp"
 
 namespace ssbroute::formats {
 
 /// Adds the facts, assumptions and warnings. Two of the `complete` servers are never taken to be the same.
-void record_assumed_names(ServerBinding const& binding, std::vector<std::string> const& complete,
-                          OptionNames const& option_names, Import& import);
+void record_assumed_names(Servers const& servers, std::vector<std::string> const& complete,
+                          ImportOptions const& options, Import& import);
 
 /// The names of a saved server other than its own. Earlier releases saved a merged name only as a host, so
 /// this adds it to the facts.

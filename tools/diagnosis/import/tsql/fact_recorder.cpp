@@ -90,8 +90,10 @@ void FactRecorder::alter_contracts(ServiceFacts& service, AlterService const& st
 
 void FactRecorder::record(SetEndpoint const& statement) {
     auto& endpoint = server_.facts().endpoint;
-    if (statement.statement == SetEndpoint::Statement::create)
+    if (statement.statement == SetEndpoint::Statement::create) {
+        server_.mark_endpoint_created();
         endpoint = {.state = here(EndpointState::stopped), .forwarding = here(MessageForwarding::disabled)};
+    }
     if (statement.endpoint.text != unnamed_endpoint && (!endpoint.name || !endpoint.exists))
         endpoint.name = here(statement.endpoint.text);
     if (!endpoint.exists) endpoint.exists = here(true);
