@@ -1,7 +1,8 @@
-"""The testing library's example project under ctest, which starts a process for each test."""
+"""The testing library's example project in one process, under ctest, and with a process for each golden decision."""
 import json
 import os
 import resource
+import shutil
 import subprocess
 import tempfile
 from pathlib import Path
@@ -28,11 +29,15 @@ def install(build: Path, root: Path) -> None:
 
 def lines(build: Path) -> list[results.Result]:
     with tempfile.TemporaryDirectory() as folder:
-        root, example = Path(folder, "root"), Path(folder, "example")
+        root, source, example = Path(folder, "root"), Path(folder, "source"), Path(folder, "example")
+        shutil.copytree(EXAMPLE, source)
+        with open(source / "CMakeLists.txt", "a", encoding="utf-8") as project:
+            project.write("include(GoogleTest)\ngtest_discover_tests(router-test NO_PRETTY_VALUES PROPERTIES LABELS discovered)\n")
         install(build, root)
         config = next(root.glob("**/cmake/ssbroute"))
-        run("cmake", "-G", "Ninja", "-S", EXAMPLE, "-B", example, "-DCMAKE_BUILD_TYPE=Release", f"-Dssbroute_DIR={config}")
+        run("cmake", "-G", "Ninja", "-S", source, "-B", example, "-DCMAKE_BUILD_TYPE=Release", f"-Dssbroute_DIR={config}")
         run("cmake", "--build", example)
+        ctest = ("ctest", "--test-dir", str(example), "--no-tests=error", "--parallel", str(len(os.sched_getaffinity(0))))
         return [("CPU seconds of the example project, in one process", run(example / "router-test"), None),
-                ("CPU seconds of the example project, under ctest",
-                 run("ctest", "--test-dir", example, "--no-tests=error", "--parallel", str(len(os.sched_getaffinity(0)))), None)]
+                ("CPU seconds of the example project, under ctest", run(*ctest, "--label-exclude", "discovered"), None),
+                ("CPU seconds of the example project, with gtest_discover_tests", run(*ctest, "--label-regex", "discovered"), None)]

@@ -39,11 +39,15 @@ compile() {
 }
 
 @test "the example project builds with CMake and passes" {
-    cmake -G Ninja -S "$BATS_TEST_DIRNAME/../../docs/library/example" -B build -Dssbroute_DIR="$libraries/cmake/ssbroute"
+    cp -r "$BATS_TEST_DIRNAME/../../docs/library/example" .
+    cmake -G Ninja -S example -B build -Dssbroute_DIR="$libraries/cmake/ssbroute"
     cmake --build build
-    RC_PARAMS='seed=1 max_success=2000' run -0 build/router-test
-    [[ $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
+    RC_PARAMS='seed=1 max_success=2000' run -0 ctest --test-dir build --verbose
+    [[ $output == *'0 tests failed out of 3'* && $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
     [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Deduplication.'* ]]
+
+    grep -A1 -xF 'include(GoogleTest)' "$BATS_TEST_DIRNAME/../../docs/library.md" >>example/CMakeLists.txt
+    cmake --build build
     ctest --test-dir build --no-tests=error -R 'examples_2_.*outgoing_order_parts$'
 }
 

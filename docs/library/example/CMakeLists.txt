@@ -9,5 +9,8 @@ add_executable(router-test router_test.cpp)
 target_link_libraries(router-test ssbroute::testing GTest::gtest_main rapidcheck)
 
 enable_testing()
-include(GoogleTest)
-gtest_discover_tests(router-test WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}" NO_PRETTY_VALUES)
+# One test for each macro in router_test.cpp. The expression fails a name that matches no test.
+foreach(name Conformance Random Deduplication)
+    add_test(NAME ${name} COMMAND router-test --gtest_filter=${name}.* WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")
+    set_tests_properties(${name} PROPERTIES FAIL_REGULAR_EXPRESSION "Running 0 tests")
+endforeach()
