@@ -65,6 +65,37 @@ def reported_checks(program: str) -> dict[str, bool]:
     }
 
 
+def missing_service_records(program: str) -> list[str]:
+    """The examples' outcomes for a service that exists nowhere, without an identifier and with that of each local database."""
+    records = []
+    for case in map(json.loads, subprocess.check_output([program, "cases", "--no-derived"]).splitlines()):
+        scenario = case["scenario"]
+        message, databases = scenario["message"], scenario["instance"]["databases"]
+        # Only a catch-all route matches whatever the identifier is. Example 1 ¶2 is C-1.
+        if case.get("transcribes") in (None, "Example 1 ¶2") or "MATCH-5" not in case["rules"]:
+            continue
+        if any(message["to_service_name"] in database.get("services", []) for database in databases):
+            continue
+        for identifier in dict.fromkeys([None, *(database.get("service_broker_guid") for database in databases)]):
+            asked = scenario | {"message": message | {"to_broker_instance": identifier}}
+            records.append(json.dumps({"id": case["id"], "scenario": asked, "outcome": case["permitted"][0]}))
+    return records
+
+
+def missing_service_checks(program: str) -> dict[str, bool]:
+    records = missing_service_records(program)
+
+    def status(*options: str) -> int:
+        command = [program, "check-decisions", "--optional", "--profile", str(HERE / "literal.json"), *options, "-"]
+        return subprocess.run(command, input="\n".join(records), text=True, stdout=sys.stderr, check=False).returncode
+
+    return {
+        "all seven examples have a missing service": len({json.loads(record)["id"].split("/")[1] for record in records}) == 7,
+        "literal.json permits their outcomes, with and without a local identifier": status() == 0,
+        "with only-route=taken, it would not": status("--reading", "only-route=taken") == 1,
+    }
+
+
 def literal_checks(program: str) -> dict[str, bool]:
     def router(answers: Answers, *selection: str) -> int:
         return exit_status(program, "literal", [sys.executable, str(PYTHON_EXAMPLE / "router.py")], answers, *selection)
@@ -89,7 +120,7 @@ def literal_checks(program: str) -> dict[str, bool]:
     for reading in sorted(of_decisions):
         answers = of_decisions | {reading: preferred[reading]}
         checks[f"the Python router fails literal.json unless {reading} is reversed"] = router(answers, "--filter", "readings/*") == 1
-    return checks
+    return checks | missing_service_checks(program)
 
 
 def main(program: str, *profiles: str) -> None:
