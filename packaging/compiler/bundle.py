@@ -52,8 +52,10 @@ def edition_lines(folder: pathlib.Path) -> list[str]:
 
 
 def places_of_rules(root: pathlib.Path) -> dict[str, list[str]]:
+    """A rule's own code comes before the code that only refers to it."""
     locations: dict[str, list[str]] = {}
-    for path in (path for folder in CODE for path in contents(root / folder) if path.suffix in (".cpp", ".hpp")):
+    sources = [path for folder in CODE for path in contents(root / folder) if path.suffix in (".cpp", ".hpp")]
+    for path in sorted(sources, key=lambda source: source.parent not in (root / "src/routing", root / "src/delivery/rules")):
         text, name = path.read_text(encoding="utf-8"), path.relative_to(root).as_posix()
         for number, line in enumerate(text.splitlines(), 1):
             if found := RULE_COMMENT.match(line):

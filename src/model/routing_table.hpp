@@ -47,8 +47,9 @@ public:
     /// No route.
     RoutingTable() : RoutingTable(std::vector<Route>{}) {}
 
-    /// The table with these routes; an Error at `/N/name` if route N has the name of an earlier one
-    /// (DEFINE-11: route names are unique in a database).
+    /// DEFINE-11. Route names must be unique within a database.
+    ///
+    /// The table with these routes; an Error at `/N/name` if route N has the name of an earlier one.
     static Expected<RoutingTable> create(std::vector<Route> routes);
 
     [[nodiscard]] std::size_t size() const;

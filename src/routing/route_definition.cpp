@@ -149,9 +149,7 @@ public:
                            in_quotes(*definition_.broker_instance)));
     }
 
-    // DEFINE-11. Route names must be unique within a database.
-    //
-    // One definition cannot tell: RoutingTable::create checks it, and whoever makes routes one by one.
+    // DEFINE-11 concerns a whole table, so RoutingTable::create checks it.
 
     std::vector<Refusal> take() { return std::move(refusals_); }
 

@@ -13,6 +13,7 @@ from text import code, fence, folded, slug, table
 ENTRY = re.compile(r'^<a id="([^"]+)"></a>\n### \1\n', re.M)
 CONFLICT = re.compile(r'^<a id="(C-\d+)"></a>\n### \1: (.*)\n', re.M)
 CONFLICT_PAGES = {"spec/errata.md": "specification/errata.md", "spec/sources.md": "specification/sources.md"}
+LINKS = re.compile(r"^- \*\*Code and tests:.*\n", re.M)
 # The table of titles in spec/routing.md.
 TITLE = re.compile(r"^\| \[([A-Z]+-\d+)\]\(#\1\) \| (.*) \|$", re.M)
 
@@ -68,7 +69,8 @@ class Specification:
         self._timelines = timelines
         self._definitions = definitions
         markdown = (root / "spec/routing.md").read_text(encoding="utf-8")
-        self._introduction, self._sections = sections(markdown)
+        # The site shows the code and the tests themselves.
+        self._introduction, self._sections = sections(LINKS.sub("", markdown))
         self._titles = dict(TITLE.findall(markdown))
         documents.add_anchors(self._anchors())
 

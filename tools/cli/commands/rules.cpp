@@ -111,15 +111,6 @@ std::vector<std::string> bundled_for(std::string const& wanted, std::string cons
     return formats::parse_json(json).value().value(wanted, std::vector<std::string>());
 }
 
-// The rule's own code comes before the code that only refers to it.
-std::vector<std::string> code_for(std::string const& rule) {
-    auto places = bundled_for(rule, embedded::code_of_rules());
-    std::stable_partition(places.begin(), places.end(), [](std::string const& place) {
-        return place.starts_with("src/routing/") || place.starts_with("src/delivery/rules/");
-    });
-    return places;
-}
-
 std::vector<formats::GoldenTimeline> golden_timelines() {
     auto sources = conformance::golden_corpus();
     std::erase_if(sources, [](formats::Source const& one) { return !one.name.starts_with("timelines/"); });
@@ -152,7 +143,7 @@ std::string listed(std::string_view title, std::vector<std::string> const& value
 
 std::string text_of(CatalogueEntry const& entry, bool all) {
     auto text = fmt::format("{}\n{}\n\n{}\n", styled(entry.id, Style::bold), entry.text, entry.details);
-    text += listed("Code", code_for(entry.id));
+    text += listed("Code", bundled_for(entry.id, embedded::code_of_rules()));
     text += listed("Helper functions", bundled_for("Part of " + entry.id, embedded::code_of_rules()));
 
     auto const& decisions = conformance::golden_decisions();

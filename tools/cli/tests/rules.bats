@@ -160,6 +160,15 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     contains "AnExpiredRouteIsAsIfItWereNotThere (property-tests/main_invariants_test.cpp)"
 }
 
+@test "EXPIRY-1 and CHOOSE-0 lead with the main invariants, and the page's links are not repeated" {
+    run -0 ssbroute rules EXPIRY-1
+    [[ $(grep -A1 '^Properties' <<<"$output") == *"  AnExpiredRouteIsAsIfItWereNotThere "* ]]
+    run -0 ssbroute rules CHOOSE-0
+    [[ $(grep -A1 '^Properties' <<<"$output") == *"  CopiesOfALiveRouteDoNotChangeTheOddsOfAnyAddress "* ]]
+    [ "$(grep -c CopiesOfALiveRouteDoNot <<<"$output")" -eq 1 ]
+    [ "$(grep -c '^- ..Code and tests' "$specification/routing.md")" -eq "$(ids_of routing.md | wc -l)" ]
+}
+
 @test "a reading shows the passages that its other answer changes, with both outcomes" {
     run -0 ssbroute rules forwarding-inactive
     [ "$(grep -oE '^  Example [0-9] ¶[0-9]' <<<"$output" | xargs)" = "Example 6 ¶2 Example 7 ¶2" ]
