@@ -1,4 +1,12 @@
 // Probes: each names a transformation to test, and the features of a base case that could affect the result.
+//
+// A probe adds, for example, an expired route. Doing so to every base case would give too many cases, so the
+// probe groups the base cases by some features, such as the direction and the matching step, and uses one of
+// each group.
+//
+// Each of those yields two derived cases. They differ in the *neutral dimensions* (contexts.hpp): aspects
+// that must not affect routing, such as the order of the routes. Each such aspect is changed in one of the
+// two. README.md has a whole example.
 #pragma once
 
 #include <array>
@@ -46,12 +54,12 @@ Features features_of(BaseCase const& base, std::span<formats::GoldenCase const> 
 using Grouping = std::vector<Feature>;
 
 struct Probe {
-    /// The transformation for the first and the second case of a base case. If empty, the base case is tested
-    /// as it is.
+    /// The transformation to test: one for both derived cases, or one for each. If there is none, only the
+    /// neutral dimensions change.
     std::vector<Transformation> variants;
     /// A base case is used if it is the first of its group under any of these.
     std::vector<Grouping> groupings;
-    /// How many of the neutral dimensions are varied, counted from the first.
+    /// Only the first `neutral_count` entries of `neutral_dimensions()` are changed.
     std::size_t neutral_count = neutral_dimensions().size();
     /// Applied before the variant, where its side condition holds.
     std::optional<Transformation> preparation = std::nullopt;
