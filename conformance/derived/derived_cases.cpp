@@ -99,16 +99,6 @@ private:
 
 // ---- Building cases
 
-// Omits the null members of routes, as golden cases do.
-formats::OrderedJson compact_json(Scenario const& scenario) {
-    auto json = formats::write_scenario(scenario);
-    for (auto& database : json["instance"]["databases"])
-        for (auto& route : database["routes"])
-            for (auto member = route.begin(); member != route.end();)
-                member = member->is_null() ? route.erase(member) : std::next(member);
-    return json;
-}
-
 // A case whose id is known. Its last transformation, which can be expensive, is listed in its id but has not
 // been applied.
 struct PendingCase {
@@ -212,7 +202,7 @@ GoldenCase finished(MutableCase test_case) {
     std::ranges::sort(test_case.permitted, is_printed_before);
     std::ranges::sort(test_case.contested, is_printed_before, &formats::ContestedOutcomeRead::outcome);
     auto scenario = test_case.scenario.built();
-    auto json = compact_json(scenario);
+    auto json = formats::write_scenario(scenario, formats::RouteNulls::omitted);
     spell_times(json, test_case.scenario);
     if (test_case.rewrite_json != nullptr) test_case.rewrite_json(json);
     return {"",

@@ -19,7 +19,9 @@
 #include "conformance/generation/real_values.hpp"
 #include "conformance/runner/runner.hpp"
 #include "conformance/verdicts/generated_case.hpp"
+#include "formats/json/answer_json.hpp"
 #include "formats/json/scenario_json.hpp"
+#include "oracle/answer.hpp"
 #include "test_support/corpus.hpp"
 
 namespace ssbroute::conformance::derivation {
@@ -38,18 +40,27 @@ std::vector<GoldenCase> const& derived_cases() {
 }
 
 // Serializes the outcomes, readings and step rules, so that spelling and order are compared too.
-std::string expectation_of(GoldenCase golden, std::set<Rule> const& ignored) {
-    std::erase_if(golden.rules, [&](Rule rule) {
-        return ignored.contains(rule) || rules[static_cast<std::size_t>(rule)].kind != RuleKind::step;
-    });
-    golden.scenario_json = nullptr;
-    auto const flat = formats::write_flat(golden);
-    return flat["permitted"].dump() + flat["contested"].dump() + flat["rules"].dump();
+std::string expectation_of(auto const& outcomes, std::vector<Rule> const& applied,
+                           std::set<Rule> const& ignored) {
+    std::string text = "permitted ";
+    for (auto const& outcome : outcomes.permitted) text += formats::write_outcome(outcome).dump();
+    text += " contested ";
+    for (auto const& one : outcomes.contested)
+        text += formats::write_outcome(one.outcome, one.readings, {}).dump();
+    for (auto const rule : applied)
+        if (!ignored.contains(rule) && rules[static_cast<std::size_t>(rule)].kind == RuleKind::step)
+            text.append(" ").append(id(rule));
+    return text;
 }
 
 testing::AssertionResult agrees_with_oracle(GoldenCase const& derived, std::set<Rule> const& ignored = {}) {
-    auto const expected = expectation_of(derived, ignored);
-    auto const actual = expectation_of(generated_case(derived.scenario), ignored);
+    RoutingProcess process(derived.scenario);
+    auto const passed = rules_passed(process);
+    std::vector<Rule> applied;
+    for (auto const& entry : rules)
+        if (passed.contains(entry.rule)) applied.push_back(entry.rule);
+    auto const expected = expectation_of(derived, derived.rules, ignored);
+    auto const actual = expectation_of(answer(process), applied, ignored);
     if (expected == actual) return testing::AssertionSuccess();
     return testing::AssertionFailure() << "derived " << expected << "\noracle  " << actual << "\n"
                                        << derived.scenario_json;
@@ -226,9 +237,8 @@ TEST(Transformations, AgreeWithTheOracleOnRandomScenarios) {
 
 TEST(DerivedCases, AreNotDisplacedByNewGoldenCases) {
     auto const released_ids = [](std::vector<GoldenCase> const& cases) {
-        std::vector<std::string> ids;
-        for (auto const& one : cases)
-            if (edition_of(one.id) == first_derived_edition) ids.push_back(one.id);
+        auto ids = DerivedCases(cases).ids();
+        std::erase_if(ids, [](std::string const& one) { return edition_of(one) != first_derived_edition; });
         return ids;
     };
     // Each copy ties with its original in everything but the edition, and comes before it.
@@ -238,9 +248,9 @@ TEST(DerivedCases, AreNotDisplacedByNewGoldenCases) {
     auto extended = released;
     for (auto& one : extended) one.id += "-copy";
     extended.insert(extended.end(), released.begin(), released.end());
-    auto const expected = released_ids(DerivedCases(released).build());
+    auto const expected = released_ids(released);
     ASSERT_GT(expected.size(), 100U);
-    EXPECT_EQ(released_ids(DerivedCases(extended).build()), expected);
+    EXPECT_EQ(released_ids(extended), expected);
 }
 
 TEST(DerivedCases, KeepTheirIdsAndScenariosWhenContestedOutcomesChange) {

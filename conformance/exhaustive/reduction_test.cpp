@@ -13,6 +13,11 @@ namespace {
 
 using generation::ScenarioParts;
 
+ScopeIndex& scope_index() {
+    static ScopeIndex index;
+    return index;
+}
+
 Outcomes permitted_for(ScenarioParts const& parts) {
     auto const scenario = parts.built();
     RoutingProcess process(scenario);
@@ -29,7 +34,7 @@ Ask through(std::span<Law const> reductions, Ask ask) {
 }
 
 TEST(Reduction, TheIndexDoesNotFindAScenarioOutsideTheScope) {
-    ScopeIndex index;
+    auto& index = scope_index();
     ServiceName const service("S");
     ScenarioParts parts{.databases = {{.name = "msdb"}, {.name = "A", .services = {service}}},
                         .message = {.to_service_name = service}};
@@ -39,7 +44,7 @@ TEST(Reduction, TheIndexDoesNotFindAScenarioOutsideTheScope) {
 }
 
 TEST(Reduction, TheScopeDeterminesTheOutcomesOfRandomScenarios) {
-    ScopeIndex index;
+    auto& index = scope_index();
     auto const reduced = through(
         laws().first(laws().size() - 1),  // IDENTIFIER is not needed
         [&](ScenarioParts const& parts) -> Expected<Outcomes> {

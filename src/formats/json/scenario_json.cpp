@@ -10,6 +10,13 @@
 namespace ssbroute::formats {
 namespace {
 
+// An ordered object copies all its members, with everything in them, whenever it grows.
+OrderedJson object_with_capacity(std::size_t members) {
+    OrderedJson::object_t object;
+    object.reserve(members);
+    return object;
+}
+
 // A JSON `null` where a route has no value; the text of the value where it has one.
 OrderedJson text_or_null(std::optional<std::string> text) {
     return text ? OrderedJson(std::move(*text)) : OrderedJson(nullptr);
@@ -121,38 +128,46 @@ Expected<Scenario> read_scenario(Json const& value) {
     return Scenario::create(std::move(*instance), std::move(*message), now);
 }
 
-OrderedJson write_route(Route const& route) {
-    return {{"name", route.name},
-            {"remote_service_name", text_or_null(text_of(route.remote_service_name))},
-            {"broker_instance", text_or_null(text_of(route.broker_instance))},
-            {"lifetime", text_or_null(text_of(route.lifetime))},
-            {"address", route.address.text()},
-            {"mirror_address", text_or_null(text_of(route.mirror_address))}};
+OrderedJson write_route(Route const& route, RouteNulls nulls) {
+    auto value = object_with_capacity(6);
+    auto const write = [&](char const* name, std::optional<std::string> text) {
+        if (text || nulls == RouteNulls::written) value[name] = text_or_null(std::move(text));
+    };
+    write("name", route.name);
+    write("remote_service_name", text_of(route.remote_service_name));
+    write("broker_instance", text_of(route.broker_instance));
+    write("lifetime", text_of(route.lifetime));
+    write("address", route.address.text());
+    write("mirror_address", text_of(route.mirror_address));
+    return value;
 }
 
 namespace {
 
-OrderedJson write_database(Database const& database) {
-    OrderedJson value = {{"name", database.name}};
+OrderedJson write_database(Database const& database, RouteNulls nulls) {
+    auto value = object_with_capacity(5);
+    value["name"] = database.name;
     if (database.service_broker_guid) value["service_broker_guid"] = database.service_broker_guid->text();
     if (database.broker == Broker::disabled) value["is_broker_enabled"] = false;
     if (!database.services.empty()) value["services"] = OrderedJson::array();
     for (auto const& service : database.services) value["services"].push_back(service.text());
     value["routes"] = OrderedJson::array();
-    for (auto const* route : database.routes.as_given()) value["routes"].push_back(write_route(*route));
+    for (auto const* route : database.routes.as_given())
+        value["routes"].push_back(write_route(*route, nulls));
     return value;
 }
 
 }  // namespace
 
-OrderedJson write_instance(Instance const& instance) {
+OrderedJson write_instance(Instance const& instance, RouteNulls nulls) {
     OrderedJson value = OrderedJson::object();
     if (instance.message_forwarding() == MessageForwarding::enabled)
         value["is_message_forwarding_enabled"] = true;
     for (auto const& address : instance.addresses()) value["addresses"].push_back(address.text());
     for (auto const& service : instance.pending_route_requests())
         value["pending_route_requests"].push_back(service.text());
-    for (auto const& database : instance.databases()) value["databases"].push_back(write_database(database));
+    for (auto const& database : instance.databases())
+        value["databases"].push_back(write_database(database, nulls));
     return value;
 }
 
@@ -166,10 +181,10 @@ OrderedJson write_message(Message const& message) {
     return value;
 }
 
-OrderedJson write_scenario(Scenario const& scenario) {
-    OrderedJson value = OrderedJson::object();
+OrderedJson write_scenario(Scenario const& scenario, RouteNulls nulls) {
+    auto value = object_with_capacity(3);
     if (scenario.now()) value["now"] = scenario.now()->text();
-    value["instance"] = write_instance(scenario.instance());
+    value["instance"] = write_instance(scenario.instance(), nulls);
     value["message"] = write_message(scenario.message());
     return value;
 }

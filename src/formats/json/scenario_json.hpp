@@ -19,11 +19,14 @@ Expected<Message> read_message(Json const& value);
 /// A broker identifier in GUID form.
 Expected<BrokerIdentifier> read_guid(Json const& value);
 
+/// Whether a route has `null` members, as a row of sys.routes does, or omits them.
+enum class RouteNulls : bool { written, omitted };
+
 /// The scenario as its format says; members that have their default are left out.
-OrderedJson write_scenario(Scenario const& scenario);
+OrderedJson write_scenario(Scenario const& scenario, RouteNulls nulls = RouteNulls::written);
 /// Parts of a scenario.
-OrderedJson write_route(Route const& route);
-OrderedJson write_instance(Instance const& instance);
+OrderedJson write_route(Route const& route, RouteNulls nulls = RouteNulls::written);
+OrderedJson write_instance(Instance const& instance, RouteNulls nulls = RouteNulls::written);
 OrderedJson write_message(Message const& message);
 
 }  // namespace ssbroute::formats

@@ -18,6 +18,7 @@
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/review/passages.hpp"
 #include "conformance/review/reading_impact.hpp"
+#include "delivery/rules/reading_over_time.hpp"
 #include "formats/json/json_text.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
 #include "model/ascii.hpp"
@@ -111,9 +112,12 @@ std::vector<std::string> bundled_for(std::string const& wanted, std::string cons
     return formats::parse_json(json).value().value(wanted, std::vector<std::string>());
 }
 
-std::vector<formats::GoldenTimeline> golden_timelines() {
+// Reads only the groups whose text contains `mention`.
+std::vector<formats::GoldenTimeline> golden_timelines(std::string_view mention = "") {
     auto sources = conformance::golden_corpus();
-    std::erase_if(sources, [](formats::Source const& one) { return !one.name.starts_with("timelines/"); });
+    std::erase_if(sources, [&](formats::Source const& one) {
+        return !one.name.starts_with("timelines/") || one.text.find(mention) == std::string::npos;
+    });
     return formats::timelines_of(sources).value();
 }
 
@@ -147,7 +151,9 @@ std::string text_of(CatalogueEntry const& entry, bool all) {
     text += listed("Helper functions", bundled_for("Part of " + entry.id, embedded::code_of_rules()));
 
     auto const& decisions = conformance::golden_decisions();
-    auto const timelines = golden_timelines();
+    // A reading over time can also change timelines that do not name it.
+    auto const timelines =
+        delivery::reading_over_time_with_id(entry.id) ? golden_timelines() : golden_timelines(entry.id);
     std::set<std::string> changed;
     auto const reading = std::find_if(conformance::all_readings.begin(), conformance::all_readings.end(),
                                       [&](auto const& one) { return one.id == entry.id; });
