@@ -51,13 +51,15 @@ def lines(program: Path, measure: Measure) -> list[tuple[str, float, float | Non
 
         steps = record(program, permitted, events(redeploy, MESSAGES), network())
         repeat_last_delivery(permitted, rejected)
-        extra = statistics.median(check(rejected)[0] - 5 * check(permitted)[0] for _ in range(RUNS))
+        rejecting, permitting = (statistics.median(check(path)[0] for _ in range(RUNS)) for path in (rejected, permitted))
         memory = []
         for routes in (FEW_ROUTES, MANY_ROUTES):
             record(program, permitted, events(add_tenant, routes), network())
             memory.append(check(permitted)[1])
     return [
-        (f"seconds to reject the last of {steps:,} steps with route changes, minus 5 times those to permit them", extra, 1),
+        (f"seconds to permit {steps:,} steps with route changes", permitting, None),
+        # The search for hints has a fixed budget, on top of a few more passes over the history.
+        ("seconds to reject the last of those steps", rejecting, round(5 * permitting + 1, 2)),
         (f"memory of check-history, {MANY_ROUTES:,} created routes / {FEW_ROUTES}", memory[1] / memory[0], 15),
         (f"megabytes to check {MANY_ROUTES:,} created routes", memory[1] / 1e6, 300),
     ]

@@ -262,8 +262,10 @@ bool report_rule_contexts(std::span<formats::GoldenCase const> cases) {
         fmt::print("\n");
         ++problems;
     }
-    fmt::print("cases reach {} of {} possible cells, and {} of {} reachable combinations\n", counts.size(),
-               rules.size() * context_names.size() - letters.size(), covered.size(), reachable.size());
+    fmt::print(
+        "cases reach {} of {} possible pairs of a rule and a context, and {} of {} reachable combinations\n",
+        counts.size(), rules.size() * context_names.size() - letters.size(), covered.size(),
+        reachable.size());
     return problems == 0;
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands in the tables of docs/evidence.md and records each result as soon as it is known.
+"""Runs the commands in the tables of docs/evidence.md and records each result, with the current commit, as soon as it is known.
 
 Each command's output is printed. A result is its last line that contains a number, apart from the timing options of a run of timelines.
 Counts of test functions say nothing about what a row checks, so they are recorded as "passes", unless a test was skipped.
@@ -32,7 +32,9 @@ def run(command: str) -> tuple[bool, str]:
 
 
 def record(command: str, result: str) -> None:
-    page = ROW.sub(lambda row: f"{row['start']} {result} |" if row["command"] == command else row[0], PAGE.read_text(encoding="utf-8"))
+    commit = subprocess.check_output(["git", "rev-parse", "--short=8", "HEAD"], cwd=ROOT, text=True).strip()
+    cells = f" {result} | {commit} |"
+    page = ROW.sub(lambda row: row["start"] + cells if row["command"] == command else row[0], PAGE.read_text(encoding="utf-8"))
     PAGE.write_text(page, encoding="utf-8")
 
 
