@@ -1,13 +1,12 @@
 #include "conformance/timelines/history_hints.hpp"
 
 #include <algorithm>
-#include <bit>
 #include <cstdint>
-#include <map>
 #include <numeric>
 #include <optional>
 #include <utility>
 
+#include "conformance/verdicts/profile_search.hpp"
 #include "delivery/judge/judge.hpp"
 #include "delivery/judge/log_merge.hpp"
 
@@ -61,23 +60,12 @@ private:
     std::vector<std::size_t> order_;
 };
 
-// Tries the profiles with the fewest changed answers first. A rejection holds for every profile that agrees
-// on the readings that were consulted, so only those are changed next.
 void search_readings(JudgedHistory const& judged, Reruns& reruns, HistoryHints& hints) {
-    // For each number of changes and profile, the readings that no profile derived from it may change.
-    std::map<std::pair<int, Answers>, Answers> untried;
-    auto const add_neighbors = [&](Answers answers, Answers fixed, Answers consulted) {
-        for (auto const& reading : all_readings) {
-            if ((consulted & ~fixed & reading.mask) == 0) continue;
-            fixed |= reading.mask;
-            auto const next = answers ^ reading.mask;
-            untried.emplace(std::pair(std::popcount(next ^ judged.answers), next), fixed);
-        }
-    };
     auto const changing = [&](Answers changed) { return PartialProfile{changed, ~judged.answers & changed}; };
-    add_neighbors(judged.answers, 0, judged.consulted);
-    for (; !untried.empty(); untried.erase(untried.begin())) {
-        auto const answers = untried.begin()->first.second;
+    ProfileSearch search(judged.answers);
+    search.advance(judged.consulted);
+    while (!search.is_finished()) {
+        auto const answers = search.current();
         Answers consulted = 0;
         auto profile = profile_over_time(answers);
         profile.consulted = &consulted;
@@ -87,11 +75,9 @@ void search_readings(JudgedHistory const& judged, Reruns& reruns, HistoryHints& 
             hints.permitted_under = changing(answers ^ judged.answers);
             return;
         }
-        add_neighbors(answers, untried.begin()->second, consulted);
+        search.advance(consulted);
     }
-    Answers changed = 0;
-    for (auto const& one : untried) changed |= one.first.second ^ judged.answers;
-    hints.untried_readings = changing(changed);
+    hints.untried_readings = changing(search.untried_changes());
 }
 
 // Raises each time alone, and both only if neither is enough.

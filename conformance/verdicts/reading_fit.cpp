@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "conformance/verdicts/profile_search.hpp"
+
 namespace ssbroute::conformance {
 namespace {
 
@@ -15,20 +17,12 @@ struct Trial {
 // Each profile belongs to exactly one of the trials.
 std::vector<Trial> all_trials(std::function<Fit(delivery::ProfileOverTime const&)> const& fit_under) {
     std::vector<Trial> trials;
-    std::vector<PartialProfile> untried(1);
-    while (!untried.empty()) {
-        auto given = untried.back();
-        untried.pop_back();
+    for (ProfileSearch search(0); !search.is_finished();) {
         Answers consulted = 0;
-        auto profile = profile_over_time(given.answers);
+        auto profile = profile_over_time(search.current());
         profile.consulted = &consulted;
         auto const fit = fit_under(profile);
-        for (auto const& reading : all_readings) {
-            if ((consulted & ~given.fixed & reading.mask) == 0) continue;
-            given.fixed |= reading.mask;
-            untried.push_back({given.fixed, given.answers | reading.mask});
-        }
-        trials.push_back({given, fit});
+        trials.push_back({search.advance(consulted), fit});
     }
     return trials;
 }
