@@ -219,8 +219,8 @@ private:
         auto const& parameters = state_.parameters();
         auto const reading = leaving.most < parameters.forward_limit ? ForwardLimit::discards
                                                                      : state_.profile.answer<ForwardLimit>();
-        auto const at_fewest = loop_2(leaving.fewest, false, parameters, reading);
-        auto const at_most = loop_2(leaving.most, false, parameters, reading);
+        auto const at_fewest = loop_2(leaving.fewest, parameters, reading);
+        auto const at_most = loop_2(leaving.most, parameters, reading);
         if (at_most != PassingOn::passed_on) {
             auto& candidate = at_most == PassingOn::goes_round
                                   ? add(Kind::go_round, Effect::discard)

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "delivery/judge/check.hpp"
+#include "delivery/rules/forwarding_count.hpp"
 #include "delivery/timeline/message_index.hpp"
 #include "delivery/timeline/timeline.hpp"
 
@@ -143,7 +144,7 @@ public:
     [[nodiscard]] Dialog const& dialog(std::size_t conversation) const { return dialogs_[conversation]; }
     /// Whether a step at that time is after the conversation's lifetime, even with the tolerance.
     [[nodiscard]] bool has_expired(MessageKey message, UtcTime at) const {
-        return dialog(send(message).conversation).expires < earliest(at);
+        return exceeds_lifetime(earliest(at), dialog(send(message).conversation).expires);
     }
     [[nodiscard]] std::span<std::size_t const> acknowledge_events(std::string const& message) const;
 

@@ -15,8 +15,6 @@ enum class PassingOn : std::uint8_t {
     passed_on,
     /// It has been forwarded as often as it may be.
     discarded_for_its_count,
-    /// Its lifetime is over.
-    discarded_for_its_age,
     /// It has been forwarded as often as it may be, and only its lifetime ends it.
     goes_round,
 };
@@ -24,7 +22,8 @@ enum class PassingOn : std::uint8_t {
 /// How often a copy has been forwarded.
 using ForwardingCount = std::uint32_t;
 
-PassingOn loop_2(ForwardingCount& count, bool is_expired, Parameters const& parameters, ForwardLimit reading);
+PassingOn loop_2(ForwardingCount& count, Parameters const& parameters, ForwardLimit reading);
+bool exceeds_lifetime(UtcTime now, std::optional<UtcTime> const& lives_until);
 bool is_past_lifetime(UtcTime now, std::optional<UtcTime> const& lives_until);
 
 }  // namespace ssbroute::delivery

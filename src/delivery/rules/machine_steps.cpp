@@ -208,18 +208,20 @@ struct Looping {
     int age = 0;
     ForwardingCount count = 0;
 
-    PassingOn forward() {
+    // Returns nothing if the message is discarded for its lifetime.
+    std::optional<PassingOn> forward() {
         auto const at = [](int seconds) { return ssbroute::UtcTime::from_unix_seconds(seconds); };
         auto const lives_until = has_lifetime ? std::optional(at(lifetime)) : std::nullopt;
-        return loop_2(count, is_past_lifetime(at(age), lives_until), {.forward_limit = limit}, reading);
+        if (is_past_lifetime(at(age), lives_until)) return std::nullopt;
+        return loop_2(count, {.forward_limit = limit}, reading);
     }
 };
 
-std::string_view word_of(PassingOn effect) {
-    switch (effect) {
+std::string_view word_of(std::optional<PassingOn> effect) {
+    if (!effect) return "lifetime";
+    switch (*effect) {
         case PassingOn::passed_on: return "forwarded";
         case PassingOn::discarded_for_its_count: return "limit";
-        case PassingOn::discarded_for_its_age: return "lifetime";
         case PassingOn::goes_round: return "loops";
     }
     return {};

@@ -109,15 +109,6 @@ bool waits_with_its_conversation(Moment& now, Flight& flight) {
     return true;
 }
 
-// A forwarder discards an expired message before it looks for a route (LOOP-2).
-bool discard_if_expired(Moment& now, Flight const& flight) {
-    if (flight.origin || flight.part != Part::message || !now.is_expired(now.message(flight))) return false;
-    now.passes(RuleOverTime::loop_2);
-    now.tell(flight, ObservationKind::discard, "lifetime");
-    now.release(flight.message);
-    return true;
-}
-
 }  // namespace
 
 Message message_of(Moment& now, Flight const& flight) {
@@ -145,7 +136,12 @@ void decide(Moment& now, Flight flight) {
         schedule_retry(now, std::move(flight));
         return;
     }
-    if (discard_if_expired(now, flight)) return;
+    // An expired message is discarded before routing, but an acknowledgement or error only when it is
+    // forwarded.
+    if (!flight.origin && flight.part == Part::message && discard_if_expired(now, flight)) {
+        now.release(flight.message);
+        return;
+    }
     if (waits_with_its_conversation(now, flight)) return;
 
     if (is_outgoing_message(flight)) {

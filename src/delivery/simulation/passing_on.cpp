@@ -14,16 +14,15 @@ namespace {
 // Increments the forward count. Returns false if the copy goes no further.
 bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded) {
     now.passes(RuleOverTime::forward_2);
-    auto const passing = loop_2(forwarded, now.is_expired(now.message(flight)), now.parameters(),
-                                now.profile.answer<ForwardLimit>());
+    if (discard_if_expired(now, flight)) return false;
+    auto const passing = loop_2(forwarded, now.parameters(), now.profile.answer<ForwardLimit>());
     if (passing == PassingOn::passed_on) return true;
 
     now.passes(RuleOverTime::loop_2);
     if (passing == PassingOn::goes_round)
         now.tell(flight, ObservationKind::go_round);
     else
-        now.tell(flight, ObservationKind::discard,
-                 passing == PassingOn::discarded_for_its_age ? "lifetime" : "forward count");
+        now.tell(flight, ObservationKind::discard, "forward count");
     return false;
 }
 
@@ -114,6 +113,13 @@ void pass_on_to_principal(Moment& now, Flight flight, MirroredAttempt attempt) {
 }
 
 }  // namespace
+
+bool discard_if_expired(Moment& now, Flight const& flight) {
+    if (!now.is_expired(now.message(flight))) return false;
+    now.passes(RuleOverTime::loop_2);
+    now.tell(flight, ObservationKind::discard, "lifetime");
+    return true;
+}
 
 void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& address,
              std::optional<Address> const& mirror) {

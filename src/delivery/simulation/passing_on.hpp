@@ -8,6 +8,9 @@
 
 namespace ssbroute::delivery {
 
+/// Records a discard and returns true if the copy is past its lifetime. The caller releases the copy.
+bool discard_if_expired(Moment& now, Flight const& flight);
+
 /// Transmits `flight` to `address`. On a mirrored route, it goes to the partner that is the principal.
 void pass_on(Moment& now, Flight flight, ObservationKind kind, Address const& address,
              std::optional<Address> const& mirror);
