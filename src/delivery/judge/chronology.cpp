@@ -183,10 +183,7 @@ Outage Chronology::next_outage(InstanceNumber instance, UtcTime from) const {
 }
 
 std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, NetworkView view) const {
-    std::set<InstanceNumber> result;
-    for (InstanceNumber i = 0; i < instances_.size(); ++i)
-        result.insert(network(view).place(database, i).instance);
-    return result;
+    return network(view).hosts(database);
 }
 
 UtcTime Chronology::after_grace(DatabaseNumber database, UtcTime from) const {

@@ -53,7 +53,7 @@ std::shared_ptr<std::vector<DecisionResult> const> Decisions::results(DecisionIn
     auto const& timeline = chronology_.timeline();
     auto const* origin = input.origin ? &network.place(*input.origin, input.at).database : nullptr;
     auto const routes = timeline.last_route_change(at, origin, input.service, input.identifier, view.version);
-    auto& cached = results_[{&host.instance.msdb(), routes, chronology_.expiry_epoch(view.now), input}];
+    auto& cached = results_[{host.cache_key(), routes, chronology_.expiry_epoch(view.now), input}];
     if (cached) return cached;
 
     Message message{std::nullopt, input.sent_by, input.service, input.identifier, input.begun};

@@ -9,6 +9,12 @@
 namespace ssbroute::delivery::judge {
 namespace {
 
+bool is_principal(InstanceState const& instance) {
+    return instance.role == MirrorRole::principal ||
+           std::any_of(instance.mirrored_databases.begin(), instance.mirrored_databases.end(),
+                       [](MirroredDatabase const& one) { return one.role == MirrorRole::principal; });
+}
+
 class PathFinder {
 public:
     PathFinder(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
@@ -25,7 +31,6 @@ public:
     Paths find() {
         for (auto const& phase : chronology_.phases()) {
             view_ = phase.view;
-            add_principals();
             find_arrivals();
             if (phase.begin <= chronology_.timeline().end()) find_guarantees();
             if (phase_ < paths_.works_from) paths_.blocked.insert(phase_);
@@ -74,18 +79,17 @@ private:
         return !initiator_ || database == initiator_ ? database : std::nullopt;
     }
 
-    void add_principals() {
-        for (InstanceNumber i = 0; i < chronology_.timeline().instances().size(); ++i) {
-            auto const& instance = network().instance(i);
-            if (instance.role == MirrorRole::principal) principals_.insert(i);
-            for (auto const& database : instance.mirrored_databases)
-                if (database.role == MirrorRole::principal) principals_.insert(i);
-        }
+    bool has_been_principal(InstanceNumber instance) {
+        auto const& phases = chronology_.phases();
+        auto& first = first_principal_phase_[instance];
+        while (first <= phase_ && !is_principal(chronology_.network(phases[first].view).instance(instance)))
+            ++first;
+        return first <= phase_;
     }
 
-    [[nodiscard]] bool may_accept(NextInstance const& one, std::vector<NextInstance> const& next) const {
+    [[nodiscard]] bool may_accept(NextInstance const& one, std::vector<NextInstance> const& next) {
         return one.accepts ||
-               (one.instance && principals_.contains(*one.instance) && !decisions_.is_passable(next) &&
+               (one.instance && has_been_principal(*one.instance) && !decisions_.is_passable(next) &&
                 profile_.answer<RoleGivenUp>() == RoleGivenUp::last_principal);
     }
 
@@ -219,8 +223,8 @@ private:
     Incarnation side_;
     std::optional<DatabaseNumber> initiator_;
     std::set<std::optional<BrokerIdentifier>> identifiers_;
-    // The instances that have been a principal so far.
-    std::set<InstanceNumber> principals_;
+    // The first phase in which each instance is a principal, or else the first that has not been checked.
+    std::map<InstanceNumber, std::size_t> first_principal_phase_;
     // The copies that may be waiting in transit, each with the last phase in which it can have left the
     // sender.
     std::map<DecisionInput, std::size_t> in_transit_;

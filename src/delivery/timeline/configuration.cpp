@@ -30,23 +30,6 @@ auto find_mirrored(Mirrored& databases, std::string const& name) {
                         [&](MirroredDatabase const& one) { return one.name == name; });
 }
 
-// The instance as routing sees it. A mirror copy has its broker disabled, and a listener's address belongs to
-// the principal.
-Expected<Instance> routing_view(InstanceState const& now) {
-    if (now.mirrored_databases.empty() && now.configured.pending_route_requests().empty())
-        return now.configured;
-    auto parts = parts_of(now.configured);
-    for (auto const& one : now.mirrored_databases) {
-        if (one.role == MirrorRole::mirror)
-            for (auto& database : parts.databases)
-                if (database.name == one.name) database.broker = Broker::disabled;
-        bool const has_listener = one.role == MirrorRole::principal && one.listener &&
-                                  !now.configured.is_own_address(*one.listener);
-        if (has_listener) parts.addresses.push_back(*one.listener);
-    }
-    return Instance::create(std::move(parts));
-}
-
 }  // namespace
 
 bool is_loopback(Address const& address) {
@@ -61,18 +44,49 @@ Instance with_pending_requests(Instance const& instance, std::vector<ServiceName
     return Instance::create(std::move(parts)).value();
 }
 
-Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
-    for (auto const& setup : setups) {
-        InstanceState now{setup.instance, setup.instance,           Reach::up,
-                          setup.role,     setup.mirrored_databases, setup.links};
-        for (auto& one : now.mirrored_databases)
-            if (!one.role) one.role = setup.role;
-        // This cannot fail: the mirrored databases exist, and disabling a broker causes no conflict.
-        now.instance = routing_view(now).value_or(setup.instance);
-        instances_.push_back(std::make_shared<InstanceState const>(std::move(now)));
+InstanceState::InstanceState(InstanceSetup const& setup)
+    : role(setup.role),
+      mirrored_databases(setup.mirrored_databases),
+      links(setup.links),
+      configured_(setup.instance),
+      effective_(setup.instance) {
+    for (auto& one : mirrored_databases)
+        if (!one.role) one.role = role;
+    // This cannot fail: the mirrored databases exist, and disabling a broker causes no conflict.
+    if (auto view = routing_view()) effective_ = std::move(*view);
+}
+
+// The instance as routing sees it. A mirror copy has its broker disabled, and a listener's address belongs to
+// the principal.
+Expected<Instance> InstanceState::routing_view() const {
+    if (mirrored_databases.empty() && configured_.pending_route_requests().empty()) return configured_;
+    auto parts = parts_of(configured_);
+    for (auto const& one : mirrored_databases) {
+        if (one.role == MirrorRole::mirror)
+            for (auto& database : parts.databases)
+                if (database.name == one.name) database.broker = Broker::disabled;
+        bool const has_listener =
+            one.role == MirrorRole::principal && one.listener && !configured_.is_own_address(*one.listener);
+        if (has_listener) parts.addresses.push_back(*one.listener);
     }
+    return Instance::create(std::move(parts));
+}
+
+Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
+    for (auto const& setup : setups) instances_.push_back(std::make_shared<InstanceState const>(setup));
+    index_addresses();
     number_databases();
     synchronize_mirrors();
+}
+
+void Configuration::index_addresses() {
+    auto owners = std::make_shared<std::multimap<Address, InstanceNumber>>();
+    for (InstanceNumber i = 0; i < instances_.size(); ++i) {
+        for (auto const& address : instances_[i]->configured_.addresses()) owners->emplace(address, i);
+        for (auto const& database : instances_[i]->mirrored_databases)
+            if (database.listener) owners->emplace(*database.listener, i);
+    }
+    address_owners_ = std::move(owners);
 }
 
 // Mirrored databases on different instances are copies of one database if they have the same name, unless
@@ -82,7 +96,7 @@ void Configuration::number_databases() {
     std::vector<std::pair<Endpoint, Database const*>> mirrored;
     for (InstanceNumber i = 0; i < instances_.size(); ++i) {
         auto const& now = *instances_[i];
-        for (auto const& database : now.configured.databases()) {
+        for (auto const& database : now.configured_.databases()) {
             Endpoint const place{i, database.name};
             databases.tables.emplace(place, databases.tables.size());
             auto const as = find_mirrored(now.mirrored_databases, database.name);
@@ -100,6 +114,7 @@ void Configuration::number_databases() {
             }
             auto const number = databases.numbers.at(copy->first);
             databases.numbers.emplace(place, number);
+            databases.partners[number].insert({copy->first.instance, i});
             auto const& first = databases.places[number];
             auto const& role =
                 find_mirrored(instances_[first.instance]->mirrored_databases, first.database)->role;
@@ -126,11 +141,11 @@ std::optional<InstanceNumber> Configuration::resolve(InstanceNumber from, Addres
         return found == links->end() ? std::nullopt : std::optional(found->second);
     }
     if (is_loopback(address))
-        return instances_[from]->instance.is_own_address(address) ? std::optional(from) : std::nullopt;
-    auto const there = std::find_if(instances_.begin(), instances_.end(),
-                                    [&](auto const& one) { return one->instance.is_own_address(address); });
-    if (there == instances_.end()) return std::nullopt;
-    return static_cast<InstanceNumber>(there - instances_.begin());
+        return instances_[from]->effective_.is_own_address(address) ? std::optional(from) : std::nullopt;
+    auto const [first, last] = address_owners_->equal_range(address);
+    for (auto owner = first; owner != last; ++owner)
+        if (instances_[owner->second]->effective_.is_own_address(address)) return owner->second;
+    return std::nullopt;
 }
 
 std::optional<DatabaseNumber> Configuration::database(Endpoint const& place) const {
@@ -149,10 +164,22 @@ Endpoint const& Configuration::place(DatabaseNumber number, InstanceNumber last)
     return as != mirrored.end() && as->role == MirrorRole::principal ? found->first : live;
 }
 
+std::set<InstanceNumber> Configuration::hosts(DatabaseNumber number) const {
+    std::set result = {databases_->places[number].instance};
+    if (auto const partners = databases_->partners.find(number); partners != databases_->partners.end())
+        for (auto const partner : partners->second) result.insert(place(number, partner).instance);
+    return result;
+}
+
+bool Configuration::lists_service(Endpoint const& place, ServiceName const& service) const {
+    auto const& services = instances_[place.instance]->configured_.database(place.database)->services;
+    return std::find(services.begin(), services.end(), service) != services.end();
+}
+
 std::optional<BrokerIdentifier> const& Configuration::identifier(DatabaseNumber number,
                                                                  InstanceNumber last) const {
     auto const& found = place(number, last);
-    return instances_[found.instance]->configured.database(found.database)->service_broker_guid;
+    return instances_[found.instance]->configured_.database(found.database)->service_broker_guid;
 }
 
 Incarnation Configuration::incarnation(DatabaseNumber number) const {
@@ -164,7 +191,7 @@ bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier
                            ServiceName const& service) const {
     auto const& now = *instances_[number];
     for (auto const& one : now.mirrored_databases) {
-        auto const* database = now.configured.database(one.name);
+        auto const* database = now.configured_.database(one.name);
         if (database == nullptr) continue;
         auto const& services = database->services;
         bool const is_target = identifier && database->service_broker_guid
@@ -176,9 +203,9 @@ bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier
 }
 
 Expected<void> Configuration::replace(InstanceNumber number, InstanceState now) {
-    auto view = routing_view(now);
+    auto view = now.routing_view();
     if (!view) return fault("", view.error().message);
-    now.instance = std::move(*view);
+    now.effective_ = std::move(*view);
     instances_[number] = std::make_shared<InstanceState const>(std::move(now));
     return {};
 }
@@ -208,13 +235,13 @@ Expected<void> Configuration::change(Endpoint const& place, Change const& change
 template <typename Change>
 Expected<void> Configuration::change_copy(Endpoint const& place, Change const& change) {
     auto now = *instances_[place.instance];
-    auto parts = parts_of(now.configured);
+    auto parts = parts_of(now.configured_);
     auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
                                     [&](Database const& one) { return one.name == place.database; });
     if (auto changed = change(*found); !changed) return changed;
     auto configured = Instance::create(std::move(parts));
     if (!configured) return fault("", configured.error().message);
-    now.configured = std::move(*configured);
+    now.configured_ = std::move(*configured);
     return replace(place.instance, std::move(now));
 }
 
@@ -226,7 +253,7 @@ void Configuration::synchronize_mirrors() {
             find_mirrored(instances_[copy.instance]->mirrored_databases, copy.database)->role !=
                 MirrorRole::mirror)
             continue;
-        auto const& principal = *instances_[live.instance]->configured.database(live.database);
+        auto const& principal = *instances_[live.instance]->configured_.database(live.database);
         // This fails only if another database of the mirror's instance has the principal's identifier.
         static_cast<void>(change_copy(copy, [&](Database& database) -> Expected<void> {
             database = principal;
@@ -290,28 +317,29 @@ Expected<void> Configuration::move(DatabaseMoved const& event) {
                      fmt::format("expected a database of the instance at that time, found \"{}\"",
                                  event.database.database));
     auto here = *instances_[event.database.instance];
-    auto parts = parts_of(here.configured);
+    auto parts = parts_of(here.configured_);
     auto const found = std::find_if(parts.databases.begin(), parts.databases.end(),
                                     [&](Database const& one) { return one.name == event.database.database; });
     auto moved = std::move(*found);
     parts.databases.erase(found);
     auto without = Instance::create(std::move(parts));
     if (!without) return fault("", without.error().message);
-    here.configured = std::move(*without);
+    here.configured_ = std::move(*without);
     if (auto replaced = replace(event.database.instance, std::move(here)); !replaced) return replaced;
 
     auto there = *instances_[event.to];
-    auto others = parts_of(there.configured);
+    auto others = parts_of(there.configured_);
     others.databases.push_back(std::move(moved));
     auto with = Instance::create(std::move(others));
     if (!with) return fault("", with.error().message);
-    there.configured = std::move(*with);
+    there.configured_ = std::move(*with);
     if (auto replaced = replace(event.to, std::move(there)); !replaced) return replaced;
 
     auto databases = *databases_;
     Endpoint const place{event.to, event.database.database};
     databases.numbers.erase(event.database);
     databases.numbers.insert_or_assign(place, *number);
+    if (databases.partners.contains(*number)) databases.partners[*number].insert(event.to);
     databases.tables.erase(event.database);
     databases.tables.emplace(place, table(event.database));
     if (databases.places[*number] == event.database) databases.places[*number] = place;

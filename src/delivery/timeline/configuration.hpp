@@ -30,17 +30,30 @@ struct Incarnation {
     friend auto operator<=>(Incarnation const&, Incarnation const&) = default;
 };
 
-/// The routing tables are those at the start of the timeline. `Timeline::instance_for` has later routes.
-struct InstanceState {
-    /// The instance as configured, without the effects of mirroring roles.
-    Instance configured;
-    /// The instance as routing sees it: mirroring roles are applied, and no route request is pending.
-    Instance instance;
+/// An instance between two events. `Timeline::instance_for` gives the input for a routing decision.
+class InstanceState {
+public:
+    explicit InstanceState(InstanceSetup const& setup);
+
+    /// States with the same key give the same routing decisions, unless an event has changed a route.
+    [[nodiscard]] void const* cache_key() const { return &effective_.msdb(); }
+
     Reach reach = Reach::up;
-    MirrorRole role = MirrorRole::none;
+    MirrorRole role;
     /// `role` is copied from the instance where the timeline omits it.
-    std::vector<MirroredDatabase> mirrored_databases = {};
-    std::optional<std::map<Address, InstanceNumber>> links = std::nullopt;
+    std::vector<MirroredDatabase> mirrored_databases;
+    std::optional<std::map<Address, InstanceNumber>> links;
+
+private:
+    // Both instances keep their initial routes. Only Timeline knows the later ones.
+    friend class Configuration;
+    friend class Timeline;
+
+    [[nodiscard]] Expected<Instance> routing_view() const;
+
+    Instance configured_;
+    // Mirroring roles are applied, and no route request is pending.
+    Instance effective_;
 };
 
 /// Whether the host is `localhost`, `127.0.0.1` or `[::1]`.
@@ -70,6 +83,10 @@ public:
     [[nodiscard]] TableNumber table(Endpoint const& place) const { return databases_->tables.at(place); }
     /// The current location of a database that was last seen at `last`. It may have moved or failed over.
     [[nodiscard]] Endpoint const& place(DatabaseNumber number, InstanceNumber last) const;
+    /// The instances at which `place` can find the database.
+    [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber number) const;
+    /// The database must exist.
+    [[nodiscard]] bool lists_service(Endpoint const& place, ServiceName const& service) const;
     /// The broker identifier of the database that `place` finds.
     [[nodiscard]] std::optional<BrokerIdentifier> const& identifier(DatabaseNumber number,
                                                                     InstanceNumber last) const;
@@ -87,8 +104,11 @@ private:
         std::map<Endpoint, DatabaseNumber> numbers;
         std::map<Endpoint, TableNumber> tables;
         std::vector<Endpoint> places;
+        // The instances that can have a mirrored copy of each database.
+        std::map<DatabaseNumber, std::set<InstanceNumber>> partners;
     };
 
+    void index_addresses();
     void number_databases();
     void synchronize_mirrors();
     template <typename Change>
@@ -103,6 +123,8 @@ private:
 
     std::vector<std::shared_ptr<InstanceState const>> instances_;
     std::shared_ptr<Databases const> databases_;
+    // The instances that can have each address, in order. A listener's address follows the principal.
+    std::shared_ptr<std::multimap<Address, InstanceNumber> const> address_owners_;
     std::set<std::pair<InstanceNumber, InstanceNumber>> links_down_;
     std::map<DatabaseNumber, std::size_t> restores_;
 };

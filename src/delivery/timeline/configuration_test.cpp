@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "delivery/timeline/timeline.hpp"
 #include "test_support/timelines.hpp"
 
 namespace ssbroute::configuration_test {
@@ -20,9 +21,17 @@ void apply_event(Configuration& network, EventKind const& event) {
     EXPECT_TRUE(network.apply(event).has_value());
 }
 
-std::vector<std::string> databases(Configuration const& network, InstanceNumber number) {
+Instance instance_after(EventKind const& event, std::vector<InstanceSetup> const& setups,
+                        InstanceNumber number = 0) {
+    auto const begin = UtcTime::from_unix_seconds(0);
+    return Timeline::create({.start = begin, .instances = setups, .events = {{begin, event}}})
+        .value()
+        .instance_for({.to_service_name = ServiceName("OrderParts")}, number, 1);
+}
+
+std::vector<std::string> databases(Instance const& host) {
     std::vector<std::string> names;
-    for (auto const& one : network.instance(number).instance.databases()) names.push_back(one.name);
+    for (auto const& one : host.databases()) names.push_back(one.name);
     return names;
 }
 
@@ -55,9 +64,8 @@ TEST(ConfigurationTest, AMirrorHasTheRoutesOfItsPrincipal) {
     mirror.mirrored_databases = {{"Parts", MirrorRole::mirror}};
     auto principal = instance("b", {target(guid_1).routing_by({route("Current")})});
     principal.mirrored_databases = {{"Parts", MirrorRole::principal}};
-    Configuration network({mirror, principal});
-    apply_event(network, RoleChanged{0, MirrorRole::principal});
-    auto const routes = network.instance(0).instance.database("Parts")->routes.as_given();
+    auto const promoted = instance_after(RoleChanged{0, MirrorRole::principal}, {mirror, principal});
+    auto const routes = promoted.database("Parts")->routes.as_given();
     ASSERT_EQ(routes.size(), 1U);
     EXPECT_EQ(routes.front()->name, "Current");
 }
@@ -66,20 +74,20 @@ TEST(ConfigurationTest, AMirrorDisablesOnlyItsMirroredDatabases) {
     auto setup = instance("a", {target(guid_1), database("Stock").offering({"Counts"})});
     setup.role = MirrorRole::mirror;
     setup.mirrored_databases = {{"Parts"}};
-    Configuration network({setup});
-    EXPECT_THAT(network.instance(0).instance.databases_with_service(ServiceName("OrderParts")), IsEmpty());
-    EXPECT_THAT(network.instance(0).instance.databases_with_service(ServiceName("Counts")), SizeIs(1));
+    auto const mirror = instance_after(Advance{}, {setup});
+    EXPECT_THAT(mirror.databases_with_service(ServiceName("OrderParts")), IsEmpty());
+    EXPECT_THAT(mirror.databases_with_service(ServiceName("Counts")), SizeIs(1));
 
-    apply_event(network, RoleChanged{0, MirrorRole::principal});
-    EXPECT_THAT(network.instance(0).instance.databases_with_service(ServiceName("OrderParts")), SizeIs(1));
+    auto const promoted = instance_after(RoleChanged{0, MirrorRole::principal}, {setup});
+    EXPECT_THAT(promoted.databases_with_service(ServiceName("OrderParts")), SizeIs(1));
 }
 
 TEST(ConfigurationTest, MovingADatabaseDoesNotAffectTheOthers) {
-    Configuration network(
-        {instance("a", {database("First"), database("Second"), database("Third")}), instance("b", {})});
-    apply_event(network, DatabaseMoved{{0, "Second"}, 1});
-    EXPECT_THAT(databases(network, 0), ElementsAre("First", "Third", "msdb"));
-    EXPECT_THAT(databases(network, 1), ElementsAre("msdb", "Second"));
+    std::vector const setups = {instance("a", {database("First"), database("Second"), database("Third")}),
+                                instance("b", {})};
+    DatabaseMoved const moved{{0, "Second"}, 1};
+    EXPECT_THAT(databases(instance_after(moved, setups, 0)), ElementsAre("First", "Third", "msdb"));
+    EXPECT_THAT(databases(instance_after(moved, setups, 1)), ElementsAre("msdb", "Second"));
 }
 
 TEST(ConfigurationTest, OnlyConfigurationEventsChangeTheNetwork) {
@@ -172,6 +180,18 @@ TEST(ConfigurationTest, AListenerLeadsToThePrincipal) {
     EXPECT_EQ(network.reached(1, Address("TCP://a.example:4022")), 0U);
     apply_event(network, RoleChanged{1, MirrorRole::mirror, "Parts"});
     EXPECT_EQ(network.reached(0, listener), std::nullopt);
+}
+
+TEST(ConfigurationTest, EveryPrincipalHostsAMirroredDatabase) {
+    std::vector setups = {instance("a", {target(guid_1)}), instance("b", {target(guid_2)}),
+                          instance("c", {target(guid_1)})};
+    setups[0].mirrored_databases = setups[2].mirrored_databases = {{"Parts", MirrorRole::principal}};
+    Configuration network(setups);
+    auto const mirrored = network.database({0, "Parts"}).value();
+    EXPECT_THAT(network.hosts(mirrored), ElementsAre(0U, 2U));
+    EXPECT_THAT(network.hosts(network.database({1, "Parts"}).value()), ElementsAre(1U));
+    apply_event(network, RoleChanged{0, MirrorRole::mirror});
+    EXPECT_THAT(network.hosts(mirrored), ElementsAre(2U));
 }
 
 }  // namespace

@@ -162,7 +162,7 @@ Expected<void> Timeline::change_routes(Endpoint const& table, std::size_t event)
     auto const copies = network.copies(table);
     if (!copies) return tl::unexpected(copies.error());
     for (auto const& copy : *copies) {
-        auto const& initial = network.instance(copy.instance).instance.database(copy.database)->routes;
+        auto const& initial = network.instance(copy.instance).effective_.database(copy.database)->routes;
         auto& history = tables_.try_emplace(network.table(copy), initial).first->second;
         if (auto applied = history.apply(parts_.events[event].kind, event + 1); !applied && copy == table)
             return applied;
@@ -189,7 +189,7 @@ std::size_t Timeline::last_route_change(InstanceNumber at, std::string const* or
 }
 
 Instance Timeline::instance_for(Message const& message, InstanceNumber at, std::size_t events) const {
-    auto const& whole = after(events).instance(at).instance;
+    auto const& whole = after(events).instance(at).effective_;
     auto const* origin = message.origin_database ? &*message.origin_database : nullptr;
     if (last_route_change(at, origin, message.to_service_name, message.to_broker_instance, events) == 0)
         return whole;

@@ -7,8 +7,6 @@
 #include <string_view>
 #include <utility>
 
-#include "diagnosis/estate/server.hpp"
-
 namespace ssbroute::delivery {
 namespace {
 
@@ -70,9 +68,9 @@ void check_target_service(Timeline const& probe, RouteTrace& trace) {
     for (auto& hop : trace.message.hops)
         for (InstanceNumber i = 0; i < probe.instances().size(); ++i) {
             if (hop.kind != ObservationKind::deliver || hop.instance != probe.instances()[i].name) continue;
-            auto const* database =
-                probe.after(probe.events().size()).instance(i).instance.database(hop.object);
-            if (database == nullptr || diagnosis::has_service(*database, service)) continue;
+            auto const& network = probe.after(probe.events().size());
+            if (!network.database({i, hop.object}) || network.lists_service({i, hop.object}, service))
+                continue;
             hop.reason = fmt::format("database {} has no service '{}', so nothing replies", hop.object,
                                      service.text());
             trace.reply = {};

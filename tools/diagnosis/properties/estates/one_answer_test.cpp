@@ -45,7 +45,7 @@ std::vector<Outcome> permitted_at_sender(delivery::Timeline const& timeline, Pro
     auto const& conversation = timeline.conversations().front();
     Message const message{conversation.initiator.database, SentBy::initiator, conversation.to_service_name,
                           conversation.to_broker_instance};
-    auto const& sender = timeline.after(0).instance(conversation.initiator.instance).instance;
+    auto const sender = timeline.instance_for(message, conversation.initiator.instance, 0);
     RoutingProcess process(Scenario::create(sender, message, now()).value());
     return answer(process, profile, OtherReadings::left_out).permitted;
 }
