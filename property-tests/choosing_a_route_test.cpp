@@ -37,7 +37,7 @@ Rule step_of_first_choice(ScenarioParts const& parts) {
 
 ScenarioParts where_routes_meet(Shape const& shape = {}) {
     auto parts = *scenario_parts(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     return parts;
 }
@@ -74,8 +74,8 @@ bool expect_to_choose(ScenarioParts const& parts, std::string const& home, Rule 
     Lines expected;
     for (auto const& route : parts.searched().routes)
         if (is_candidate(route)) expected = joined(expected, {line(outcome_of(route))});
-    RC_ASSERT(may_pass(parts, step) == !expected.empty());
     if (!expected.empty()) expect_permitted(with_shadowed_routes(parts), expected);
+    REQUIRE_EQ(may_pass(parts, step), !expected.empty());
     return !expected.empty();
 }
 
@@ -86,7 +86,7 @@ std::string place_or_remove_service(Dice& dice, ScenarioParts& parts) {
 }
 
 PROPERTY(AnyMirroredRouteIsChosenFirst, "CHOOSE-1, MIRROR-1, CHOOSE-0", at_least(45)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = reaching_the_choice(dice);
     auto const home = place_or_remove_service(dice, parts);
     // Identical routes with different mirror addresses are all candidates.
@@ -113,7 +113,7 @@ PROPERTY(AMirroredLocalRouteIsChosenEvenWithoutTheService, "CHOOSE-1, LOCATE-4",
 }
 
 PROPERTY(ALocalRouteIsChosenNextIfTheInstanceHasTheService, "CHOOSE-2", at_least(20)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = reaching_the_choice(dice);
     auto const home = place_or_remove_service(dice, parts);
     parts = without_routes(parts, is_mirrored);
@@ -125,7 +125,7 @@ PROPERTY(ALocalRouteIsChosenNextIfTheInstanceHasTheService, "CHOOSE-2", at_least
 
 PROPERTY(TheServiceOfALocalRouteCanBeInADatabaseWithAnotherIdentifier, "CHOOSE-2, LOCATE-4", at_least(90)) {
     auto parts = with_distinct_addresses(with_matching_routes());
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     misplace_service(dice, parts);
     auto const others = passed_on_by(parts, is_network);
     auto local = parts.searched().routes.front();
@@ -136,7 +136,7 @@ PROPERTY(TheServiceOfALocalRouteCanBeInADatabaseWithAnotherIdentifier, "CHOOSE-2
 }
 
 PROPERTY(AnyRouteWithANetworkAddressIsChosenNext, "CHOOSE-3", at_least(50)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = reaching_the_choice(dice);
     auto const home = place_or_remove_service(dice, parts);
     parts = without_routes(
@@ -145,7 +145,7 @@ PROPERTY(AnyRouteWithANetworkAddressIsChosenNext, "CHOOSE-3", at_least(50)) {
 }
 
 PROPERTY(ATransportRouteIsChosenLast, "CHOOSE-4", at_least(25)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = reaching_the_choice(dice);
     auto const home = place_or_remove_service(dice, parts);
     parts = without_routes(parts, [&](Route const& route) {
@@ -178,13 +178,13 @@ PROPERTY(RoutesThatDifferInAnythingThatCountsAreDifferentChoices, "CHOOSE-0, CHO
     auto other = *chosen;
     other.address = Address("TCP://elsewhere:4022");
     interest.when(true);
-    RC_ASSERT(permitted(with_route_beside(parts, *chosen, other)) ==
-              joined(permitted(parts), Lines{line(Send{other.address})}));
+    REQUIRE_EQ(permitted(with_route_beside(parts, *chosen, other)),
+               joined(permitted(parts), Lines{line(Send{other.address})}));
 }
 
 PROPERTY(BesideALocalRouteToAServiceHereOtherRoutesDoNotMatter, "CHOOSE-2, CHOOSE-3, CHOOSE-4", at_least(9)) {
     auto parts = where_routes_meet();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_services_be_found(dice, parts, 50);
     auto other = *routes(parts.message);
     other.mirror_address.reset();
@@ -193,7 +193,7 @@ PROPERTY(BesideALocalRouteToAServiceHereOtherRoutesDoNotMatter, "CHOOSE-2, CHOOS
     // Where the service may not be found, the process may go back to the other routes.
     if (!chosen || step_of_first_choice(parts) != Rule::choose_2 || may_pass(parts, Rule::locate_4)) return;
     interest.when(true);
-    RC_ASSERT(permitted(with_route_beside(parts, *chosen, other)) == permitted(parts));
+    REQUIRE_EQ(permitted(with_route_beside(parts, *chosen, other)), permitted(parts));
 }
 
 PROPERTY(TransportIsChosenOnlyWhenNothingElseCouldBe, "CHOOSE-4, CHOOSE-3, CHOOSE-1", at_least(20)) {
@@ -204,7 +204,7 @@ PROPERTY(TransportIsChosenOnlyWhenNothingElseCouldBe, "CHOOSE-4, CHOOSE-3, CHOOS
     auto const chosen = a_first_choice(parts);
     if (!chosen || !chosen->address.is_network()) return;
     interest.when(true);
-    RC_ASSERT(permitted(with_route_beside(parts, *chosen, transport)) == permitted(parts));
+    REQUIRE_EQ(permitted(with_route_beside(parts, *chosen, transport)), permitted(parts));
 }
 
 PROPERTY(ATransportRouteUsesTheAddressAtTheStartOfTheServiceName, "TRANSPORT-1, TRANSPORT-2", at_least(50)) {
@@ -225,7 +225,7 @@ PROPERTY(ATransportRouteUsesTheAddressAtTheStartOfTheServiceName, "TRANSPORT-1, 
     auto const outcome = ways(parts).front().outcome;
     auto const& used =
         is<Send>(outcome) ? std::get<Send>(outcome).address : std::get<Forward>(outcome).address;
-    RC_ASSERT(used.text() == address);
+    REQUIRE_EQ(used.text(), address);
 }
 
 PROPERTY(WithoutAnAddressInTheNameATransportRouteIsUndeliverable,
@@ -235,7 +235,7 @@ PROPERTY(WithoutAnAddressInTheNameATransportRouteIsUndeliverable,
         "HTTP://a:4022", "TCP://:4022", "TCP://a b:4022", "TCP://a:+22", "TCP://a:", "x/TCP://a:4022",
         "a:4022", "LOCAL");
     auto parts = with_distinct_addresses(with_matching_routes());
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     rename_service(parts, parts.message.to_service_name, ServiceName(name));
     expect_permitted(parts, passed_on_by(parts, is_network));
 
@@ -248,10 +248,10 @@ PROPERTY(WithoutAnAddressInTheNameATransportRouteIsUndeliverable,
         parts.searched().routes.clear();
     add_route(parts.searched(), transport);
     interest.when(true);
-    RC_ASSERT(may_pass(parts, Rule::transport_2));
     expect_permitted(with_shadowed_routes(parts), undeliverable(parts));
-    RC_ASSERT(permitted(parts, with_reading(AbsentServiceOutgoing::drop)) == Lines{line(Drop{})});
-    RC_ASSERT(permitted(parts, with_reading(AbsentServiceIncoming::delay)) == Lines{line(Delay{})});
+    RC_ASSERT(may_pass(parts, Rule::transport_2));
+    REQUIRE_EQ(permitted(parts, with_reading(AbsentServiceOutgoing::drop)), Lines{line(Drop{})});
+    REQUIRE_EQ(permitted(parts, with_reading(AbsentServiceIncoming::delay)), Lines{line(Delay{})});
 }
 
 }  // namespace

@@ -9,7 +9,7 @@ namespace {
 
 PROPERTY(OnlyAnEnabledDatabaseHasItsServicesAndItsIdentifier, "ENABLED-1", at_least(45)) {
     auto parts = with_one_matching_route();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     parts.searched().routes.front().address = Address("LOCAL");
     auto const home = place_service(dice, parts);
     // A restored copy has the same services and identifier. Its name sorts first or last.
@@ -28,7 +28,7 @@ PROPERTY(OnlyAnEnabledDatabaseHasItsServicesAndItsIdentifier, "ENABLED-1", at_le
 
 PROPERTY(OnlyADisabledSenderDelaysAndOnlyADisabledMsdbDrops, "ENABLED-2, ENABLED-3", at_least(30)) {
     auto parts = with_distinct_addresses(with_one_matching_route());
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     for (auto& database : parts.databases)
         if (dice.percent(50)) database.broker = Broker::disabled;
     if (parts.searched().broker == Broker::enabled) {
@@ -39,9 +39,17 @@ PROPERTY(OnlyADisabledSenderDelaysAndOnlyADisabledMsdbDrops, "ENABLED-2, ENABLED
     expect_permitted(parts, parts.is_outgoing() ? Outcome(Delay{}) : Outcome(Drop{}));
 }
 
+PROPERTY(AnIncomingMessageIsDroppedWhileMsdbIsDisabledWhateverElse, "ENABLED-3", at_least(75)) {
+    auto parts = *scenario_parts({.from = From::outside});
+    auto const enabled = parts;
+    parts.database("msdb").broker = Broker::disabled;
+    interest.when(whole_answer(enabled) != whole_answer(parts));
+    REQUIRE_EQ(whole_answer(parts), Lines{line(Drop{})});
+}
+
 PROPERTY(ADisabledMsdbDropsRepliesToo, "ENABLED-3, REPLY-1", at_least(45)) {
     auto parts = with_one_matching_route({.from = From::outside, .identifiers = Identifiers::given});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     interest.when(place_service(dice, parts) != "msdb");
     parts.message.sent_by = SentBy::target;
     parts.database("msdb").broker = Broker::disabled;
@@ -51,7 +59,7 @@ PROPERTY(ADisabledMsdbDropsRepliesToo, "ENABLED-3, REPLY-1", at_least(45)) {
 PROPERTY(ADisabledBrokerIsAsIfItsServicesAndItsIdentifierWereGone,
          "ENABLED-1, REPLY-1, MATCH-6, CHOOSE-2, LOCATE-1, LOCATE-3", at_least(11)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(70)) let_services_be_found(dice, parts, 50);
     auto const enabled = parts;
     for (auto& database : parts.databases)
@@ -63,7 +71,7 @@ PROPERTY(ADisabledBrokerIsAsIfItsServicesAndItsIdentifierWereGone,
         database.service_broker_guid.reset();
     }
     interest.when(whole_answer(enabled) != whole_answer(parts));
-    RC_ASSERT(spelled_answer(emptied) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(emptied), spelled_answer(parts));
 }
 
 PROPERTY(ADisabledBrokerWithoutServicesAndIdentifierMayAsWellBeEnabled, "ENABLED-1", at_least(75)) {
@@ -79,7 +87,7 @@ PROPERTY(ADisabledBrokerWithoutServicesAndIdentifierMayAsWellBeEnabled, "ENABLED
         if (database.name != disabled.searched().name && database.name != "msdb")
             database.broker = Broker::enabled;
     interest.when(first_matching_step(disabled).has_value());
-    RC_ASSERT(spelled_answer(enabled) == spelled_answer(disabled));
+    REQUIRE_EQ(spelled_answer(enabled), spelled_answer(disabled));
 }
 
 PROPERTY(AnOutgoingMessageOfADisabledDatabaseIsDelayedWhateverElse, "ENABLED-2", at_least(65)) {
@@ -87,15 +95,7 @@ PROPERTY(AnOutgoingMessageOfADisabledDatabaseIsDelayedWhateverElse, "ENABLED-2",
     auto const enabled = parts;
     parts.searched().broker = Broker::disabled;
     interest.when(whole_answer(enabled) != whole_answer(parts));
-    RC_ASSERT(whole_answer(parts) == Lines{line(Delay{})});
-}
-
-PROPERTY(AnIncomingMessageIsDroppedWhileMsdbIsDisabledWhateverElse, "ENABLED-3", at_least(75)) {
-    auto parts = *scenario_parts({.from = From::outside});
-    auto const enabled = parts;
-    parts.database("msdb").broker = Broker::disabled;
-    interest.when(whole_answer(enabled) != whole_answer(parts));
-    RC_ASSERT(whole_answer(parts) == Lines{line(Drop{})});
+    REQUIRE_EQ(whole_answer(parts), Lines{line(Delay{})});
 }
 
 PROPERTY(ADisabledMsdbIsNoHindranceToOutgoingMessages, "ENABLED-3, ENABLED-2", at_least(55)) {
@@ -108,7 +108,7 @@ PROPERTY(ADisabledMsdbIsNoHindranceToOutgoingMessages, "ENABLED-3, ENABLED-2", a
     auto disabled = parts;
     disabled.database("msdb").broker = Broker::disabled;
     interest.when(first_matching_step(parts) < Rule::match_7);
-    RC_ASSERT(whole_answer(disabled) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(disabled), whole_answer(parts));
 }
 
 }  // namespace

@@ -1,9 +1,11 @@
 // "Finding matching routes".
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "support/asking.hpp"
 #include "support/generators.hpp"
+#include "support/odds.hpp"
 #include "support/property.hpp"
 #include "support/situations.hpp"
 
@@ -45,13 +47,13 @@ ScenarioParts matched(ScenarioParts parts) {
 // A scenario in which no step before `step` finds a route. Half of them have many routes for the service.
 ScenarioParts reaching(Rule step) {
     auto parts = reaching_matching();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const& message = parts.message;
     for (auto left = dice.percent(50) ? dice.below(8) : 0; left > 0; --left) {
         auto route = draw_route(dice, message);
         if (dice.percent(40))
             route.broker_instance = message.to_broker_instance.value_or(common_identifier());
-        parts = with_route(parts, route);
+        if (dice.keeps()) parts = with_route(parts, route);
     }
     bool const is_pending = std::count(parts.pending_route_requests.begin(),
                                        parts.pending_route_requests.end(), message.to_service_name) > 0;
@@ -67,15 +69,20 @@ bool expect_to_match(ScenarioParts const& parts, Rule step, RoutePredicate const
     std::set<std::string> expected;
     for (auto const& route : parts.searched().routes)
         if (matches(route)) expected.insert(route.name);
-    RC_ASSERT((first_matching_step(parts) == step) == !expected.empty());
-    if (expected.empty()) return false;
+    // With distinct addresses, a counterexample's outcome shows which routes matched.
+    auto const distinct = with_distinct_addresses(parts);
+    if (expected.empty()) {
+        REQUIRE_NE(first_matching_step(distinct), step);
+        REQUIRE_NE(first_matching_step(parts), step);
+        return false;
+    }
+    expect_permitted(distinct, passed_on_by(distinct, matches));
+    REQUIRE_EQ(first_matching_step(parts), step);
 
     std::set<std::string> found;
     for (auto const& way : ways(parts))
         for (auto const& route : way.first_match()->routes) found.insert(route.name);
-    RC_ASSERT(found == expected);
-    auto const distinct = with_distinct_addresses(parts);
-    expect_permitted(distinct, passed_on_by(distinct, matches));
+    REQUIRE_EQ(found, expected);
     return true;
 }
 
@@ -103,10 +110,30 @@ PROPERTY(WithoutAnIdentifierRoutesWithTheServiceNameAndAnyIdentifierMatch, "MATC
     }));
 }
 
+PROPERTY(EachIdentifierHasTheSameOddsHoweverManyRoutesItHas, "MATCH-3", at_least(50)) {
+    auto parts = reaching_matching({.from = From::a_database, .identifiers = Identifiers::none});
+    auto dice = any_dice();
+    parts.searched().routes.clear();
+    auto const identifiers = 2 + dice.below(2);
+    std::map<std::string, std::string> expected;
+    for (std::size_t i = 0; i < identifiers; ++i) {
+        BrokerIdentifier const identifier("aaaaaaaa-0000-0000-0000-00000000000" + std::to_string(i));
+        auto const count = 1 + dice.below(2);
+        interest.when(count > 1);
+        for (std::size_t port = 1; port <= count; ++port) {
+            Address const address("TCP://host" + std::to_string(i) + ":" + std::to_string(port));
+            add_route(parts.searched(),
+                      {"R", parts.message.to_service_name, respelled(dice, identifier), {}, address, {}});
+            expected[line(Send{address})] = "1/" + std::to_string(identifiers * count);
+        }
+    }
+    REQUIRE_EQ(odds_by_address(parts), expected);
+}
+
 // A mirrored route wins against the routes with its own identifier, but not against those with another.
 PROPERTY(OnlyTheRoutesOfThePickedIdentifierMatch, "MATCH-3, MIRROR-1", at_least(25)) {
     auto parts = with_distinct_addresses(reaching_matching({.identifiers = Identifiers::none}));
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto& routes = parts.searched().routes;
     for (auto& route : routes) {
         route.remote_service_name = parts.message.to_service_name;
@@ -124,7 +151,7 @@ PROPERTY(OnlyTheRoutesOfThePickedIdentifierMatch, "MATCH-3, MIRROR-1", at_least(
 
 PROPERTY(ARouteIsRequestedIfTheTableHasADynamicRoutingRouteAndNoRequestIsPending, "MATCH-4", at_least(25)) {
     auto parts = reaching(Rule::match_4);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const& target = parts.message.to_service_name;
     if (target.text() == dynamic_routing_service) return;
     for (auto& database : parts.databases) {
@@ -141,7 +168,7 @@ PROPERTY(ARouteIsRequestedIfTheTableHasADynamicRoutingRouteAndNoRequestIsPending
         expect_permitted(parts, Delay{RouteRequest::made});
         return;
     }
-    RC_ASSERT(first_matching_step(parts) > Rule::match_4);
+    REQUIRE_GT(first_matching_step(parts), Rule::match_4);
     auto without_dynamic = parts;
     for (auto& database : without_dynamic.databases) std::erase_if(database.routes, is_to_dynamic_routing);
     without_dynamic.pending_route_requests.clear();
@@ -157,13 +184,12 @@ PROPERTY(RoutesWithNeitherAServiceNameNorAnIdentifierMatch, "MATCH-5, NULL-1", a
 PROPERTY(WithAnIdentifierALocalServiceHasAnImplicitRouteAndOtherwiseTheMessageIsDelayed, "MATCH-6, MATCH-7",
          at_least(12)) {
     auto parts = reaching(Rule::match_6);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const& message = parts.message;
     if (dice.percent(25)) remove_service(parts);
     if (message.to_broker_instance && message.to_broker_instance->is_guid() && dice.percent(30))
         place_service(dice, parts);
     bool const is_implicit = message.to_broker_instance && is_offered(parts, message.to_service_name);
-    RC_ASSERT(first_matching_step(parts) == (is_implicit ? Rule::match_6 : Rule::match_7));
 
     auto const* database = identified(parts);
     bool const is_found = database != nullptr && offers(*database, message.to_service_name);
@@ -172,6 +198,24 @@ PROPERTY(WithAnIdentifierALocalServiceHasAnImplicitRouteAndOtherwiseTheMessageIs
         expect_permitted(parts, is_found ? Deliver{database->name} : undeliverable(parts));
     else
         expect_permitted(parts, Delay{});
+    REQUIRE_EQ(first_matching_step(parts), is_implicit ? Rule::match_6 : Rule::match_7);
+}
+
+PROPERTY(IfNoStepMatchesTheMessageIsDelayedWithoutARequest, "MATCH-7", at_least(30)) {
+    auto parts = reaching(Rule::match_6);
+    if (parts.message.to_broker_instance) remove_service(parts);
+    interest.when(!parts.searched().routes.empty());
+    expect_permitted(parts, Delay{});
+}
+
+PROPERTY(NullMatchesAnyServiceAndAnyIdentifier, "NULL-1", at_least(35)) {
+    auto parts = with_distinct_addresses(with_one_matching_route());
+    auto& route = parts.searched().routes.front();
+    interest.when(parts.message.to_broker_instance.has_value());
+    route.broker_instance.reset();
+    expect_permitted(parts, passed_on(parts, route.address));
+    route.remote_service_name.reset();
+    expect_permitted(parts, passed_on(parts, route.address));
 }
 
 PROPERTY(AMoreExactStepHidesAllLessExactRoutes,
@@ -185,7 +229,7 @@ PROPERTY(AMoreExactStepHidesAllLessExactRoutes,
     auto emptied = parts;
     emptied.searched().routes.clear();
     interest.when(permitted(with_route(emptied, route)) != permitted(emptied));
-    RC_ASSERT(permitted(with_route(parts, route)) == permitted(parts));
+    REQUIRE_EQ(permitted(with_route(parts, route)), permitted(parts));
 }
 
 PROPERTY(AMoreExactRouteMakesAllOthersIrrelevant, "MATCH-1, MATCH-2, MATCH-3, MATCH-5, MATCH-6",
@@ -196,7 +240,7 @@ PROPERTY(AMoreExactRouteMakesAllOthersIrrelevant, "MATCH-1, MATCH-2, MATCH-3, MA
     auto const takes = step_that_takes(route, parts.message);
     if (!ends || !takes || *takes >= *ends || *takes == Rule::match_4) return;
     interest.when(permitted(with_only_route(parts, route)) != permitted(parts));
-    RC_ASSERT(permitted(with_route(parts, route)) == permitted(with_only_route(parts, route)));
+    REQUIRE_EQ(permitted(with_route(parts, route)), permitted(with_only_route(parts, route)));
 }
 
 PROPERTY(WithAnIdentifierRoutesWithAnotherDoNotMatter, "MATCH-1, MATCH-2, MATCH-3", at_least(15)) {
@@ -209,13 +253,13 @@ PROPERTY(WithAnIdentifierRoutesWithAnotherDoNotMatter, "MATCH-1, MATCH-2, MATCH-
         });
         interest.when(count > 0 && database.name == parts.searched().name);
     }
-    RC_ASSERT(whole_answer(removed) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(removed), whole_answer(parts));
 }
 
 PROPERTY(EveryIdentifierOfTheRoutesIsPermitted, "MATCH-3", at_least(8)) {
     auto parts = *scenario_parts({.identifiers = Identifiers::none});
     auto const& target = parts.message.to_service_name;
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     clear_lifetimes(parts);
     let_routes_meet(dice, parts);
     std::erase_if(parts.searched().routes, [&](Route const& route) {
@@ -235,7 +279,7 @@ PROPERTY(EveryIdentifierOfTheRoutesIsPermitted, "MATCH-3", at_least(8)) {
         interest.when(!each.empty() && permitted(of_one) != each);
         each = joined(each, permitted(of_one));
     }
-    RC_ASSERT(permitted(parts) == each);
+    REQUIRE_EQ(permitted(parts), each);
 }
 
 // A table that names the target service nowhere, but has a route to the dynamic routing service.
@@ -256,7 +300,7 @@ PROPERTY(TheDynamicRoutingServiceIsAskedBeforeTheLastResort,
     if (!parts) return;
     std::erase(parts->pending_route_requests, parts->message.to_service_name);
     interest.when(true);
-    RC_ASSERT(permitted(*parts) == Lines{line(Delay{RouteRequest::made})});
+    REQUIRE_EQ(permitted(*parts), Lines{line(Delay{RouteRequest::made})});
 }
 
 PROPERTY(OnlyTheExactNameIsThatOfTheDynamicRoutingService, "MATCH-4, NAME-1", at_least(12)) {
@@ -269,7 +313,7 @@ PROPERTY(OnlyTheExactNameIsThatOfTheDynamicRoutingService, "MATCH-4, NAME-1", at
     interest.when(permitted(with_route(parts, route)) != permitted(parts));
     route.remote_service_name = ServiceName(name);
     if (name == parts.message.to_service_name.text()) return;
-    RC_ASSERT(whole_answer(with_route(parts, route)) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(with_route(parts, route)), whole_answer(parts));
 }
 
 PROPERTY(PendingRequestsMatterOnlyBesideARouteToTheDynamicRoutingService,
@@ -280,7 +324,7 @@ PROPERTY(PendingRequestsMatterOnlyBesideARouteToTheDynamicRoutingService,
     auto changed = without_dynamic;
     changed.pending_route_requests = {ServiceName("Other"), parts.message.to_service_name};
     interest.when(first_matching_step(without_dynamic) > Rule::match_4);
-    RC_ASSERT(spelled_answer(changed) == spelled_answer(without_dynamic));
+    REQUIRE_EQ(spelled_answer(changed), spelled_answer(without_dynamic));
     // The position of MATCH-4 is not in question either.
     for (auto const& way : ways(changed, {}, OtherReadings::explored))
         RC_ASSERT(!way.deviations.contains(Reading::dynamic_routing_order));
@@ -295,12 +339,12 @@ PROPERTY(TheIdentifierOfARouteToTheDynamicRoutingServiceDoesNotMatter, "MATCH-4"
     auto const with_identifier = with_dynamic_routing(drawn, route);
     if (!without_identifier) return;
     interest.when(first_matching_step(*without_identifier).has_value());
-    RC_ASSERT(whole_answer(*with_identifier) == whole_answer(*without_identifier));
+    REQUIRE_EQ(whole_answer(*with_identifier), whole_answer(*without_identifier));
 }
 
 PROPERTY(ARouteWithAnIdentifierOnlyIsNeverTaken, "NULL-1, MATCH-5, identifier-only-route", at_least(13)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const given = parts.message.to_broker_instance.value_or(BrokerIdentifier("no-guid"));
     for (auto& route : parts.searched().routes) {
         if (dice.percent(40)) continue;
@@ -312,7 +356,7 @@ PROPERTY(ARouteWithAnIdentifierOnlyIsNeverTaken, "NULL-1, MATCH-5, identifier-on
         std::erase_if(database.routes,
                       [](Route const& route) { return !route.remote_service_name && route.broker_instance; });
     interest.when(whole_answer(removed) != whole_answer(parts));
-    RC_ASSERT(permitted(removed) == permitted(parts));
+    REQUIRE_EQ(permitted(removed), permitted(parts));
 }
 
 // So that nothing before MATCH-6 matches, more often than not.
@@ -325,18 +369,22 @@ ScenarioParts with_few_matches(ScenarioParts parts, Dice& dice) {
 
 PROPERTY(AConversationWithAnIdentifierFindsAServiceHereAsByALocalRoute, "MATCH-6, MATCH-2", at_least(45)) {
     auto const drawn = *scenario_parts({.identifiers = Identifiers::given});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const parts = with_few_matches(drawn, dice);
-    if (first_matching_step(parts) != Rule::match_6) return;
+    // MATCH-7 is not skipped if the instance has the service, because MATCH-6 should have applied.
+    auto const step = first_matching_step(parts);
+    if (step < Rule::match_6 || (step == Rule::match_7 && !is_offered(parts, parts.message.to_service_name)))
+        return;
+    REQUIRE_EQ(step, Rule::match_6);
     interest.when(true);
     Route const local{
         "", parts.message.to_service_name, std::nullopt, std::nullopt, Address("LOCAL"), std::nullopt};
-    RC_ASSERT(permitted(with_route(parts, local)) == permitted(parts));
+    REQUIRE_EQ(permitted(with_route(parts, local)), permitted(parts));
 }
 
 PROPERTY(AMirrorAddressDoesNotChangeMatching, "MIRROR-1", at_least(30)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto without_mirrors = parts;
     for (auto& route : without_mirrors.searched().routes) route.mirror_address.reset();
     for (auto& route : parts.searched().routes)
@@ -346,7 +394,7 @@ PROPERTY(AMirrorAddressDoesNotChangeMatching, "MIRROR-1", at_least(30)) {
         interest.when(match != nullptr && std::any_of(match->routes.begin(), match->routes.end(),
                                                       [](Route const& one) { return one.mirror_address; }));
     }
-    RC_ASSERT(first_matches(without_mirrors) == first_matches(parts));
+    REQUIRE_EQ(first_matches(without_mirrors), first_matches(parts));
 }
 
 PROPERTY(AMirrorAddressDoesNotMakeARouteMatch, "MIRROR-1", at_least(50)) {

@@ -55,9 +55,10 @@ Expiry expiry_under(Profile const& profile, Scenario const& scenario) {
 }
 
 PROPERTY(TheRulesDecideTheSameOnTheWholeTableAsOnTheIndexedRoutes, "", at_least(25)) {
-    auto const scenario = *scenarios();
-    SeededDice dice(*seeds());
+    auto const parts = *scenario_parts();
+    auto dice = any_dice();
     auto const profile = any_profile(dice);
+    auto const scenario = tested(parts, profile);
     auto const& table = first_table(scenario);
     auto const whole_table = all_routes(table);
     interest.when(
@@ -76,13 +77,14 @@ PROPERTY(TheRulesDecideTheSameOnTheWholeTableAsOnTheIndexedRoutes, "", at_least(
         return transcript(recorder, outcome);
     };
     for (std::uint64_t seed = 0; seed < runs_per_scenario; ++seed)
-        RC_ASSERT(run(seed, true) == run(seed, false));
+        REQUIRE_EQ(run(seed, true), run(seed, false));
 }
 
 PROPERTY(TheTraceListsTheRoutesThatExpiryRemovesFromTheWholeTable, "EXPIRY-1", at_least(10)) {
-    auto const scenario = *scenarios();
-    SeededDice dice(*seeds());
+    auto const parts = *scenario_parts();
+    auto dice = any_dice();
     auto const profile = any_profile(dice);
+    auto const scenario = tested(parts, profile);
     auto const expiry = expiry_under(profile, scenario);
     SamplingArbiter arbiter(0, profile);
     routing::ListCache cache(arbiter);
@@ -96,15 +98,15 @@ PROPERTY(TheTraceListsTheRoutesThatExpiryRemovesFromTheWholeTable, "EXPIRY-1", a
     interest.when(!listed.empty());
     for (auto const& route : whole_table) {
         bool const is_removed = std::count(live.begin(), live.end(), route.name) == 0;
-        RC_ASSERT(std::count(listed.begin(), listed.end(), route.name) == (is_removed ? 1 : 0));
-        RC_ASSERT(expiry.removes(route) == is_removed);
+        REQUIRE_EQ(std::count(listed.begin(), listed.end(), route.name), is_removed ? 1 : 0);
+        REQUIRE_EQ(expiry.removes(route), is_removed);
     }
 }
 
 // A new process has nothing cached.
 PROPERTY(EarlierRunsOfAProcessDoNotChangeALaterOne, "", at_least(35)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(50)) let_routes_meet(dice, parts);
     if (dice.percent(25)) point_to_itself(dice, parts);
     auto const scenario = parts.built();
@@ -118,9 +120,9 @@ PROPERTY(EarlierRunsOfAProcessDoNotChangeALaterOne, "", at_least(35)) {
     Lines previous;
     for (std::uint64_t seed = 0; seed < runs_per_scenario; ++seed) {
         auto const profile = any_profile(dice);
-        RoutingProcess fresh(scenario);
+        RoutingProcess fresh(tested(parts, profile));
         auto const expected = run(fresh, seed, profile);
-        RC_ASSERT(run(reused, seed, profile) == expected);
+        REQUIRE_EQ(run(reused, seed, profile), expected);
         interest.when(seed > 0 && expected != previous);
         previous = expected;
     }
@@ -137,7 +139,7 @@ routing::Routes candidates_in(RouteSet const& set, Rule step) {
 
 PROPERTY(ARouteSetHoldsTheRoutesThatTheRulesMatchAndChooseAmong, "", at_least(30)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     clear_lifetimes(parts);
     if (auto const routes = parts.searched().routes; dice.percent(50))
@@ -154,13 +156,12 @@ PROPERTY(ARouteSetHoldsTheRoutesThatTheRulesMatchAndChooseAmong, "", at_least(30
         auto set = first.broker_instance ? named.with_identifier(*first.broker_instance)
                                          : named.without_identifier();
         interest.when(set.all().size() > 1);
-        RC_ASSERT(route_names(set.all()) == route_names(match->routes));
-        RC_ASSERT(set.has_identical() == way.passes(Rule::choose_0));
+        REQUIRE_EQ(route_names(set.all()), route_names(match->routes));
+        REQUIRE_EQ(set.has_identical(), way.passes(Rule::choose_0));
 
         for (auto const& step : way.steps) {
             if (step.rule == Rule::locate_4) set = set.without_local();
-            if (step.chosen)
-                RC_ASSERT(route_names(candidates_in(set, step.rule)) == route_names(step.routes));
+            if (step.chosen) REQUIRE_EQ(route_names(candidates_in(set, step.rule)), route_names(step.routes));
         }
     }
 }

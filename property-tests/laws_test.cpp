@@ -22,7 +22,7 @@ void expect_law(Interest& interest, conformance::Law const& law, From from = Fro
     };
     auto parts = *scenarios_from(draw, {.from = from});
     if (!parts.now) parts.now = generation::noon();  // Shrinking can remove it.
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     Profile profile;
     if (dice.percent(50)) {
         profile = any_profile(dice);
@@ -32,8 +32,13 @@ void expect_law(Interest& interest, conformance::Law const& law, From from = Fro
         return conformance::outcomes_of(answer_of(asked, profile, OtherReadings::left_out).permitted);
     };
     interest.when(ask(parts)->size() > 1);
-    bool const holds = conformance::evaluate(law.predict(parts, profile), ask).value() == ask(parts).value();
-    RC_ASSERT(holds);
+    auto const predicted = [&] {
+        Lines lines;
+        auto const concluded = conformance::evaluate(law.predict(parts, profile), ask);
+        for (auto const& outcome : concluded.value()) lines = joined(lines, {line(outcome)});
+        return lines;
+    };
+    REQUIRE_EQ(permitted(parts, profile), predicted());
 }
 
 PROPERTY(PairsOfRoutesDetermineTheOutcomes, "", at_least(30)) {
@@ -45,16 +50,16 @@ PROPERTY(APickedIdentifierActsLikeASpecifiedOne, "MATCH-3, MATCH-1, LOOP-1, rout
                conformance::provoke::identified_loops);
 }
 
-PROPERTY(ALoopedMessageIsRoutedAsIncoming, "LOOP-1, REPLY-1, SCOPE-2, ENABLED-3, FORWARD-2, CHOOSE-5",
+PROPERTY(ALoopedMessageIsRoutedAsIncoming, "CHOOSE-5, ENABLED-3, FORWARD-2, LOOP-1, REPLY-1, SCOPE-2",
          at_least(30)) {
     expect_law(interest, conformance::law_named("ARRIVAL"), From::a_database);
 }
 
-PROPERTY(BystanderDatabasesContributeIndependently, "LOCATE-3, CHOOSE-2, MATCH-6, ENABLED-1", at_least(30)) {
+PROPERTY(BystanderDatabasesContributeIndependently, "CHOOSE-2, ENABLED-1, LOCATE-3, MATCH-6", at_least(30)) {
     expect_law(interest, conformance::law_named("BYSTANDER"));
 }
 
-PROPERTY(RenamingValuesOnlyRenamesTheOutcomes, "NAME-1, MATCH-1, LOCATE-1, EXPIRY-1", at_least(30)) {
+PROPERTY(RenamingValuesOnlyRenamesTheOutcomes, "EXPIRY-1, LOCATE-1, MATCH-1, NAME-1", at_least(30)) {
     expect_law(interest, conformance::law_named("RENAMING"));
 }
 

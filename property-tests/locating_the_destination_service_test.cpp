@@ -10,7 +10,7 @@ namespace {
 // Several routes match, and more of them than by chance alone say LOCAL.
 ScenarioParts with_local_routes(Shape const& shape = {}) {
     auto parts = *scenario_parts(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(60)) let_routes_meet(dice, parts);
     for (auto& route : parts.searched().routes)
         if (dice.percent(40)) route.address = Address("LOCAL");
@@ -21,7 +21,7 @@ ScenarioParts with_local_routes(Shape const& shape = {}) {
 // Every matched route is LOCAL, and most databases list the service.
 ScenarioParts reaching_location(Shape const& shape = {}) {
     auto parts = with_matching_routes(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_services_be_found(dice, parts, 45);
     for (auto& route : parts.searched().routes) route.address = Address("LOCAL");
     return parts;
@@ -82,7 +82,7 @@ PROPERTY(AMessageThatComesBackDoesNotPreferItsSendingDatabase, "LOCATE-2, LOCATE
 
 PROPERTY(IfTheServiceIsNotFoundTheProcessStopsOrChoosesAgainWithoutTheLocalRoutes, "LOCATE-4", at_least(40)) {
     auto parts = with_matching_routes();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto& routes = parts.searched().routes;
     routes.front().address = Address("LOCAL");
     // The LOCAL route must be a candidate: it is mirrored, or no route is.

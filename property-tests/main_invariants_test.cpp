@@ -20,16 +20,15 @@ ScenarioParts without_expired_routes(ScenarioParts scenario) {
 // Expired-route exclusion: removing the expired routes never changes the answer.
 PROPERTY(AnExpiredRouteIsAsIfItWereNotThere, "EXPIRY-1", at_least(90)) {
     auto const scenario = *scenarios_with_expired(PlantedRoute::any);
-    RC_ASSERT(spelled_answer(scenario) == spelled_answer(without_expired_routes(scenario)));
+    REQUIRE_EQ(spelled_answer(scenario), spelled_answer(without_expired_routes(scenario)));
     interest.when(first_route_would_matter_if_live(scenario));
 }
 
 // Identical-route deduplication: routes with the same identifier, service name and address count as one.
 PROPERTY(CopiesOfALiveRouteDoNotChangeTheOddsOfAnyAddress, "CHOOSE-0", at_least(35)) {
     auto const scenario = *scenarios_with_competing_routes();
-    auto const with_copies = with_identical_routes(scenario, *seeds());
-    RC_LOG() << "With the copies: " << rc::toString(with_copies) << '\n';
-    RC_ASSERT(odds_by_address(with_copies) == odds_by_address(scenario));
+    auto const with_copies = with_identical_routes(scenario);
+    REQUIRE_EQ(odds_by_address(with_copies), odds_by_address(scenario));
     interest.when(odds_by_address(scenario).size() > 1 && may_pass(with_copies, Rule::choose_0));
 }
 
@@ -45,12 +44,12 @@ PROPERTY(RoutesToDifferentAddressesHaveEqualOdds, "CHOOSE-0", at_least(60)) {
     if (scenario.searched().broker != Broker::enabled) return;
     interest.when(true);
     for (auto const& entry : odds_by_address(scenario))
-        RC_ASSERT(entry.second == "1/" + std::to_string(count));
+        REQUIRE_EQ(entry.second, "1/" + std::to_string(count));
 }
 
 void expect_expired_routes_to_be_ignored(Interest& interest, ScenarioParts const& scenario) {
     interest.when(first_route_would_matter_if_live(scenario));
-    RC_ASSERT(spelled_answer(scenario) == spelled_answer(without_expired_routes(scenario)));
+    REQUIRE_EQ(spelled_answer(scenario), spelled_answer(without_expired_routes(scenario)));
 }
 
 PROPERTY(AnExpiredLocalRouteIsIgnored, "EXPIRY-1", at_least(90)) {
@@ -93,9 +92,9 @@ PROPERTY(AnEqualRouteChangesNothingNotEvenTheNumberOfChoices, "CHOOSE-0, identic
     auto const scenario = *scenarios_with_copied_route();
     auto const deduplicated = without_copied_routes(scenario);
     interest.when(may_pass(scenario, Rule::choose_0));
-    RC_ASSERT(whole_answer(scenario) == whole_answer(deduplicated));
+    REQUIRE_EQ(whole_answer(scenario), whole_answer(deduplicated));
     for (auto const others : {OtherReadings::left_out, OtherReadings::explored})
-        RC_ASSERT(ways(scenario, {}, others).size() == ways(deduplicated, {}, others).size());
+        REQUIRE_EQ(ways(scenario, {}, others).size(), ways(deduplicated, {}, others).size());
 }
 
 }  // namespace

@@ -1,30 +1,24 @@
 property_include = include_directories('.')
 
-# RapidCheck's generators, over those of conformance/generation.
-generators_library = static_library(
-    'ssbroute-generators',
-    files(
-        'support/generators.cpp',
-        'support/show.cpp',
-    ),
-    include_directories: property_include,
-    dependencies: [scenario_generation_dep, decision_formats_dep, rapidcheck],
-)
-generators_dep = declare_dependency(
-    link_with: generators_library,
-    include_directories: property_include,
-    dependencies: [scenario_generation_dep, decision_formats_dep, rapidcheck],
-)
-
-property_options = {'dependencies': [generators_dep, gtest_without_main], 'override_options': ['optimization=0']}
+property_options = {
+    'include_directories': property_include,
+    'dependencies': [scenario_generation_dep, decision_formats_dep, rapidcheck, gtest_without_main],
+    'override_options': ['optimization=0'],
+}
 property_runner = static_library(
     'property-runner',
     files(
         'support/asking.cpp',
+        'support/assertions.cpp',
+        'support/counterexample.cpp',
+        'support/generators.cpp',
         'support/main.cpp',
         'support/odds.cpp',
         'support/planted_routes.cpp',
         'support/property.cpp',
+        'support/runner.cpp',
+        'support/shrinking_dice.cpp',
+        'support/similar_values.cpp',
         'support/situations.cpp',
     ),
     kwargs: property_options,
@@ -46,15 +40,18 @@ decision_properties = static_library(
         'routing_process_test.cpp',
         'sending_on_test.cpp',
         'terms_and_values_test.cpp',
+        'value_equality_test.cpp',
     ),
     kwargs: property_options,
 )
 # These need the conformance kit and the simulator, which the suite `specification` does not build.
+further_options = property_options + {'dependencies': property_options['dependencies'] + [conformance_dep]}
+simulating = static_library('simulating', 'support/simulating.cpp', kwargs: further_options)
 further_properties = static_library(
     'law-and-timeline-properties',
-    files('laws_test.cpp', 'mirroring_test.cpp', 'over_time_test.cpp'),
-    dependencies: [generators_dep, conformance_dep, gtest_without_main],
-    override_options: 'optimization=0',
+    files('laws_test.cpp', 'mirroring_test.cpp', 'over_time_test.cpp', 'readings_over_time_test.cpp', 'recovery_test.cpp'),
+    link_with: simulating,
+    kwargs: further_options,
 )
 foreach name, part : {'decision-properties': decision_properties, 'law-and-timeline-properties': further_properties}
     test(
@@ -66,6 +63,14 @@ foreach name, part : {'decision-properties': decision_properties, 'law-and-timel
         timeout: 900,
     )
 endforeach
+
+test(
+    'counterexamples',
+    executable('counterexample-test', 'support/counterexample_test.cpp', link_whole: [property_runner, simulating], kwargs: further_options),
+    protocol: 'gtest',
+    suite: 'property-tests',
+    timeout: 300,
+)
 
 # Both sets in one program, for the mutation tests.
 executable('property-tests', link_whole: [property_runner, decision_properties, further_properties], kwargs: property_options)

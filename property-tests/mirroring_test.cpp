@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "support/property.hpp"
@@ -12,6 +14,20 @@ namespace ssbroute::testing {
 namespace {
 
 using namespace delivery;
+
+std::string name_of(Side side) { return side == Side::address ? "the address" : "the mirror address"; }
+
+std::string action_text(MirrorActionKind kind, Side side) {
+    return (kind == MirrorActionKind::ask ? "query " : "send to ") + name_of(side);
+}
+
+// Gives the sender a partner's response, and records it for the counterexample.
+void respond(Mirroring& sender, MirrorEvent event, ProfileOverTime const& profile = {}) {
+    constexpr std::array responses = {" claims the role", " denies the role", " is unreachable",
+                                      " accepts a message"};
+    current_run().add_event(name_of(event.side) + responses[static_cast<std::size_t>(event.kind)]);
+    sender.happens(event, profile);
+}
 
 // A mirrored pair, and a sender that takes one permitted action after the other.
 struct MirroredPair {
@@ -42,7 +58,15 @@ struct MirroredPair {
         if (up[side] && !principal[side]) kind = MirrorEventKind::denies;
         if (kind == MirrorEventKind::delivered) ++sent;
         has_claimed[side] = up[side] && principal[side];
-        sender.happens({kind, action.side}, profile);
+        respond(sender, {kind, action.side}, profile);
+    }
+
+    // Losing the wrong principal, hearing both, and the message itself.
+    void expect_delivery_soon() {
+        auto const before = sent;
+        for (int i = 0; i < 8 && sent == before; ++i) act(0);
+        std::string const after_eight_actions = sent > before ? "a delivery" : "no delivery";
+        REQUIRE_EQ(after_eight_actions, "a delivery");
     }
 
     // The numbers pick what happens next, so a shorter list is a simpler run.
@@ -51,28 +75,6 @@ struct MirroredPair {
             step % 4U == 0 ? change(step / 4U) : act(step / 4U);
     }
 };
-
-PROPERTY(NothingIsSentToAnAddressThatHasNotClaimedToBeThePrincipal, "MIRROR-2, MIRROR-3, MIRROR-4, MIRROR-5",
-         at_least(30)) {
-    MirroredPair pair;
-    if (*rc::gen::arbitrary<bool>()) pair.profile.prefer(ReadingOverTime::both_claim, 1);
-    pair.run();
-    interest.when(pair.sent > 0);
-    RC_ASSERT(pair.sent_to_silent == 0);
-}
-
-PROPERTY(WhenAPrincipalCanBeReachedAMessageIsSentSoon, "MIRROR-2, MIRROR-4, MIRROR-6", at_least(30)) {
-    MirroredPair pair;
-    pair.run();
-    interest.when(pair.sender.principal().has_value());
-    auto const side = *rc::gen::inRange<std::size_t>(0, 2);
-    pair.up[side] = true;
-    pair.principal = {side == 0, side == 1};
-    auto const sent = pair.sent;
-    // Losing the wrong principal, hearing both, and the message itself.
-    for (int i = 0; i < 8 && pair.sent == sent; ++i) pair.act(0);
-    RC_ASSERT(pair.sent > sent);
-}
 
 Side any_side() { return *rc::gen::element(Side::address, Side::mirror_address); }
 
@@ -86,25 +88,28 @@ Mirroring after_delivery_to(Side principal) {
     pair.run();
     pair.up = {true, true};
     pair.principal = {principal == Side::address, principal == Side::mirror_address};
-    auto const sent = pair.sent;
-    for (int i = 0; i < 8 && pair.sent == sent; ++i) pair.act(0);
-    RC_ASSERT(pair.sent > sent);
+    pair.expect_delivery_soon();
     return pair.sender;
+}
+
+std::vector<std::string> actions_of(Mirroring const& sender) {
+    std::vector<std::string> actions;
+    for (auto const& action : sender.permitted({})) actions.push_back(action_text(action.kind, action.side));
+    return actions;
 }
 
 // Asserts that the sender has only this action, and gives it the partner's response.
 void expect_only(Mirroring& sender, MirrorActionKind kind, Side side, MirrorEventKind response) {
-    auto const actions = sender.permitted({});
-    RC_ASSERT(actions.size() == 1U);
-    RC_ASSERT(actions.front().kind == kind);
-    RC_ASSERT(actions.front().side == side);
-    sender.happens({response, side}, {});
+    REQUIRE_EQ(actions_of(sender), std::vector{action_text(kind, side)});
+    respond(sender, {response, side});
 }
 
-bool may(Mirroring const& sender, MirrorActionKind kind, Side side) {
-    auto const actions = sender.permitted({});
-    return std::any_of(actions.begin(), actions.end(),
-                       [&](MirrorAction const& one) { return one.kind == kind && one.side == side; });
+void expect_action(Mirroring const& sender, MirrorActionKind kind, Side side, bool is_permitted) {
+    auto const agrees = [&](std::vector<std::string> const& actions, std::string const& action) {
+        return (std::find(actions.begin(), actions.end(), action) != actions.end()) == is_permitted;
+    };
+    REQUIRE_RELATION(agrees, is_permitted ? "may " : "must not ", actions_of(sender),
+                     action_text(kind, side));
 }
 
 PROPERTY(UntilTheFirstDeliveryBothAddressesAreQueried, "MIRROR-2", at_least(40)) {
@@ -113,16 +118,16 @@ PROPERTY(UntilTheFirstDeliveryBothAddressesAreQueried, "MIRROR-2", at_least(40))
     // Without a claim, both are queried again.
     for (auto rounds = *rc::gen::element(0, 0, 1, 3); rounds > 0; --rounds) {
         interest.when(true);
-        RC_ASSERT(may(sender, MirrorActionKind::ask, first));
-        sender.happens({any_failure(), first}, {});
+        expect_action(sender, MirrorActionKind::ask, first, true);
+        respond(sender, {any_failure(), first});
         expect_only(sender, MirrorActionKind::ask, other(first), any_failure());
     }
     auto const principal = any_side();
     for (auto const side : {first, other(first)}) {
-        RC_ASSERT(may(sender, MirrorActionKind::ask, side));
-        RC_ASSERT(!may(sender, MirrorActionKind::send, side));
-        sender.happens({side == principal ? MirrorEventKind::claims : any_failure(), side}, {});
-        RC_ASSERT(may(sender, MirrorActionKind::send, side) == (side == principal));
+        expect_action(sender, MirrorActionKind::ask, side, true);
+        expect_action(sender, MirrorActionKind::send, side, false);
+        respond(sender, {side == principal ? MirrorEventKind::claims : any_failure(), side});
+        expect_action(sender, MirrorActionKind::send, side, side == principal);
     }
     expect_only(sender, MirrorActionKind::send, principal, MirrorEventKind::delivered);
     expect_only(sender, MirrorActionKind::send, principal, MirrorEventKind::delivered);
@@ -132,7 +137,7 @@ PROPERTY(WhileThePrincipalIsKnownItGetsEveryMessageAndTheMirrorIsNotContacted, "
     auto const principal = any_side();
     auto sender = after_delivery_to(principal);
     interest.when(true);
-    RC_ASSERT(sender.permitted({}).front().rule == RuleOverTime::mirror_3);
+    REQUIRE_EQ(sender.permitted({}).front().rule, RuleOverTime::mirror_3);
     for (int i = 0; i < 3; ++i)
         expect_only(sender, MirrorActionKind::send, principal, MirrorEventKind::delivered);
 }
@@ -147,13 +152,22 @@ PROPERTY(WhenThePrincipalIsLostTheOtherPartnerGetsMessagesIfItClaimsTheRole, "MI
     expect_only(sender, MirrorActionKind::ask, other(principal),
                 claims ? MirrorEventKind::claims : any_failure());
     interest.when(claims);
-    RC_ASSERT(may(sender, MirrorActionKind::send, other(principal)) == claims);
-    RC_ASSERT(!may(sender, MirrorActionKind::send, principal));
+    expect_action(sender, MirrorActionKind::send, other(principal), claims);
+    expect_action(sender, MirrorActionKind::send, principal, false);
     for (int i = 0; claims && i < 3; ++i)
         expect_only(sender, MirrorActionKind::send, other(principal), MirrorEventKind::delivered);
 }
 
-PROPERTY(WithoutAClaimNothingIsSentAndBothAddressesAreRetriedUntilOneClaims, "MIRROR-5, MIRROR-6",
+PROPERTY(NothingIsSentToAPartnerThatDoesNotTakeOver, "MIRROR-5", at_least(90)) {
+    auto const principal = any_side();
+    auto sender = after_delivery_to(principal);
+    expect_only(sender, MirrorActionKind::send, principal, MirrorEventKind::unreachable);
+    expect_only(sender, MirrorActionKind::ask, other(principal), any_failure());
+    interest.when(true);
+    expect_action(sender, MirrorActionKind::send, other(principal), false);
+}
+
+PROPERTY(WithoutAClaimNothingIsSentAndBothAddressesAreRetriedUntilOneClaims, "MIRROR-6, MIRROR-5",
          at_least(50)) {
     auto const principal = any_side();
     auto sender = after_delivery_to(principal);
@@ -169,6 +183,28 @@ PROPERTY(WithoutAClaimNothingIsSentAndBothAddressesAreRetriedUntilOneClaims, "MI
     }
     expect_only(sender, MirrorActionKind::ask, next, MirrorEventKind::claims);
     expect_only(sender, MirrorActionKind::send, next, MirrorEventKind::delivered);
+}
+
+PROPERTY(NothingIsSentToAnAddressThatHasNotClaimedToBeThePrincipal, "MIRROR-2, MIRROR-3, MIRROR-4, MIRROR-5",
+         at_least(30)) {
+    MirroredPair pair;
+    if (*rc::gen::arbitrary<bool>()) {
+        current_run().add_event("the reading is both-claim=neither");
+        pair.profile.prefer(ReadingOverTime::both_claim, 1);
+    }
+    pair.run();
+    interest.when(pair.sent > 0);
+    REQUIRE_EQ(pair.sent_to_silent, 0);
+}
+
+PROPERTY(WhenAPrincipalCanBeReachedAMessageIsSentSoon, "MIRROR-2, MIRROR-4, MIRROR-6", at_least(30)) {
+    MirroredPair pair;
+    pair.run();
+    interest.when(pair.sender.principal().has_value());
+    auto const side = *rc::gen::inRange<std::size_t>(0, 2);
+    pair.up[side] = true;
+    pair.principal = {side == 0, side == 1};
+    pair.expect_delivery_soon();
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 // "Over time": state machines driven by chance, and small networks.
 #include <algorithm>
 #include <array>
-#include <gtest/gtest.h>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,17 +10,15 @@
 #include <vector>
 
 #include "conformance/generation/timelines/networks.hpp"
-#include "delivery/judge/judge.hpp"
 #include "delivery/rules/acknowledgement.hpp"
 #include "delivery/rules/dynamic_routing.hpp"
-#include "delivery/rules/forwarding_count.hpp"
 #include "delivery/rules/order.hpp"
-#include "delivery/rules/rule_over_time.hpp"
 #include "delivery/simulation/histories.hpp"
 #include "delivery/simulation/independence.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
+#include "support/simulating.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -33,28 +30,39 @@ using Script = std::vector<std::uint8_t>;
 
 Script script() { return *rc::gen::container<Script>(rc::gen::arbitrary<std::uint8_t>()); }
 
+template <typename Answer>
+void record_reading(Answer answer) {
+    auto const& reading = entry(reading_of<Answer>);
+    current_run().add_event("the reading is " + words(reading.id) + '=' +
+                            words(reading.answers[static_cast<std::size_t>(answer)]));
+}
+
 PROPERTY(AtMostOneRequestForAServiceIsPending, "DYNAMIC-1, fruitless-request", at_least(40)) {
-    std::array<ServiceName, 2> const services = {ServiceName("A"), ServiceName("B")};
+    std::array<ServiceName, 2> const services = {ServiceName("A"), ServiceName("a")};
     auto const reading = *rc::gen::element(FruitlessRequest::after_time_out, FruitlessRequest::at_once);
+    record_reading(reading);
     RouteRequests requests;
-    std::map<ServiceName, int> open;
+    std::map<std::string, int> open;
     for (auto const step : script()) {
         auto const& service = services[step % 2U];
         auto const occasion = step % 3U == 0 ? Occasion::request_ended : Occasion::due;
         if (step % 5U == 0) {
+            current_run().add_event("the request for " + service.text() + " ends");
             bool const ended = requests.end(service);
-            RC_ASSERT(ended == (open[service] == 1));
-            open[service] = 0;
+            REQUIRE_EQ(ended, open[service.text()] == 1);
+            open[service.text()] = 0;
         } else {
             bool const is_postponed =
                 occasion == Occasion::request_ended && reading == FruitlessRequest::after_time_out;
+            current_run().add_event("a route to " + service.text() + " is needed after " +
+                                    (occasion == Occasion::due ? "a timeout" : "a request"));
             bool const asks = requests.ask(service, occasion, reading) == Asking::asks;
-            RC_ASSERT(asks == (open[service] == 0 && !is_postponed));
-            open[service] += asks ? 1 : 0;
+            REQUIRE_EQ(asks, open[service.text()] == 0 && !is_postponed);
+            open[service.text()] += asks ? 1 : 0;
             interest.when(asks);
         }
-        RC_ASSERT(open[service] <= 1);
-        RC_ASSERT(requests.is_pending(service) == (open[service] == 1));
+        REQUIRE_LE(open[service.text()], 1);
+        REQUIRE_EQ(requests.is_pending(service), open[service.text()] == 1);
     }
 }
 
@@ -64,42 +72,53 @@ PROPERTY(AMessageIsDeliveredOnceAsSoonAsAllEarlierOnesHaveArrived, "ORDER-1", at
     std::vector<std::uint64_t> delivered;
     for (auto const step : script()) {
         std::uint64_t const number = step % 6U;
+        current_run().add_event("message " + words(number) + " arrives");
         auto const result = received.receive(number);
-        RC_ASSERT((result == Received::again) == !arrived.insert(number).second);
+        REQUIRE_EQ(result == Received::again, !arrived.insert(number).second);
         if (result == Received::delivered) delivered.push_back(number);
         while (received.deliver_next()) delivered.push_back(received.next() - 1);
         interest.when(result == Received::held);
 
         std::vector<std::uint64_t> expected;
         while (arrived.contains(expected.size())) expected.push_back(expected.size());
-        RC_ASSERT(delivered == expected);
+        REQUIRE_EQ(delivered, expected);
     }
 }
 
-PROPERTY(MessagesCarryTheIdentifierFromTheFirstAcknowledgement, "ACK-1", at_least(60)) {
+std::string effect_text(Acknowledged effect) {
+    constexpr std::array effects = {"pins the conversation", "counts", "is refused", "is ignored"};
+    return effects[static_cast<std::size_t>(effect)];
+}
+
+PROPERTY(MessagesCarryTheIdentifierFromTheFirstAcknowledgement, "ACK-1, second-acknowledgement",
+         at_least(60)) {
     std::array<std::optional<BrokerIdentifier>, 3> const identifiers = {
         std::nullopt, BrokerIdentifier(guid_of_one), BrokerIdentifier(guid_of_two)};
     auto const specified = *rc::gen::elementOf(identifiers);
     auto const reading = *rc::gen::element(SecondAcknowledgement::refused, SecondAcknowledgement::ignored);
+    record_reading(reading);
+    current_run().add_event("the dialog begins with identifier " + words(specified));
     ConversationIdentifier conversation(specified);
-    RC_ASSERT(conversation.carried() == specified);
+    REQUIRE_EQ(conversation.carried(), specified);
     std::optional<BrokerIdentifier> first;
     for (auto const step : script()) {
         auto const& target = identifiers[step % 3U];
-        interest.when(first && target && target != first);
-        conversation.acknowledge(target, reading);
+        auto expected = target && !first ? Acknowledged::pins : Acknowledged::counts;
+        if (first && target && target->text() != first->text()) {
+            interest.when(true);
+            expected =
+                reading == SecondAcknowledgement::refused ? Acknowledged::refuses : Acknowledged::ignores;
+        }
+        current_run().add_event("an acknowledgement arrives with identifier " + words(target));
+        REQUIRE_EQ(effect_text(conversation.acknowledge(target, reading)), effect_text(expected));
         if (!first) first = target;
-        RC_ASSERT(conversation.carried() == (first ? first : specified));
+        REQUIRE_EQ(conversation.carried(), first ? first : specified);
     }
 }
 
 // ---- small networks
 
-Timeline built(TimelineParts parts) { return Timeline::create(std::move(parts)).value(); }
-
-Timeline network(Dice& dice, NetworkFocus focus = NetworkFocus::anything) {
-    return built(draw_network(dice, focus));
-}
+Timeline network(ShrinkingDice& dice, NetworkFocus focus) { return built(any_network(dice, focus)); }
 
 // A message that is tried again and again, each time on one of two routes, has more histories than are
 // listed.
@@ -107,31 +126,8 @@ constexpr Bounds few{5'000, 300};
 
 NetworkFocus any_focus(Dice& dice) { return static_cast<NetworkFocus>(dice.below(5)); }
 
-History drawn_from(Timeline const& timeline, std::uint64_t seed) {
-    History history;
-    sample(timeline, seed, {}, [&](Observation const& one) { history.push_back(one); });
-    return history;
-}
-
-using Times = std::vector<UtcTime>;
-
-// When a message, as opposed to its acknowledgement, took steps of this kind.
-Times times_of(History const& history, std::string const& message, ObservationKind kind) {
-    Times times;
-    for (auto const& one : history)
-        if (one.message == message && one.part == Part::message && one.kind == kind) times.push_back(one.at);
-    return times;
-}
-
-Seconds seconds_up_to(Dice& dice, std::size_t most) { return 1 + static_cast<Seconds>(dice.below(most)); }
-
-Route catch_all_route(std::string const& address) { return {.name = "New", .address = Address(address)}; }
-
-constexpr auto address_of_b = "TCP://b.example:4022";
-constexpr auto address_of_c = "TCP://c.example:4022";
-
 PROPERTY(ADelayedMessageIsMatchedAgainAfterEachTimeout, "DELAY-1", at_least(40)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = draw_network(dice, NetworkFocus::one_target);
     auto const timeout = parts.parameters.match_again_after = seconds_up_to(dice, 90);
     // The route is missing at the sender, or at the instance where the message arrives.
@@ -148,17 +144,17 @@ PROPERTY(ADelayedMessageIsMatchedAgainAfterEachTimeout, "DELAY-1", at_least(40))
 
     auto const attempts = (missing_for + timeout - 1) / timeout;
     interest.when(attempts > 1);
-    RC_ASSERT(times_of(history, "m", ObservationKind::delay) == Times{start});
-    RC_ASSERT(times_of(history, "m", ObservationKind::deliver) ==
-              Times{start.after_seconds(attempts * timeout)});
+    REQUIRE_EQ(times_of(history, "m", ObservationKind::delay), Times{start});
+    REQUIRE_EQ(times_of(history, "m", ObservationKind::deliver),
+               Times{start.after_seconds(attempts * timeout)});
 }
 
 PROPERTY(AnyHistoryThatIsDrawnIsPermittedAndListed, "", at_least(25)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, any_focus(dice));
     auto const history = drawn_from(timeline, dice.below(1000));
-    RC_ASSERT(check(timeline, {}, history).verdict == Check::Verdict::permitted);
-    auto const all = explore(timeline, {}, few);
+    REQUIRE_EQ(verdict_on(timeline, history), "permitted");
+    auto const all = all_histories(timeline, {}, few);
     if (all.end != Histories::End::complete) return;
     interest.when(all.histories.size() > 1);
     RC_ASSERT(std::find(all.histories.begin(), all.histories.end(), history) != all.histories.end());
@@ -190,8 +186,8 @@ bool may_be_covered(Observation const& step, History const& history) {
            });
 }
 
-PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "FORWARD-2, ACK-1, ORDER-1", at_least(15)) {
-    SeededDice dice(*seeds());
+PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "ACK-1, FORWARD-2, ORDER-1", at_least(15)) {
+    auto dice = any_dice();
     auto const timeline = network(dice, any_focus(dice));
     if (loses_messages(timeline)) return;
     auto history = drawn_from(timeline, 1);
@@ -206,11 +202,11 @@ PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "FORWARD-2, ACK-1, ORDER-1", at
     if (steps.empty()) return;
     interest.when(true);
     history.erase(history.begin() + static_cast<std::ptrdiff_t>(steps[dice.below(steps.size())]));
-    RC_ASSERT(check(timeline, {}, history).verdict != Check::Verdict::permitted);
+    REQUIRE_NE(verdict_on(timeline, history), "permitted");
 }
 
 PROPERTY(WhatIsIndependentMayBeToldInAnyOrder, "", at_least(20)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, any_focus(dice));
     auto history = drawn_from(timeline, 1);
     // One conversation behind the other, as long as the clocks allow it.
@@ -224,12 +220,12 @@ PROPERTY(WhatIsIndependentMayBeToldInAnyOrder, "", at_least(20)) {
         return conversations.at(a.message) < conversations.at(b.message);
     });
     interest.when(history != before);
-    RC_ASSERT(check(timeline, {}, history).verdict == Check::Verdict::permitted);
+    REQUIRE_EQ(verdict_on(timeline, history), "permitted");
 }
 
 PROPERTY(TheApplicationGetsEachMessageOnceAndInOrder, "ORDER-1", at_least(30)) {
-    SeededDice dice(*seeds());
-    auto parts = draw_network(dice, any_focus(dice));
+    auto dice = any_dice();
+    auto parts = any_network(dice, any_focus(dice));
     parts.parameters.resend_after = {5, 20};
     auto const timeline = built(std::move(parts));
     std::map<std::string, std::pair<std::size_t, std::size_t>> sent;  // conversation and place
@@ -244,13 +240,13 @@ PROPERTY(TheApplicationGetsEachMessageOnceAndInOrder, "ORDER-1", at_least(30)) {
         auto const database = timeline.after(0).database({instance, one.object}).value();
         auto const [latest, is_first] = last.emplace(std::pair(conversation, database), place);
         interest.when(!is_first);
-        RC_ASSERT(is_first || latest->second < place);
+        if (!is_first) REQUIRE_GT(place, latest->second);
         latest->second = place;
     }
 }
 
 PROPERTY(OnceTheLinkIsUpEveryMessageOfEachSideHasBeenDeliveredInOrder, "ORDER-1", at_least(25)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = draw_network(dice, NetworkFocus::one_target);
     parts.parameters.resend_after = {5, 20};
     auto at = parts.start;
@@ -260,7 +256,9 @@ PROPERTY(OnceTheLinkIsUpEveryMessageOfEachSideHasBeenDeliveredInOrder, "ORDER-1"
         at = at.after_seconds(seconds_up_to(dice, 3));
         auto const side = dice.percent(50) ? SentBy::target : SentBy::initiator;
         auto const message = "m" + std::to_string(i);
-        parts.events.push_back({at, LinkReach{at_a, at_b, dice.percent(50) ? Reach::down : Reach::up}});
+        LinkReach const link{at_a, at_b, dice.percent(50) ? Reach::down : Reach::up};
+        if (dice.keeps()) parts.events.push_back({at, link});
+        if (!dice.keeps()) continue;
         parts.events.push_back({at, SendMessage{message, 0, side}});
         sent[side == SentBy::target ? "a" : "b"].push_back(message);
     }
@@ -272,56 +270,48 @@ PROPERTY(OnceTheLinkIsUpEveryMessageOfEachSideHasBeenDeliveredInOrder, "ORDER-1"
         interest.when(one.kind == ObservationKind::hold);
         if (one.kind == ObservationKind::deliver) delivered[one.instance].push_back(one.message);
     }
-    RC_ASSERT(delivered == sent);
+    REQUIRE_EQ(delivered, sent);
 }
 
 PROPERTY(ATimelineIsPrintedAndReadAgainAsTheSame, "", at_least(90)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, any_focus(dice));
+    auto const history = drawn_from(timeline, 1);
     auto const printed = formats::to_line(formats::write_timeline(timeline));
     auto const again = formats::parse_json(printed).and_then(formats::read_timeline);
     RC_ASSERT(again.has_value());
-    RC_ASSERT(formats::to_line(formats::write_timeline(*again)) == printed);
-    auto const history = drawn_from(timeline, 1);
+    REQUIRE_EQ(formats::to_line(formats::write_timeline(*again)), printed);
     interest.when(!history.empty());
     RC_ASSERT(drawn_from(*again, 1) == history);
 }
 
+PROPERTY(AMessageInALoopIsForwardedUpToTheLimitAndThenDiscarded, "LOOP-2, FORWARD-2", at_least(90)) {
+    auto dice = any_dice();
+    auto parts = forwarding_loop(dice);
+    auto const limit = parts.parameters.forward_limit = static_cast<std::uint32_t>(1 + dice.below(6));
+    parts.events = {{parts.start, SendMessage{"m"}}};
+    auto const history = drawn_from(built(parts), 1);
+    interest.when(true);
+    REQUIRE_EQ(times_of(history, "m", ObservationKind::forward).size(), limit);
+    REQUIRE_EQ(entry(history.back().kind).word, "discard");
+    REQUIRE_EQ(history.back().object, "forward count");
+}
+
 PROPERTY(AForwardedMessageEnds, "LOOP-2, FORWARD-2", at_least(50)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, NetworkFocus::forwarding);
     std::map<std::pair<std::string, Part>, std::uint32_t> forwards;
     for (auto const& one : drawn_from(timeline, 1)) {
         if (one.kind != ObservationKind::forward) continue;
         // Nothing is sent again here, but the same message may be acknowledged twice.
         auto const limit = timeline.parameters().forward_limit * (one.part == Part::message ? 1U : 2U);
-        RC_ASSERT(++forwards[std::pair(one.message, one.part)] <= limit);
+        REQUIRE_LE(++forwards[std::pair(one.message, one.part)], limit);
         interest.when(true);
     }
 }
 
-// Instances b and c forward every message to each other.
-TimelineParts forwarding_loop(Dice& dice) {
-    auto parts = draw_network(dice, NetworkFocus::forwarding);
-    set_routes(parts, {at_b, "msdb"}, {catch_all_route(address_of_c)});
-    set_routes(parts, {at_c, "msdb"}, {catch_all_route(address_of_b)});
-    return parts;
-}
-
-PROPERTY(AMessageInALoopIsForwardedUpToTheLimitAndThenDiscarded, "LOOP-2, FORWARD-2", at_least(90)) {
-    SeededDice dice(*seeds());
-    auto parts = forwarding_loop(dice);
-    auto const limit = parts.parameters.forward_limit = static_cast<std::uint32_t>(1 + dice.below(6));
-    parts.events = {{parts.start, SendMessage{"m"}}};
-    auto const history = drawn_from(built(parts), 1);
-    interest.when(true);
-    RC_ASSERT(times_of(history, "m", ObservationKind::forward).size() == limit);
-    RC_ASSERT(history.back().kind == ObservationKind::discard);
-    RC_ASSERT(history.back().object == "forward count");
-}
-
 PROPERTY(AForwarderDiscardsAMessageThatHasExceededItsLifetime, "LOOP-2", at_least(30)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = forwarding_loop(dice);
     // The message waits at b until its retry. The lifetime ends shortly before that, or shortly after.
     auto const retry = parts.parameters.match_again_after;
@@ -334,16 +324,12 @@ PROPERTY(AForwarderDiscardsAMessageThatHasExceededItsLifetime, "LOOP-2", at_leas
                     {start.after_seconds(2 * retry), Advance{}}};
     auto const history = drawn_from(built(parts), 1);
     interest.when(is_exceeded);
-    RC_ASSERT(times_of(history, "m", ObservationKind::forward).empty() == is_exceeded);
-    RC_ASSERT(times_of(history, "m", ObservationKind::discard) == Times{start.after_seconds(retry)});
-
-    ForwardingCount count = 0;
-    RC_ASSERT(loop_2(count, is_exceeded, parts.parameters, ForwardLimit::discards) ==
-              (is_exceeded ? PassingOn::discarded_for_its_age : PassingOn::passed_on));
+    REQUIRE_EQ(times_of(history, "m", ObservationKind::forward).empty(), is_exceeded);
+    REQUIRE_EQ(times_of(history, "m", ObservationKind::discard), Times{start.after_seconds(retry)});
 }
 
 PROPERTY(AfterTheFirstAcknowledgementMessagesReachItsTargetOrNone, "ACK-1", at_least(40)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, NetworkFocus::two_targets);
     std::map<std::string, std::size_t> conversations;
     for (auto const& event : timeline.events())
@@ -356,10 +342,10 @@ PROPERTY(AfterTheFirstAcknowledgementMessagesReachItsTargetOrNone, "ACK-1", at_l
         if (!pin) sent_before.insert(one.message);
         if (one.kind == ObservationKind::pin) pin = one.object;
         if (pin && one.kind == ObservationKind::send && one.part == Part::message)
-            RC_ASSERT(Address(one.object) == Address(*pin == guid_of_one ? address_of_b : address_of_c));
+            REQUIRE_EQ(one.object, *pin == guid_of_one ? address_of_b : address_of_c);
         if (one.kind != ObservationKind::deliver || sent_before.contains(one.message)) continue;
         interest.when(true);
-        RC_ASSERT(one.instance == (*pin == guid_of_one ? "b" : "c"));
+        REQUIRE_EQ(one.instance, *pin == guid_of_one ? "b" : "c");
     }
 }
 
@@ -378,7 +364,7 @@ std::optional<bool> claim_in(Observation const& one) {
 }
 
 PROPERTY(NoMessageGoesToAPartnerThatHasNotClaimed, "MIRROR-2, MIRROR-3, MIRROR-4, MIRROR-5", at_least(60)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, NetworkFocus::mirroring);
     std::map<std::string, bool> claims;
     for (auto const& one : drawn_from(timeline, dice.below(1000))) {
@@ -386,7 +372,10 @@ PROPERTY(NoMessageGoesToAPartnerThatHasNotClaimed, "MIRROR-2, MIRROR-3, MIRROR-4
         bool const is_sent = one.kind == ObservationKind::send;
         interest.when(is_sent);
         // Both addresses have been queried before the first message leaves.
-        RC_ASSERT(!is_sent || (claims.size() == 2 && claims[one.object]));
+        if (is_sent) {
+            REQUIRE_EQ(claims.size(), 2U);
+            RC_ASSERT(claims[one.object]);
+        }
         if (auto const says = claim_in(one)) claims[one.object] = *says;
     }
 }
@@ -405,25 +394,24 @@ TimelineParts settled(TimelineParts parts, InstanceNumber principal) {
 }
 
 PROPERTY(WhenAPrincipalIsThereInTheEndEveryMessageIsSentInTheEnd, "MIRROR-4, MIRROR-6", at_least(40)) {
-    SeededDice dice(*seeds());
-    auto parts = draw_network(dice, NetworkFocus::mirroring);
+    auto dice = any_dice();
+    auto parts = any_network(dice, NetworkFocus::mirroring);
     auto const timeline = built(settled(std::move(parts), dice.below(2) == 0 ? at_b : at_c));
-    std::map<std::string, UtcTime> sent;
-    for (auto const& one : drawn_from(timeline, dice.below(1000)))
-        if (one.kind == ObservationKind::send && one.part == Part::message) sent.emplace(one.message, one.at);
+    auto const history = drawn_from(timeline, dice.below(1000));
     for (auto const& event : timeline.events()) {
         auto const* send = std::get_if<SendMessage>(&event.kind);
         if (send == nullptr) continue;
-        RC_ASSERT(sent.contains(send->message));
+        auto const times_sent = times_of(history, send->message, ObservationKind::send);
+        REQUIRE_NE(times_sent, Times());
         // It had to wait.
-        interest.when(event.at < sent.at(send->message));
+        interest.when(event.at < times_sent.front());
     }
 }
 
 // ---- requests for routes
 
 PROPERTY(ARequestIsMadeAgainOnlyWhenTheLastOneHasEnded, "DYNAMIC-1", at_least(30)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const timeline = network(dice, NetworkFocus::requests);
     std::optional<UtcTime> last;
     for (auto const& one : drawn_from(timeline, 1)) {
@@ -434,13 +422,13 @@ PROPERTY(ARequestIsMadeAgainOnlyWhenTheLastOneHasEnded, "DYNAMIC-1", at_least(30
                    event.at <= one.at;
         });
         interest.when(last.has_value());
-        RC_ASSERT(!last || has_ended);
+        if (last) RC_ASSERT(has_ended);
         last = one.at;
     }
 }
 
 PROPERTY(WaitingMessagesShareOneRequestAndAreMatchedAgainWhenItEnds, "DYNAMIC-1", at_least(90)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = draw_network(dice, NetworkFocus::requests);
     auto const service = parts.conversations.front().to_service_name;
     auto route = catch_all_route(address_of_b);
@@ -454,14 +442,13 @@ PROPERTY(WaitingMessagesShareOneRequestAndAreMatchedAgainWhenItEnds, "DYNAMIC-1"
                     {end.after_seconds(100), Advance{}}};
     auto const history = drawn_from(built(parts), 1);
     interest.when(true);
-    RC_ASSERT(times_of(history, "m1", ObservationKind::request_route) == Times{start});
-    RC_ASSERT(times_of(history, "m2", ObservationKind::request_route).empty());
+    REQUIRE_EQ(times_of(history, "m1", ObservationKind::request_route), Times{start});
+    REQUIRE_EQ(times_of(history, "m2", ObservationKind::request_route), Times());
     for (auto const* message : {"m1", "m2"})
-        RC_ASSERT(times_of(history, message, ObservationKind::deliver) == Times{end});
-}
-
-TEST(Properties, CoverEveryRuleOverTime) {
-    for (auto const& rule : delivery::rules_over_time) EXPECT_TRUE(has_property_about(rule.id)) << rule.id;
+        REQUIRE_EQ(times_of(history, message, ObservationKind::deliver), Times{end});
+    // They are matched in the order in which they started waiting.
+    auto const first_sent = std::find_if(history.begin(), history.end(), goes_on);
+    REQUIRE_EQ(first_sent->message, "m1");
 }
 
 }  // namespace

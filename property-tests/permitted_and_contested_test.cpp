@@ -1,7 +1,10 @@
 // "Permitted and contested outcomes": what an answer is, and what a sample is.
 #include <algorithm>
+#include <cstdint>
+#include <limits>
 
 #include "formats/json/answer_json.hpp"
+#include "model/outcome_words.hpp"
 #include "oracle/sample.hpp"
 #include "support/asking.hpp"
 #include "support/generators.hpp"
@@ -12,7 +15,7 @@ namespace {
 
 ScenarioParts any_scenario() {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(60)) let_routes_meet(dice, parts);
     if (dice.percent(40)) let_services_be_found(dice, parts, 50);
     // Else CHOOSE-1 leaves the other steps little to do.
@@ -77,8 +80,8 @@ PROPERTY(PermittedIsWhatSomeWayWithPreferredAnswersReaches, "", at_least(10)) {
     for (auto const& way : ways(parts, {}, OtherReadings::explored))
         if (way.deviations.empty()) reached = joined(reached, {line(way.outcome)});
     interest.when(reached.size() > 1);
-    RC_ASSERT(permitted(parts) == reached);
-    RC_ASSERT(outcomes(ways(parts)) == reached);
+    REQUIRE_EQ(permitted(parts), reached);
+    REQUIRE_EQ(outcomes(ways(parts)), reached);
 }
 
 PROPERTY(TheWayToAnOutcomeDeviatesInItsReadingsAndNoOthers,
@@ -86,7 +89,7 @@ PROPERTY(TheWayToAnOutcomeDeviatesInItsReadingsAndNoOthers,
          "identical-routes, self-address",
          at_least(25)) {
     auto const parts = any_scenario();
-    RoutingProcess process(parts.built());
+    RoutingProcess process(tested(parts));
     for (auto const& found : answer_with_ways(process)) {
         interest.when(!found.readings.empty());
         Observer nobody;
@@ -104,11 +107,11 @@ PROPERTY(WhatOtherAnswersPermitIsPermittedOrContested,
          "dynamic-routing-order, identical-routes, self-address, forwarding-inactive",
          at_least(15)) {
     auto const parts = any_scenario();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const answer = answer_of(parts);
     auto const under_other_answers = permitted(parts, any_profile(dice));
     interest.when(under_other_answers != permitted(parts));
-    RC_ASSERT(is_within(under_other_answers, joined(permitted(parts), lines_of(answer.contested))));
+    REQUIRE_WITHIN(under_other_answers, joined(permitted(parts), lines_of(answer.contested)));
 }
 
 PROPERTY(
@@ -121,8 +124,7 @@ PROPERTY(
     for (auto const& contested : answer_of(parts).contested) {
         interest.when(true);
         RC_ASSERT(!contested.readings.empty());
-        RC_ASSERT(
-            is_within({line(contested.outcome)}, permitted(parts, with_deviations(contested.readings))));
+        REQUIRE_WITHIN(Lines{line(contested.outcome)}, permitted(parts, with_deviations(contested.readings)));
     }
 }
 
@@ -163,24 +165,24 @@ PROPERTY(WhateverIsPreferredThePermittedAndTheContestedTogetherAreTheSame,
          "absent-service-outgoing, absent-service-incoming, no-match-incoming, identifier-only-route",
          at_least(35)) {
     auto const parts = any_scenario();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const all_outcomes = [&](Profile const& profile) {
         return joined(permitted(parts, profile), lines_of(answer_of(parts, profile).contested));
     };
     auto const documented = all_outcomes({});
     interest.when(documented.size() > 1);
-    RC_ASSERT(all_outcomes(any_profile(dice)) == documented);
+    REQUIRE_EQ(all_outcomes(any_profile(dice)), documented);
 }
 
 PROPERTY(EverySampleIsPermitted, "", at_least(9)) {
     auto const parts = any_scenario();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const profile = any_profile(dice);
     auto const outcomes_permitted = permitted(parts, profile);
     interest.when(outcomes_permitted.size() > 1);
-    RoutingProcess process(parts.built());
+    RoutingProcess process(tested(parts, profile));
     for (std::uint64_t seed = 0; seed < 20; ++seed)
-        RC_ASSERT(is_within({line(sample(process, seed, profile))}, outcomes_permitted));
+        REQUIRE_WITHIN(Lines{line(sample(process, seed, profile))}, outcomes_permitted);
 }
 
 PROPERTY(EveryPermittedOutcomeIsSampledBySomeSeed, "", at_least(11)) {
@@ -188,34 +190,33 @@ PROPERTY(EveryPermittedOutcomeIsSampledBySomeSeed, "", at_least(11)) {
     auto const parts = any_scenario();
     auto missing = permitted(parts);
     interest.when(missing.size() > 1);
-    RoutingProcess process(parts.built());
+    RoutingProcess process(tested(parts));
     for (std::uint64_t seed = 0; seed < enough_seeds && !missing.empty(); ++seed)
         missing = without(missing, {line(sample(process, seed))});
-    RC_ASSERT(missing.empty());
+    REQUIRE_EQ(missing, Lines());
 }
 
 PROPERTY(TheSameSeedDrawsTheSame, "", at_least(9)) {
     auto const parts = any_scenario();
-    auto const seed = *seeds();
+    auto const seed = any_dice().below(std::numeric_limits<std::uint32_t>::max());
     interest.when(permitted(parts).size() > 1);
-    RoutingProcess used(parts.built());
+    RoutingProcess used(tested(parts));
     sample(used, seed + 1);
     answer(used);
-    RoutingProcess fresh(parts.built());
+    RoutingProcess fresh(tested(parts));
     auto const drawn = sample(fresh, seed);
     auto const again = sample(used, seed);
-    RC_ASSERT(!is_spelled_before(drawn, again));
-    RC_ASSERT(!is_spelled_before(again, drawn));
+    REQUIRE_EQ(by_members(again), by_members(drawn));
 }
 
 PROPERTY(TheWayOfAnOutcomeLeadsToItAgain, "", at_least(35)) {
     auto const parts = any_scenario();
-    RoutingProcess process(parts.built());
+    RoutingProcess process(tested(parts));
     auto const found = answer_with_ways(process);
     interest.when(found.size() > 1);
     Observer nobody;
     for (auto const& one : found)
-        RC_ASSERT(same(repeat(process, {}, OtherReadings::explored, one.way, nobody), one.outcome));
+        REQUIRE_EQ(line(repeat(process, {}, OtherReadings::explored, one.way, nobody)), line(one.outcome));
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <gtest/gtest.h>
 
-#include "model/route_set.hpp"
 #include "support/asking.hpp"
 #include "support/generators.hpp"
 #include "support/property.hpp"
@@ -13,7 +12,7 @@ namespace {
 
 ScenarioParts scenario_of(Shape const& shape = {}) {
     auto parts = *scenario_parts(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(50)) let_routes_meet(dice, parts);
     if (dice.percent(25)) let_services_be_found(dice, parts, 50);
     return parts;
@@ -30,7 +29,7 @@ bool expect_only_these_ends_to_change(ScenarioParts const& parts, Profile const&
                                       IsChanged const& is_changed) {
     auto const documented = ways(parts);
     auto const other = ways(parts, profile);
-    RC_ASSERT(documented.size() == other.size());
+    REQUIRE_EQ(other.size(), documented.size());
     bool any = false;
     for (std::size_t i = 0; i < documented.size(); ++i) {
         auto expected = documented[i].outcome;
@@ -38,7 +37,7 @@ bool expect_only_these_ends_to_change(ScenarioParts const& parts, Profile const&
             any = true;
             expected = is<Drop>(expected) ? Outcome(Delay{}) : Outcome(Drop{});
         }
-        RC_ASSERT(line(other[i].outcome) == line(expected));
+        REQUIRE_EQ(line(other[i].outcome), line(expected));
     }
     return any;
 }
@@ -64,7 +63,7 @@ PROPERTY(ReadAsDelayedAnIncomingMessageWaitsWhereItWouldBeDropped, "absent-servi
 PROPERTY(ReadAsDroppedAnIncomingMessageIsDroppedWhereNothingMatches, "no-match-incoming, MATCH-7",
          at_least(7)) {
     auto parts = scenario_of();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     point_to_itself(dice, parts);
     if (dice.percent(50)) parts.database("msdb").routes.clear();
     interest.when(expect_only_these_ends_to_change(
@@ -84,7 +83,7 @@ PROPERTY(ReadAsDelayedAMessageWaitsForForwardingToBeTurnedOn, "forwarding-inacti
 // A table whose search comes to the dynamic routing service, if nothing is found before; nothing comes back.
 ScenarioParts with_dynamic_routing(bool request_is_pending) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     clear_lifetimes(parts);
     parts.addresses.clear();
     auto& routes = parts.searched().routes;
@@ -114,8 +113,8 @@ PROPERTY(ReadAsTheLastResortTheDynamicRoutingServiceIsAskedWhenNothingMatches,
     if (parts.message.to_service_name.text() == dynamic_routing_service) return;
     bool const asked = first_matching_step(rest) == Rule::match_7;
     interest.when(first_matching_step(parts) == Rule::match_4);
-    RC_ASSERT(permitted(parts, with_reading(DynamicRoutingOrder::when_nothing_matches)) ==
-              (asked ? Lines{line(Delay{RouteRequest::made})} : permitted(rest)));
+    REQUIRE_EQ(permitted(parts, with_reading(DynamicRoutingOrder::when_nothing_matches)),
+               asked ? Lines{line(Delay{RouteRequest::made})} : permitted(rest));
 }
 
 PROPERTY(ReadAsWaitingForTheAnswerAPendingRequestDelays, "pending-route-request, MATCH-4", at_least(45)) {
@@ -125,8 +124,8 @@ PROPERTY(ReadAsWaitingForTheAnswerAPendingRequestDelays, "pending-route-request,
     if (!step || parts.message.to_service_name.text() == dynamic_routing_service) return;
     bool const waits = *step > Rule::match_4;
     interest.when(waits);
-    RC_ASSERT(permitted(parts, with_reading(PendingRouteRequest::delay)) ==
-              (waits ? Lines{line(Delay{})} : permitted(rest)));
+    REQUIRE_EQ(permitted(parts, with_reading(PendingRouteRequest::delay)),
+               waits ? Lines{line(Delay{})} : permitted(rest));
 }
 
 PROPERTY(ReadAsAnyServicesAnyPendingRequestIsOneForTheTarget, "pending-request-for, MATCH-4", at_least(45)) {
@@ -135,13 +134,13 @@ PROPERTY(ReadAsAnyServicesAnyPendingRequestIsOneForTheTarget, "pending-request-f
     auto for_target = parts;
     for_target.pending_route_requests = {parts.message.to_service_name};
     interest.when(permitted(parts) != permitted(for_target));
-    RC_ASSERT(permitted(parts, with_reading(PendingRequestFor::any_service)) == permitted(for_target));
+    REQUIRE_EQ(permitted(parts, with_reading(PendingRequestFor::any_service)), permitted(for_target));
 }
 
 PROPERTY(ReadAsALastResortARouteWithTheConversationsIdentifierIsOneWithout, "identifier-only-route, MATCH-5",
          at_least(11)) {
     auto parts = *scenario_parts({.identifiers = Identifiers::given});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     for (auto& route : parts.searched().routes) {
         if (dice.percent(30)) continue;
         route.remote_service_name.reset();
@@ -153,13 +152,13 @@ PROPERTY(ReadAsALastResortARouteWithTheConversationsIdentifierIsOneWithout, "ide
             if (!route.remote_service_name && route.broker_instance == parts.message.to_broker_instance)
                 route.broker_instance.reset();
     interest.when(permitted(without_identifier) != permitted(parts));
-    RC_ASSERT(permitted(parts, with_reading(IdentifierOnlyRoute::last_resort)) ==
-              permitted(without_identifier));
+    REQUIRE_EQ(permitted(parts, with_reading(IdentifierOnlyRoute::last_resort)),
+               permitted(without_identifier));
 }
 
 PROPERTY(ReadAsALastResortOneIdentifierOfSuchRoutesIsPicked, "identifier-only-route, MATCH-5", at_least(2)) {
     auto parts = *scenario_parts({.identifiers = Identifiers::none});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     clear_lifetimes(parts);
     for (auto& route : parts.searched().routes)
         if (dice.percent(80)) route.remote_service_name.reset();
@@ -179,16 +178,19 @@ PROPERTY(ReadAsALastResortOneIdentifierOfSuchRoutesIsPicked, "identifier-only-ro
         interest.when(!each.empty() && each != permitted(of_one, profile));
         each = joined(each, permitted(of_one, profile));
     }
-    RC_ASSERT(permitted(parts, profile) == (each.empty() ? permitted(parts, profile) : each));
+    if (!each.empty()) REQUIRE_EQ(permitted(parts, profile), each);
 }
 
 // The table's routes, with those that count as one together.
 std::vector<std::vector<Route>> classes_of(std::vector<Route> const& routes) {
     std::vector<std::vector<Route>> classes;
     for (auto const& route : routes) {
-        auto const found = std::find_if(
-            classes.begin(), classes.end(),
-            [&](std::vector<Route> const& members) { return are_identical(members.front(), route); });
+        auto const found =
+            std::find_if(classes.begin(), classes.end(), [&](std::vector<Route> const& members) {
+                auto const& first = members.front();
+                return first.remote_service_name == route.remote_service_name &&
+                       first.broker_instance == route.broker_instance && first.address == route.address;
+            });
         if (found == classes.end())
             classes.push_back({route});
         else
@@ -215,7 +217,7 @@ std::vector<std::vector<Route>> tables_of_representatives(std::vector<std::vecto
 PROPERTY(ReadAsOneRepresentativeIdenticalRoutesAreAsIfAllButOneWereNotThere,
          "identical-routes, CHOOSE-0, CHOOSE-1", at_least(4)) {
     auto parts = scenario_of();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     clear_lifetimes(parts);
     // Twins that differ in mirror address.
     for (auto const& route : std::vector(parts.searched().routes)) {
@@ -236,12 +238,12 @@ PROPERTY(ReadAsOneRepresentativeIdenticalRoutesAreAsIfAllButOneWereNotThere,
         each = joined(each, permitted(reduced, profile));
     }
     interest.when(permitted(parts) != each);
-    RC_ASSERT(permitted(parts, profile) == each);
+    REQUIRE_EQ(permitted(parts, profile), each);
 }
 
 PROPERTY(ReadAsOneRepresentativeNoLessIsPermitted, "identical-routes, CHOOSE-0", at_least(45)) {
     auto parts = scenario_of();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     auto const& routes = parts.searched().routes;
     if (!routes.empty()) {
@@ -250,8 +252,7 @@ PROPERTY(ReadAsOneRepresentativeNoLessIsPermitted, "identical-routes, CHOOSE-0",
         add_route(parts.searched(), twin);
     }
     interest.when(may_pass(parts, Rule::choose_0));
-    RC_ASSERT(
-        is_within(permitted(parts), permitted(parts, with_reading(IdenticalRoutes::one_representative))));
+    REQUIRE_WITHIN(permitted(parts), permitted(parts, with_reading(IdenticalRoutes::one_representative)));
 }
 
 PROPERTY(ReadAsTakenAnOnlyRouteLeadsToTheIdentifiedDatabase, "only-route, CHOOSE-0, CHOOSE-5, LOCATE-1",
@@ -267,15 +268,15 @@ PROPERTY(ReadAsTakenAnOnlyRouteLeadsToTheIdentifiedDatabase, "only-route, CHOOSE
     parts.searched().routes = {local};
     auto profile = with_reading(IdentifiedDatabaseWithoutService::deliver);
     profile.prefer(Reading::only_route, static_cast<AnswerNumber>(OnlyRoute::taken));
-    RC_ASSERT(permitted(parts, profile) == Lines{line(Deliver{database->name})});
+    REQUIRE_EQ(permitted(parts, profile), Lines{line(Deliver{database->name})});
 
     parts.searched().routes.push_back({.name = "another", .address = Address("TRANSPORT")});
-    RC_ASSERT(permitted(parts, profile) == permitted(parts));
+    REQUIRE_EQ(permitted(parts, profile), permitted(parts));
 }
 
 PROPERTY(ReadAsEitherAddressAMessageComesBackFromAnOwnMirrorAddressToo, "self-address, LOOP-1", at_least(5)) {
     auto parts = scenario_of({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     std::erase(parts.addresses,
                Address("LOCAL"));  // no network address; a mirror address could be equal to it
     std::erase(parts.addresses, Address("TRANSPORT"));
@@ -291,13 +292,13 @@ PROPERTY(ReadAsEitherAddressAMessageComesBackFromAnOwnMirrorAddressToo, "self-ad
         if (route.address.is_network() && route.mirror_address && is_own(*route.mirror_address))
             route.address = *route.mirror_address;
     interest.when(permitted(parts) != permitted(as_own));
-    RC_ASSERT(permitted(parts, with_reading(SelfAddress::address_or_mirror)) == permitted(as_own));
+    REQUIRE_EQ(permitted(parts, with_reading(SelfAddress::address_or_mirror)), permitted(as_own));
 }
 
 PROPERTY(ReadAsSentATransportRouteNeverComesBack, "transport-self-address, LOOP-1, TRANSPORT-1",
          at_least(25)) {
     auto parts = scenario_of({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     rename_service(parts, parts.message.to_service_name, ServiceName("TCP://own:4022/Svc"));
     parts.addresses = {Address("tcp://OWN:4022")};
     for (auto& route : parts.searched().routes) {
@@ -305,17 +306,19 @@ PROPERTY(ReadAsSentATransportRouteNeverComesBack, "transport-self-address, LOOP-
         route.address = Address("TRANSPORT");
     }
     for (auto const& way : ways(parts, with_reading(TransportSelfAddress::send))) {
-        auto const first = way.chosen_first();
-        auto const last = way.chosen_last();
-        bool const by_transport =
-            (first && first->address.is_transport()) || (last && last->address.is_transport());
-        if (!by_transport || way.passes(Rule::loop_1)) continue;
+        // The sender's last choice. The choices after LOOP-1 are made in msdb.
+        bool by_transport = false;
+        for (auto const& step : way.steps) {
+            if (step.rule == Rule::loop_1) break;
+            if (step.chosen) by_transport = step.chosen->address.is_transport();
+        }
+        if (!by_transport) continue;
         interest.when(true);
-        RC_ASSERT(line(way.outcome) == line(Send{Address("TCP://own:4022")}));
+        REQUIRE_EQ(line(way.outcome), line(Send{Address("TCP://own:4022")}));
     }
     for (auto const& way : ways(parts, with_reading(TransportSelfAddress::outside)))
         if (auto const* send = std::get_if<Send>(&way.outcome))
-            RC_ASSERT(send->address != parts.addresses.front());
+            REQUIRE_NE(send->address, parts.addresses.front());
 }
 
 PROPERTY(ReadAsSentOnlyAMirroredRouteDoesNotComeBack, "mirrored-self-address, LOOP-1", at_least(10)) {
@@ -323,15 +326,15 @@ PROPERTY(ReadAsSentOnlyAMirroredRouteDoesNotComeBack, "mirrored-self-address, LO
     auto& route = parts.searched().routes.front();
     route.address = parts.addresses.front();
     interest.when(route.mirror_address.has_value());
-    RC_ASSERT(
-        permitted(parts, with_reading(MirroredSelfAddress::send)) ==
-        (route.mirror_address ? Lines{line(Send{route.address, route.mirror_address})} : permitted(parts)));
+    REQUIRE_EQ(
+        permitted(parts, with_reading(MirroredSelfAddress::send)),
+        route.mirror_address ? Lines{line(Send{route.address, route.mirror_address})} : permitted(parts));
 }
 
 PROPERTY(ReadAsDeliveredTheIdentifiedDatabaseIsAsIfItHadTheService,
          "identified-database-without-service, LOCATE-1", at_least(15)) {
     auto parts = scenario_of({.identifiers = Identifiers::given});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const* database = identified(parts);
     if (database != nullptr && dice.percent(70)) {
         let_services_be_found(dice, parts, 50);
@@ -343,8 +346,8 @@ PROPERTY(ReadAsDeliveredTheIdentifiedDatabaseIsAsIfItHadTheService,
     auto with_service = parts;
     with_service.database(database->name).services.push_back(parts.message.to_service_name);
     interest.when(permitted(with_service) != permitted(parts));
-    RC_ASSERT(permitted(parts, with_reading(IdentifiedDatabaseWithoutService::deliver)) ==
-              permitted(with_service));
+    REQUIRE_EQ(permitted(parts, with_reading(IdentifiedDatabaseWithoutService::deliver)),
+               permitted(with_service));
 }
 
 PROPERTY(ALoopedMessageHasItsRoutesIdentifierOnlyIfThatIsCarried, "route-identifier, LOOP-1", at_least(20)) {
@@ -361,9 +364,9 @@ PROPERTY(ALoopedMessageHasItsRoutesIdentifierOnlyIfThatIsCarried, "route-identif
     in_message.message.to_broker_instance = identifier;
 
     interest.when(permitted(in_message) != permitted(without_identifier));
-    RC_ASSERT(permitted(in_route, with_reading(RouteIdentifier::carried)) == permitted(in_message));
-    RC_ASSERT(permitted(in_route, with_reading(RouteIdentifier::not_carried)) ==
-              permitted(without_identifier));
+    REQUIRE_EQ(permitted(in_route, with_reading(RouteIdentifier::carried)), permitted(in_message));
+    REQUIRE_EQ(permitted(in_route, with_reading(RouteIdentifier::not_carried)),
+               permitted(without_identifier));
 }
 
 TEST(Properties, CoverEveryRuleAndReadingOfADecision) {

@@ -23,7 +23,7 @@ std::optional<ScenarioParts> with_identified_database(ScenarioParts parts, Dice&
 }
 
 PROPERTY(OnlyAnIncomingReplyWithALocalIdentifierSkipsMatching, "REPLY-1, REPLY-2", at_least(12)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = with_distinct_addresses(
         with_one_matching_route({.from = dice.percent(75) ? From::outside : From::a_database,
                                  .identifiers = dice.percent(85) ? Identifiers::given : Identifiers::none}));
@@ -45,7 +45,7 @@ PROPERTY(OnlyAnIncomingReplyWithALocalIdentifierSkipsMatching, "REPLY-1, REPLY-2
 PROPERTY(AReplyIsDeliveredWhereItsIdentifierIsWhateverTheRoutes, "REPLY-1, LOCATE-1, LOCATE-4",
          at_least(40)) {
     auto const drawn = *scenario_parts({.from = From::outside, .identifiers = Identifiers::given});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto parts = with_identified_database(drawn, dice);
     if (!parts) return;
     parts->message.sent_by = SentBy::initiator;
@@ -57,8 +57,8 @@ PROPERTY(AReplyIsDeliveredWhereItsIdentifierIsWhateverTheRoutes, "REPLY-1, LOCAT
     auto const& database = *identified(*parts);
     bool const found = offers(database, parts->message.to_service_name);
     interest.when(whole_answer(*parts) != as_initiator);
-    RC_ASSERT(permitted(*parts) == Lines{found ? line(Deliver{database.name}) : line(Drop{})});
-    RC_ASSERT(whole_answer(*parts) == whole_answer(emptied));
+    REQUIRE_EQ(permitted(*parts), Lines{found ? line(Deliver{database.name}) : line(Drop{})});
+    REQUIRE_EQ(whole_answer(*parts), whole_answer(emptied));
 }
 
 PROPERTY(AnyOtherMessageOfATargetIsRoutedLikeAnInitiators, "REPLY-2, SCOPE-1", at_least(60)) {
@@ -69,7 +69,7 @@ PROPERTY(AnyOtherMessageOfATargetIsRoutedLikeAnInitiators, "REPLY-2, SCOPE-1", a
     auto by_initiator = parts;
     by_initiator.message.sent_by = SentBy::initiator;
     interest.when(first_matching_step(parts) < Rule::match_7);
-    RC_ASSERT(whole_answer(by_initiator) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(by_initiator), whole_answer(parts));
 }
 
 PROPERTY(WithoutIdentifierNoMessageIsTakenForAReply, "REPLY-1, REPLY-2", at_least(70)) {
@@ -79,7 +79,7 @@ PROPERTY(WithoutIdentifierNoMessageIsTakenForAReply, "REPLY-1, REPLY-2", at_leas
     auto by_initiator = parts;
     by_initiator.message.sent_by = SentBy::initiator;
     interest.when(first_matching_step(parts) < Rule::match_7);
-    RC_ASSERT(whole_answer(by_initiator) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(by_initiator), whole_answer(parts));
 }
 
 }  // namespace

@@ -43,32 +43,32 @@ PROPERTY(AnOutgoingMessageUsesItsDatabasesTableAndAnIncomingOneUsesMsdbs, "SCOPE
 
 PROPERTY(AnOutgoingMessageLooksAtNoOtherTable, "SCOPE-1, LOOP-1", at_least(55)) {
     auto const parts = *scenario_parts({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto changed = parts;
     redraw_other_tables(dice, changed, *parts.message.origin_database);
     if (may_pass_under_any_reading(parts, Rule::loop_1)) return;
     interest.when(other_tables_would_differ(changed, *parts.message.origin_database));
-    RC_ASSERT(whole_answer(changed) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(changed), whole_answer(parts));
 }
 
 PROPERTY(AnIncomingMessageLooksAtMsdbOnly, "SCOPE-2", at_least(55)) {
     auto const parts = *scenario_parts({.from = From::outside});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto changed = parts;
     redraw_other_tables(dice, changed, "msdb");
     interest.when(other_tables_would_differ(changed, "msdb"));
-    RC_ASSERT(whole_answer(changed) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(changed), whole_answer(parts));
 }
 
 PROPERTY(AMessageThatComesBackLooksAtItsOwnTableAndAtMsdbOnly, "SCOPE-1, SCOPE-2, LOOP-1", at_least(14)) {
     auto parts = *scenario_parts({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     point_to_itself(dice, parts);
     auto changed = parts;
     redraw_other_tables(dice, changed, *parts.message.origin_database);
     changed.database("msdb").routes = parts.database("msdb").routes;
     interest.when(may_pass(parts, Rule::loop_1));
-    RC_ASSERT(whole_answer(changed) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(changed), whole_answer(parts));
 }
 
 PROPERTY(MatchingIsTheSameForOutgoingAndIncomingMessages, "SCOPE-3", at_least(50)) {
@@ -81,7 +81,7 @@ PROPERTY(MatchingIsTheSameForOutgoingAndIncomingMessages, "SCOPE-3", at_least(50
     outgoing.database("A").routes = incoming.database("msdb").routes;
     if (!incoming.build() || !outgoing.build()) return;  // enabled databases may now share an identifier
     interest.when(first_matching_step(incoming) < Rule::match_6);
-    RC_ASSERT(first_matches(outgoing) == first_matches(incoming));
+    REQUIRE_EQ(first_matches(outgoing), first_matches(incoming));
 }
 
 PROPERTY(AnIncomingMessageIsForwardedWhereAnOutgoingOneIsSent, "SCOPE-3", at_least(50)) {
@@ -102,7 +102,7 @@ PROPERTY(AnIncomingMessageIsForwardedWhereAnOutgoingOneIsSent, "SCOPE-3", at_lea
 
 PROPERTY(ExactlyTheRoutesWhoseLifetimeHasNotPassedAreUsed, "EXPIRY-1", at_least(45)) {
     auto parts = with_distinct_addresses(with_matching_routes());
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     std::vector<std::optional<UtcTime>> const lifetimes = {std::nullopt,
                                                            seconds_after_noon(-86400),
                                                            seconds_after_noon(-1),
@@ -121,7 +121,7 @@ PROPERTY(ExactlyTheRoutesWhoseLifetimeHasNotPassedAreUsed, "EXPIRY-1", at_least(
 
 PROPERTY(ARouteThatHasNotExpiredIsAsIfItHadNoLifetime, "EXPIRY-1", at_least(20)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     parts.now = noon();
     for (auto& route : parts.searched().routes)
         if (dice.percent(60)) route.lifetime = seconds_after_noon(1 + static_cast<int>(dice.below(2)));
@@ -133,12 +133,12 @@ PROPERTY(ARouteThatHasNotExpiredIsAsIfItHadNoLifetime, "EXPIRY-1", at_least(20))
     for (auto& database : removed.databases)
         std::erase_if(database.routes, [&](Route const& route) { return route.lifetime > parts.now; });
     interest.when(permitted(removed) != permitted(parts));
-    RC_ASSERT(spelled_answer(without_lifetime) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(without_lifetime), spelled_answer(parts));
 }
 
 PROPERTY(AllButTheMomentOfExpiryIsOneMoment, "EXPIRY-1, expiry-instant", at_least(20)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     parts.now = noon();
     for (auto& route : parts.searched().routes)
@@ -153,14 +153,14 @@ PROPERTY(AllButTheMomentOfExpiryIsOneMoment, "EXPIRY-1, expiry-instant", at_leas
             later.databases[i].routes[j].lifetime = seconds_after_noon(1);
         }
     interest.when(permitted(earlier) != permitted(later));
-    RC_ASSERT(permitted(parts, with_reading(ExpiryInstant::expired)) == permitted(earlier));
-    RC_ASSERT(permitted(parts, with_reading(ExpiryInstant::live)) == permitted(later));
+    REQUIRE_EQ(permitted(parts, with_reading(ExpiryInstant::expired)), permitted(earlier));
+    REQUIRE_EQ(permitted(parts, with_reading(ExpiryInstant::live)), permitted(later));
 }
 
 PROPERTY(AnOldConversationKeepsItsRoutesOnlyIfThatIsHowItIsRead,
          "EXPIRY-1, expired-route-existing-conversation", at_least(9)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     parts.now = noon();
     parts.message.conversation_begun_at = seconds_after_noon(-2);
@@ -180,18 +180,18 @@ PROPERTY(AnOldConversationKeepsItsRoutesOnlyIfThatIsHowItIsRead,
     }
     using Existing = ExpiredRouteExistingConversation;
     interest.when(permitted(ignored) != permitted(kept));
-    RC_ASSERT(permitted(parts, with_reading(Existing::ignored)) == permitted(ignored));
-    RC_ASSERT(permitted(parts, with_reading(Existing::kept)) == permitted(kept));
+    REQUIRE_EQ(permitted(parts, with_reading(Existing::ignored)), permitted(ignored));
+    REQUIRE_EQ(permitted(parts, with_reading(Existing::kept)), permitted(kept));
 
     // For a route that expired just as the conversation began, expiry-instant decides.
     auto also_live = with_reading(Existing::kept);
     also_live.prefer(Reading::expiry_instant, static_cast<AnswerNumber>(ExpiryInstant::live));
     auto begun_earlier = parts;
     begun_earlier.message.conversation_begun_at = UtcTime::parse("2026-01-01T11:59:57.5Z");
-    RC_ASSERT(permitted(parts, also_live) == permitted(begun_earlier, with_reading(Existing::kept)));
+    REQUIRE_EQ(permitted(parts, also_live), permitted(begun_earlier, with_reading(Existing::kept)));
 }
 
-PROPERTY(ARouteForAnotherServiceIsAsIfItWereNotThere, "NAME-1, MATCH-1, MATCH-2, MATCH-3", at_least(15)) {
+PROPERTY(ARouteForAnotherServiceIsAsIfItWereNotThere, "MATCH-1, MATCH-2, MATCH-3, NAME-1", at_least(15)) {
     auto const parts = *scenario_parts();
     auto removed = parts;
     for (auto& database : removed.databases) {
@@ -201,7 +201,7 @@ PROPERTY(ARouteForAnotherServiceIsAsIfItWereNotThere, "NAME-1, MATCH-1, MATCH-2,
         });
         interest.when(count > 0 && database.name == parts.searched().name);
     }
-    RC_ASSERT(whole_answer(removed) == whole_answer(parts));
+    REQUIRE_EQ(whole_answer(removed), whole_answer(parts));
 }
 
 std::string in_other_case(std::string_view text) {
@@ -213,29 +213,9 @@ std::string in_other_case(std::string_view text) {
     return upper;
 }
 
-PROPERTY(CaseOfServiceNamesMatters, "NAME-1, MATCH-1, MATCH-2, MATCH-3, LOCATE-2, LOCATE-3", at_least(35)) {
-    auto const parts = *scenario_parts();
-    auto route = *routes(parts.message);
-    auto const& target = parts.message.to_service_name;
-    ServiceName const other(in_other_case(target.text()));
-    if (other == target || other.text() == dynamic_routing_service) return;
-
-    route.lifetime.reset();
-    auto with_target = parts;
-    auto with_other = parts;
-    route.remote_service_name = target;
-    add_route(with_target.searched(), route);
-    route.remote_service_name = other;
-    add_route(with_other.searched(), route);
-    for (auto& database : with_target.databases) database.services.push_back(target);
-    for (auto& database : with_other.databases) database.services.push_back(other);
-    interest.when(whole_answer(with_target) != whole_answer(parts));
-    RC_ASSERT(whole_answer(with_other) == whole_answer(parts));
-}
-
 PROPERTY(OnlyTheSameBytesNameTheSameService, "NAME-1", at_least(40)) {
     auto parts = with_distinct_addresses(reaching_matching({.identifiers = Identifiers::none}));
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const& target = parts.message.to_service_name;
     if (target.text() == dynamic_routing_service) return;
     auto const name = dice.percent(25) ? target : ServiceName(near_miss(dice, target.text()));
@@ -255,6 +235,26 @@ PROPERTY(OnlyTheSameBytesNameTheSameService, "NAME-1", at_least(40)) {
     remove_service(parts);
     parts.searched().services.push_back(name);
     expect_permitted(parts, is_same ? Deliver{parts.searched().name} : undeliverable(parts));
+}
+
+PROPERTY(CaseOfServiceNamesMatters, "NAME-1, MATCH-1, MATCH-2, MATCH-3, LOCATE-2, LOCATE-3", at_least(35)) {
+    auto const parts = *scenario_parts();
+    auto route = *routes(parts.message);
+    auto const& target = parts.message.to_service_name;
+    ServiceName const other(in_other_case(target.text()));
+    if (other == target || other.text() == dynamic_routing_service) return;
+
+    route.lifetime.reset();
+    auto with_target = parts;
+    auto with_other = parts;
+    route.remote_service_name = target;
+    add_route(with_target.searched(), route);
+    route.remote_service_name = other;
+    add_route(with_other.searched(), route);
+    for (auto& database : with_target.databases) database.services.push_back(target);
+    for (auto& database : with_other.databases) database.services.push_back(other);
+    interest.when(whole_answer(with_target) != whole_answer(parts));
+    REQUIRE_EQ(whole_answer(with_other), whole_answer(parts));
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ namespace {
 // One matching route to a service that is also local. TRANSPORT has properties of its own.
 ScenarioParts with_chosen_route(Shape const& shape = {}) {
     auto parts = with_one_matching_route(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto& route = parts.searched().routes.front();
     if (route.address.is_transport()) route.address = draw_network_address(dice);
     if (dice.percent(30)) route.mirror_address = draw_network_address(dice);
@@ -21,11 +21,8 @@ ScenarioParts with_chosen_route(Shape const& shape = {}) {
     return parts;
 }
 
-template <typename Kind>
-bool always(ScenarioParts const& parts) {
-    auto const all_ways = ways(parts);
-    return std::all_of(all_ways.begin(), all_ways.end(),
-                       [](WaySeen const& way) { return is<Kind>(way.outcome); });
+void expect_delivery(ScenarioParts const& parts) {
+    for (auto const& way : ways(parts)) REQUIRE_EQ(kind_of(way.outcome), "deliver");
 }
 
 // Asserts that the outcome is of this kind and has both addresses as the route spells them, unless the route
@@ -34,13 +31,13 @@ template <typename Kind>
 bool expect_to_leave(ScenarioParts const& parts) {
     auto const& route = parts.searched().routes.front();
     if (route.address.is_local()) {
-        RC_ASSERT(always<Deliver>(parts));
+        expect_delivery(parts);
         return false;
     }
     expect_permitted(parts, Kind{route.address, route.mirror_address});
     auto const outcome = std::get<Kind>(ways(parts).front().outcome);
-    RC_ASSERT(outcome.address.text() == route.address.text());
-    if (route.mirror_address) RC_ASSERT(outcome.mirror_address->text() == route.mirror_address->text());
+    REQUIRE_EQ(outcome.address.text(), route.address.text());
+    if (route.mirror_address) REQUIRE_EQ(outcome.mirror_address->text(), route.mirror_address->text());
     return true;
 }
 
@@ -62,7 +59,7 @@ PROPERTY(WithoutForwardingAnIncomingMessageIsDroppedUnlessTheChosenAddressIsLoca
     parts.message_forwarding = MessageForwarding::disabled;
     auto route = parts.searched().routes.front();
     if (route.address.is_local()) {
-        RC_ASSERT(always<Deliver>(parts));
+        expect_delivery(parts);
         return;
     }
     interest.when(true);
@@ -76,7 +73,7 @@ PROPERTY(WithoutForwardingAnIncomingMessageIsDroppedUnlessTheChosenAddressIsLoca
 
 PROPERTY(AMessageToAnOwnAddressIsRoutedAgainAsIncoming, "LOOP-1", at_least(45)) {
     auto parts = with_one_matching_route({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto& route = parts.searched().routes.front();
     if (!route.address.is_network()) route.address = draw_network_address(dice);
     parts.addresses = {draw_network_address(dice), draw_network_address(dice)};
@@ -95,7 +92,7 @@ PROPERTY(AMessageToAnOwnAddressIsRoutedAgainAsIncoming, "LOOP-1", at_least(45)) 
 
 PROPERTY(ATransportRouteIsAsIfItHadTheAddressInTheName, "LOOP-1, TRANSPORT-1", at_least(25)) {
     auto parts = with_one_matching_route({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto& route = parts.searched().routes.front();
     route.address = Address("TCP://named:4022");
     route.mirror_address.reset();
@@ -125,65 +122,65 @@ PROPERTY(AMessageLeavesWithItsOwnIdentifierOrElseThatOfItsRoute, "SEND-1, LOOP-1
     bool const has_own = parts.message.to_broker_instance.has_value();
     interest.when(identifier && !has_own);
     expect_permitted(parts, Forward{identifier ? with : plain});
-    RC_ASSERT(permitted(parts, with_reading(RouteIdentifier::not_carried)) ==
-              Lines{line(Forward{has_own ? with : plain})});
+    REQUIRE_EQ(permitted(parts, with_reading(RouteIdentifier::not_carried)),
+               Lines{line(Forward{has_own ? with : plain})});
 }
 
 PROPERTY(OutgoingIsNeverDroppedOrForwardedUnlessItComesBack, "SEND-1, CHOOSE-5, MATCH-7, LOOP-1",
          at_least(65)) {
     auto parts = *scenario_parts({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(50)) let_routes_meet(dice, parts);
     for (auto const& way : ways(parts)) {
         if (way.passes(Rule::loop_1)) continue;
         interest.when(first_matching_step(parts).has_value());
-        RC_ASSERT(!is<Drop>(way.outcome));
-        RC_ASSERT(!is<Forward>(way.outcome));
+        REQUIRE_NE(kind_of(way.outcome), "drop");
+        REQUIRE_NE(kind_of(way.outcome), "forward");
     }
 }
 
 PROPERTY(IncomingIsNeverSent, "FORWARD-2, FORWARD-1, SEND-1", at_least(11)) {
     auto parts = *scenario_parts({.from = From::outside});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(50)) let_routes_meet(dice, parts);
     for (auto const& way : ways(parts, {}, OtherReadings::explored)) {
         interest.when(is<Forward>(way.outcome));
-        RC_ASSERT(!is<Send>(way.outcome));
+        REQUIRE_NE(kind_of(way.outcome), "send");
     }
 }
 
 PROPERTY(WithoutForwardingNothingIsForwarded, "FORWARD-1, FORWARD-2, forwarding-inactive", at_least(14)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(50)) let_routes_meet(dice, parts);
     parts.message_forwarding = MessageForwarding::disabled;
     for (auto const& way : ways(parts, {}, OtherReadings::explored)) {
         interest.when(way.passes(Rule::forward_1));
-        RC_ASSERT(!is<Forward>(way.outcome));
+        REQUIRE_NE(kind_of(way.outcome), "forward");
     }
 }
 
 PROPERTY(TurningForwardingOnChangesOnlyWhatWasDropped, "FORWARD-1, FORWARD-2", at_least(10)) {
     auto off = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(50)) let_routes_meet(dice, off);
     off.message_forwarding = MessageForwarding::disabled;
     auto on = off;
     on.message_forwarding = MessageForwarding::enabled;
     auto const before = ways(off);
     auto const after = ways(on);
-    RC_ASSERT(before.size() == after.size());
+    REQUIRE_EQ(before.size(), after.size());
     for (std::size_t i = 0; i < before.size(); ++i) {
         if (line(before[i].outcome) == line(after[i].outcome)) continue;
         interest.when(true);
-        RC_ASSERT(is<Drop>(before[i].outcome));
-        RC_ASSERT(is<Forward>(after[i].outcome));
+        REQUIRE_EQ(kind_of(before[i].outcome), "drop");
+        REQUIRE_EQ(kind_of(after[i].outcome), "forward");
     }
 }
 
 PROPERTY(WithoutForwardingNoAddressIsReadFromTheName, "FORWARD-1, TRANSPORT-1, TRANSPORT-2", at_least(30)) {
     auto parts = *scenario_parts({.from = From::outside});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     for (auto& route : parts.searched().routes)
         if (dice.percent(60)) route.address = Address("TRANSPORT");
@@ -196,24 +193,24 @@ PROPERTY(WithoutForwardingNoAddressIsReadFromTheName, "FORWARD-1, TRANSPORT-1, T
         auto const chosen = way.chosen_last();
         interest.when(chosen && chosen->address.is_transport());
     }
-    RC_ASSERT(whole_answer(with_address) == whole_answer(without_address));
+    REQUIRE_EQ(whole_answer(with_address), whole_answer(without_address));
 }
 
 PROPERTY(OwnAddressesDoNotMatterToIncomingMessages, "LOOP-1, FORWARD-2", at_least(14)) {
     auto parts = *scenario_parts({.from = From::outside});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_routes_meet(dice, parts);
     point_to_itself(dice, parts);
     auto changed = parts;
     changed.addresses.clear();
     for (auto const& way : ways(parts)) interest.when(is<Forward>(way.outcome));
-    RC_ASSERT(spelled_answer(changed) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(changed), spelled_answer(parts));
 }
 
 PROPERTY(NothingIsSentToAnOwnAddress, "LOOP-1, SEND-1, transport-self-address, mirrored-self-address",
          at_least(20)) {
     auto parts = *scenario_parts({.from = From::a_database});
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     if (dice.percent(60)) let_routes_meet(dice, parts);
     point_to_itself(dice, parts);
     for (auto const& way : ways(parts, {}, OtherReadings::explored)) {
@@ -224,7 +221,7 @@ PROPERTY(NothingIsSentToAnOwnAddress, "LOOP-1, SEND-1, transport-self-address, m
             std::find(parts.addresses.begin(), parts.addresses.end(), send->address) != parts.addresses.end();
         auto const exemption =
             send->mirror_address ? Reading::mirrored_self_address : Reading::transport_self_address;
-        RC_ASSERT((!own || way.deviations.contains(exemption)));
+        if (own) RC_ASSERT(way.deviations.contains(exemption));
     }
 }
 
@@ -239,7 +236,7 @@ PROPERTY(AnOwnAddressThatNoRouteNamesDoesNotMatter, "LOOP-1", at_least(60)) {
     changed.addresses.emplace_back("LOCAL");
     changed.addresses.emplace_back("TRANSPORT");
     for (auto const& way : ways(parts)) interest.when(way.chosen_first().has_value());
-    RC_ASSERT(spelled_answer(changed) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(changed), spelled_answer(parts));
 }
 
 }  // namespace

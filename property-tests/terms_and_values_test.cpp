@@ -52,7 +52,7 @@ void change_times(ScenarioParts& parts, Change const& change) {
 
 PROPERTY(OrderOfRoutesDatabasesAndServicesDoesNotMatter, "MATCH-3, CHOOSE-0, LOCATE-3", at_least(40)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto shuffled = parts;
     shuffle(dice, shuffled.databases);
     shuffle(dice, shuffled.addresses);
@@ -62,12 +62,12 @@ PROPERTY(OrderOfRoutesDatabasesAndServicesDoesNotMatter, "MATCH-3, CHOOSE-0, LOC
         shuffle(dice, database.routes);
     }
     interest.when(parts.searched().routes.size() > 1 && chooses(parts));
-    RC_ASSERT(spelled_answer(shuffled) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(shuffled), spelled_answer(parts));
 }
 
 PROPERTY(RouteNamesDoNotMatter, "CHOOSE-0, MATCH-3", at_least(35)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto renamed = parts;
     for (auto& database : renamed.databases) {
         std::vector<std::string> names;
@@ -77,12 +77,12 @@ PROPERTY(RouteNamesDoNotMatter, "CHOOSE-0, MATCH-3", at_least(35)) {
         for (std::size_t i = 0; i < names.size(); ++i) database.routes[i].name = names[i];
     }
     interest.when(parts.searched().routes.size() > 1 && chooses(parts));
-    RC_ASSERT(spelled_answer(renamed) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(renamed), spelled_answer(parts));
 }
 
 PROPERTY(WhatIsListedTwiceCountsOnce, "LOCATE-3, LOOP-1, MATCH-4", at_least(80)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto doubled = parts;
     for (auto const& address : parts.addresses) doubled.addresses.push_back(respelled(dice, address));
     for (auto const& pending : parts.pending_route_requests)
@@ -91,13 +91,13 @@ PROPERTY(WhatIsListedTwiceCountsOnce, "LOCATE-3, LOOP-1, MATCH-4", at_least(80))
         for (std::size_t i = database.services.size(); i-- > 0;)
             database.services.emplace_back(database.services[i]);
     interest.when(is_offered(parts, parts.message.to_service_name));
-    RC_ASSERT(whole_answer(doubled) == whole_answer(parts));
-    RC_ASSERT(ways(doubled).size() == ways(parts).size());
+    REQUIRE_EQ(whole_answer(doubled), whole_answer(parts));
+    REQUIRE_EQ(ways(doubled).size(), ways(parts).size());
 }
 
 PROPERTY(ADatabasesNameShowsOnlyInTheOutcome, "SCOPE-1, LOCATE-2, LOCATE-3", at_least(10)) {
     auto parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     let_services_be_found(dice, parts, 50);
     auto renamed = parts;
     // Z sorts behind every other name, where A stood before them.
@@ -106,45 +106,46 @@ PROPERTY(ADatabasesNameShowsOnlyInTheOutcome, "SCOPE-1, LOCATE-2, LOCATE-3", at_
 
     Lines expected;
     for (auto text : whole_answer(parts)) {
-        std::string const database = R"("database":"A")";
+        std::string const database = "deliver to A";
         auto const found = text.find(database);
-        if (found != std::string::npos) text.replace(found, database.size(), R"("database":"Z")");
+        if (found != std::string::npos) text.replace(found, database.size(), "deliver to Z");
         interest.when(found != std::string::npos);
         expected.push_back(text);
     }
     std::sort(expected.begin(), expected.end());
-    RC_ASSERT(whole_answer(renamed) == expected);
+    REQUIRE_EQ(whole_answer(renamed), expected);
 }
 
 PROPERTY(CaseAndBracesOfIdentifiersDoNotMatter, "MATCH-1, MATCH-3, LOCATE-1, REPLY-1, CHOOSE-0",
          at_least(15)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto changed = parts;
     change_identifiers(changed,
                        [&](BrokerIdentifier const& identifier) { return respelled(dice, identifier); });
     for (auto const& way : ways(parts))
         interest.when(way.passes(Rule::match_1) || way.passes(Rule::match_3) || way.passes(Rule::locate_1));
-    RC_ASSERT(spelled_answer(changed) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(changed), spelled_answer(parts));
 }
 
 PROPERTY(SpellingOfAddressesShowsOnlyInTheOutcome, "CHOOSE-0, CHOOSE-2, CHOOSE-3, CHOOSE-4, LOOP-1",
          at_least(55)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto changed = parts;
     change_addresses(changed, [&](Address const& address) { return respelled(dice, address); });
     interest.when(chooses(parts));
-    RC_ASSERT(whole_answer(changed) == whole_answer(parts));
-    RC_ASSERT(ways(changed).size() == ways(parts).size());
+    REQUIRE_EQ(whole_answer(changed), whole_answer(parts));
+    REQUIRE_EQ(ways(changed).size(), ways(parts).size());
 }
 
 PROPERTY(HostsAreEqualWithoutRegardToCaseAndPortsAreNumbers, "LOOP-1, CHOOSE-0", at_least(40)) {
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto const address = draw_network_address(dice);
     auto const again = respelled(dice, address);
+    current_run().add_event("compare " + again.text() + " with " + address.text());
     interest.when(again.text() != address.text());
-    RC_ASSERT(again == address);
+    REQUIRE_EQ(again, address);
     RC_ASSERT(again.is_well_formed());
     RC_ASSERT((Address(address.text() + "x") != address || address.text().find('/', 6) != std::string::npos));
 }
@@ -152,7 +153,7 @@ PROPERTY(HostsAreEqualWithoutRegardToCaseAndPortsAreNumbers, "LOOP-1, CHOOSE-0",
 PROPERTY(OnlyTheOrderOfTimesMatters, "EXPIRY-1, expiry-instant, expired-route-existing-conversation",
          at_least(14)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     std::map<UtcTime, UtcTime> other_times;
     auto changed = parts;
     change_times(changed, [&](UtcTime time) { return other_times.emplace(time, time).first->first; });
@@ -163,19 +164,19 @@ PROPERTY(OnlyTheOrderOfTimesMatters, "EXPIRY-1, expiry-instant, expired-route-ex
     }
     change_times(changed, [&](UtcTime time) { return other_times.at(time); });
     interest.when(may_pass(parts, Rule::expiry_1));
-    RC_ASSERT(spelled_answer(changed) == spelled_answer(parts));
+    REQUIRE_EQ(spelled_answer(changed), spelled_answer(parts));
 }
 
 PROPERTY(PrintingAndParsingReturnsTheSameScenario, "", at_least(55)) {
     auto const parts = *scenario_parts();
-    auto const written = formats::to_line(formats::write_scenario(parts.built()));
+    auto const written = formats::to_line(formats::write_scenario(tested(parts)));
     auto const json = formats::parse_json(written);
     RC_ASSERT(json.has_value());
     auto const read = formats::read_scenario(*json);
     RC_ASSERT(read.has_value());
     interest.when(chooses(parts));
-    RC_ASSERT(formats::to_line(formats::write_scenario(*read)) == written);
-    RC_ASSERT(spelled_answer(ScenarioParts::of(*read)) == spelled_answer(parts));
+    REQUIRE_EQ(formats::to_line(formats::write_scenario(*read)), written);
+    REQUIRE_EQ(spelled_answer(ScenarioParts::of(*read)), spelled_answer(parts));
 }
 
 // Writes `null` for what is absent, and leaves out what is `null`, by chance. Returns whether it changed
@@ -197,8 +198,8 @@ bool exchange_null_and_absence(Dice& dice, formats::Json& object,
 
 PROPERTY(AbsentAndNullMeanTheSame, "", at_least(95)) {
     auto const parts = *scenario_parts();
-    SeededDice dice(*seeds());
-    auto const written = formats::to_line(formats::write_scenario(parts.built()));
+    auto dice = any_dice();
+    auto const written = formats::to_line(formats::write_scenario(tested(parts)));
     auto json = formats::parse_json(written).value();
     auto& instance = json["instance"];
     exchange_null_and_absence(dice, json, {"now"});
@@ -216,7 +217,7 @@ PROPERTY(AbsentAndNullMeanTheSame, "", at_least(95)) {
     interest.when(changed);
     auto const read = formats::read_scenario(json);
     RC_ASSERT(read.has_value());
-    RC_ASSERT(formats::to_line(formats::write_scenario(*read)) == written);
+    REQUIRE_EQ(formats::to_line(formats::write_scenario(*read)), written);
 }
 
 }  // namespace

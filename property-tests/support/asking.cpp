@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <map>
 
-#include "formats/json/answer_json.hpp"
+#include "formats/json/scenario_json.hpp"
+#include "model/outcome_words.hpp"
+#include "support/counterexample.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -63,6 +66,28 @@ bool any_passes(std::vector<WaySeen> const& ways, Rule rule) {
     return std::any_of(ways.begin(), ways.end(), [&](WaySeen const& way) { return way.passes(rule); });
 }
 
+Lines answer_lines(Answer const& answer, std::string (*describe)(Outcome const&)) {
+    Lines lines;
+    for (auto const& outcome : answer.permitted) lines.push_back(describe(outcome));
+    for (auto const& contested : answer.contested) {
+        auto text = describe(contested.outcome) + " (contested:";
+        for (auto const& entry : readings)
+            if (contested.readings.contains(entry.reading)) text += ' ' + std::string(entry.id);
+        lines.push_back(text + ')');
+    }
+    return lines;
+}
+
+// A fault in parsing a lifetime can be replayed only with its original spelling.
+formats::OrderedJson with_spelled_lifetimes(formats::OrderedJson scenario,
+                                            std::map<UtcTime, std::string> const& spellings) {
+    for (auto const& [time, spelling] : spellings)
+        for (auto& database : scenario["instance"]["databases"])
+            for (auto& route : database["routes"])
+                if (route["lifetime"] == time.text()) route["lifetime"] = spelling;
+    return scenario;
+}
+
 }  // namespace
 
 Profile any_profile(Dice& dice) {
@@ -72,12 +97,26 @@ Profile any_profile(Dice& dice) {
     return profile;
 }
 
+Scenario tested(ScenarioParts const& parts, Profile const& profile) {
+    auto scenario = parts.built();
+    current_run().add_input([scenario, profile, spellings = parts.time_spellings] {
+        return replay_command("decide", {profile},
+                              with_spelled_lifetimes(formats::write_scenario(scenario), spellings));
+    });
+    return scenario;
+}
+
 Answer answer_of(ScenarioParts const& parts, Profile const& profile, OtherReadings other_readings) {
-    RoutingProcess process(parts.built());
+    RoutingProcess process(tested(parts, profile));
     return answer(process, profile, other_readings);
 }
 
-std::string line(Outcome const& outcome) { return formats::to_line(formats::write_outcome(plain(outcome))); }
+std::string line(Outcome const& outcome) { return by_members(plain(outcome)); }
+
+std::string kind_of(Outcome const& outcome) {
+    auto const text = by_members(outcome);
+    return text.substr(0, text.find(' '));
+}
 
 Lines permitted(ScenarioParts const& parts, Profile const& profile) {
     Lines lines;
@@ -87,18 +126,10 @@ Lines permitted(ScenarioParts const& parts, Profile const& profile) {
 }
 
 Lines whole_answer(ScenarioParts const& parts, Profile const& profile) {
-    auto const answer = answer_of(parts, profile);
-    Lines lines;
-    for (auto const& outcome : answer.permitted) lines.push_back(line(outcome));
-    for (auto const& contested : answer.contested)
-        lines.push_back(
-            formats::to_line(formats::write_outcome(plain(contested.outcome), contested.readings, profile)));
-    return in_order(std::move(lines));
+    return in_order(answer_lines(answer_of(parts, profile), line));
 }
 
-std::string spelled_answer(ScenarioParts const& parts) {
-    return formats::to_line(formats::write_answer(answer_of(parts), {}));
-}
+Lines spelled_answer(ScenarioParts const& parts) { return answer_lines(answer_of(parts), by_members); }
 
 bool WaySeen::passes(Rule rule) const {
     return std::any_of(steps.begin(), steps.end(), [&](StepSeen const& step) { return step.rule == rule; });
@@ -123,7 +154,7 @@ std::optional<Route> WaySeen::chosen_last() const {
 }
 
 std::vector<WaySeen> ways(ScenarioParts const& parts, Profile const& profile, OtherReadings other_readings) {
-    RoutingProcess process(parts.built());
+    RoutingProcess process(tested(parts, profile));
     StepRecorder recorder;
     std::vector<WaySeen> ways;
     explore(process, profile, other_readings, recorder, [&](WayTaken const& taken) {

@@ -9,6 +9,7 @@
 #include "conformance/generation/scenario_parts.hpp"
 #include "oracle/answer.hpp"
 #include "routing/rule.hpp"
+#include "support/assertions.hpp"
 
 namespace ssbroute::testing {
 
@@ -18,6 +19,10 @@ using Lines = std::vector<std::string>;
 
 /// An outcome as one line, the same for outcomes that are the same.
 std::string line(Outcome const& outcome);
+/// `deliver`, `send`, `forward`, `delay` or `drop`.
+std::string kind_of(Outcome const& outcome);
+/// Builds the scenario, and records it for the counterexample. The functions below do this themselves.
+Scenario tested(ScenarioParts const& parts, Profile const& profile = {});
 /// The oracle's answer.
 Answer answer_of(ScenarioParts const& parts, Profile const& profile = {},
                  OtherReadings other_readings = OtherReadings::explored);
@@ -26,7 +31,7 @@ Lines permitted(ScenarioParts const& parts, Profile const& profile = {});
 /// The whole answer with what is contested and under which readings, whatever the spelling of addresses.
 Lines whole_answer(ScenarioParts const& parts, Profile const& profile = {});
 /// The whole answer, letter by letter.
-std::string spelled_answer(ScenarioParts const& parts);
+Lines spelled_answer(ScenarioParts const& parts);
 
 /// The documents' answers, but this one.
 template <typename Answer>
@@ -92,3 +97,6 @@ bool is(Outcome const& outcome) {
 }
 
 }  // namespace ssbroute::testing
+
+#define REQUIRE_WITHIN(actual, ...) \
+    REQUIRE_RELATION(::ssbroute::testing::is_within, "a subset of ", actual, __VA_ARGS__)

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <limits>
 #include <utility>
 
 namespace ssbroute::testing {
@@ -38,10 +37,6 @@ rc::Gen<ScenarioParts> scenarios_from(std::function<ScenarioParts(Dice&)> const&
     return drawn(draw, [shape](ScenarioParts const& parts) { return simpler(parts, shape); });
 }
 
-rc::Gen<Scenario> scenarios(Shape const& shape) {
-    return rc::gen::map(scenario_parts(shape), [](ScenarioParts const& parts) { return parts.built(); });
-}
-
 rc::Gen<Route> routes(Message const& message, Definitions definitions) {
     return drawn([=](Dice& dice) { return draw_route(dice, message, definitions); },
                  [=](Route const& route) {
@@ -54,12 +49,6 @@ rc::Gen<Route> routes(Message const& message, Definitions definitions) {
 
 rc::Gen<Message> messages(Shape const& shape) {
     return rc::gen::map(scenario_parts(shape), [](ScenarioParts const& parts) { return parts.message; });
-}
-
-rc::Gen<std::uint64_t> seeds() {
-    return drawn(
-        [](Dice& dice) -> std::uint64_t { return dice.below(std::numeric_limits<std::uint32_t>::max()); },
-        [](std::uint64_t /*seed*/) { return std::vector<std::uint64_t>{}; });
 }
 
 }  // namespace ssbroute::testing

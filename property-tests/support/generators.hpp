@@ -8,13 +8,12 @@
 #include "conformance/generation/drawing.hpp"
 #include "conformance/generation/scenario_parts.hpp"
 #include "conformance/generation/simpler.hpp"
-#include "support/show.hpp"
+#include "support/shrinking_dice.hpp"
 
 namespace ssbroute::testing {
 
 using namespace generation;
 
-rc::Gen<Scenario> scenarios(Shape const& shape = {});
 rc::Gen<ScenarioParts> scenario_parts(Shape const& shape = {});
 /// Scenarios from a custom function. All of a scenario shrinks, and keeps its shape.
 rc::Gen<ScenarioParts> scenarios_from(std::function<ScenarioParts(Dice&)> const& draw,
@@ -23,8 +22,5 @@ rc::Gen<ScenarioParts> scenarios_from(std::function<ScenarioParts(Dice&)> const&
 /// Routes that meet the names, identifiers and addresses of scenarios with this message.
 rc::Gen<Route> routes(Message const& message, Definitions definitions = Definitions::any);
 rc::Gen<Message> messages(Shape const& shape = {});
-
-/// Dice for what a property does by chance; a counterexample shows their seed.
-rc::Gen<std::uint64_t> seeds();
 
 }  // namespace ssbroute::testing

@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 #include <map>
 #include <rapidcheck.h>
-#include <sstream>
 #include <string_view>
 
 #include "delivery/rules/reading_over_time.hpp"
@@ -13,6 +12,7 @@
 #include "routing/route_definition.hpp"
 #include "routing/rule.hpp"
 #include "support/property.hpp"
+#include "support/runner.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -28,16 +28,8 @@ public:
     explicit PropertyTest(Property const& property) : property_(property) {}
 
     void TestBody() override {
-        int runs = 0;
-        int occurred = 0;
-        auto const run = [&] {
-            Interest interest;
-            property_.check(interest);
-            ++runs;
-            occurred += interest.occurred() ? 1 : 0;
-        };
-        auto const result = rc::detail::checkProperty(rc::detail::toProperty(run), metadata(), parameters());
-        ASSERT_NO_FATAL_FAILURE(judge(result));
+        auto const [runs, occurred, failure] = run_property(property_.check, parameters(), metadata());
+        if (!failure.empty()) FAIL() << failure;
         RecordProperty("runs", runs);
         RecordProperty("case_occurred", occurred);
         if (runs < fewest_runs_for_a_share || ignores_shares()) return;
@@ -57,13 +49,6 @@ private:
         for (char const c : property_.name)
             parameters.seed = parameters.seed * 31 + static_cast<unsigned char>(c);
         return parameters;
-    }
-
-    static void judge(rc::detail::TestResult const& result) {
-        if (result.is<rc::detail::SuccessResult>()) return;
-        std::ostringstream message;
-        rc::detail::printResultMessage(result, message);
-        FAIL() << message.str();
     }
 
     Property const& property_;

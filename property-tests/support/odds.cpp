@@ -34,7 +34,7 @@ Outcome without_mirror_address(Outcome outcome) {
 }  // namespace
 
 std::map<std::string, std::string> odds_by_address(ScenarioParts const& scenario) {
-    RoutingProcess process(scenario.built());
+    RoutingProcess process(tested(scenario));
     Observer observer;
     std::map<std::string, Fraction> sums;
     explore(process, {}, OtherReadings::left_out, observer, [&](WayTaken const& path) {

@@ -93,19 +93,20 @@ rc::Gen<ScenarioParts> scenarios_with_competing_routes() {
     });
 }
 
-ScenarioParts with_identical_routes(ScenarioParts scenario, std::uint64_t seed) {
+ScenarioParts with_identical_routes(ScenarioParts scenario) {
     // Shrinking can remove the first route, or the time.
     auto& database = scenario.searched();
     if (database.routes.empty()) return scenario;
     auto const original = database.routes.front();
     if (original.lifetime && original.lifetime <= scenario.now) return scenario;
 
-    SeededDice dice(seed);
+    auto dice = any_dice();
     for (auto left = 1 + static_cast<int>(dice.below(3)); left > 0; --left) {
         auto copy = respelled_route(dice, original);
         if (scenario.now && dice.percent(50)) copy.lifetime = scenario.now->after_seconds(left);
         if (copy.mirror_address && dice.percent(50)) copy.mirror_address = draw_network_address(dice);
-        add_route(database, copy, dice.below(database.routes.size() + 1));
+        auto const place = dice.below(database.routes.size() + 1);
+        if (dice.keeps()) add_route(database, copy, place);
     }
     return scenario;
 }

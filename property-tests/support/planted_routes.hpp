@@ -20,6 +20,6 @@ rc::Gen<ScenarioParts> scenarios_with_copied_route();
 rc::Gen<ScenarioParts> scenarios_with_competing_routes();
 /// Adds up to three copies of the table's first route, if it is live. A copy may differ in its name, its
 /// unexpired lifetime, the spelling of its address and identifier, and which mirror it names.
-ScenarioParts with_identical_routes(ScenarioParts scenario, std::uint64_t seed);
+ScenarioParts with_identical_routes(ScenarioParts scenario);
 
 }  // namespace ssbroute::testing

@@ -6,6 +6,9 @@
 #include <string_view>
 #include <vector>
 
+#include "support/assertions.hpp"
+#include "support/shrinking_dice.hpp"
+
 namespace ssbroute::testing {
 
 /// A property that holds because nothing happened shows nothing. Each one says when its case occurred.

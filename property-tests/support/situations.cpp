@@ -25,10 +25,11 @@ BrokerIdentifier common_identifier() { return BrokerIdentifier("aaaaaaaa-0000-00
 
 ScenarioParts reaching_matching(Shape const& shape) {
     auto parts = *scenario_parts(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     parts.now = noon();
     parts.addresses = {Address("TCP://unused:4022")};
-    add_route(parts.searched(), draw_route(dice, parts.message));
+    auto const added = draw_route(dice, parts.message);
+    if (parts.searched().routes.empty() || dice.keeps()) add_route(parts.searched(), added);
     for (auto& route : parts.searched().routes)
         if (route.lifetime <= parts.now) route.lifetime.reset();
     enable(parts, parts.searched());
@@ -38,7 +39,7 @@ ScenarioParts reaching_matching(Shape const& shape) {
 
 ScenarioParts with_matching_routes(Shape const& shape) {
     auto parts = reaching_matching(shape);
-    SeededDice dice(*seeds());
+    auto dice = any_dice();
     auto& given = parts.message.to_broker_instance;
     if (given && !given->is_guid()) given = common_identifier();
     avoid_reply(parts);
@@ -146,14 +147,8 @@ Outcome undeliverable(ScenarioParts const& parts) {
 }
 
 void expect_permitted(ScenarioParts const& parts, Lines const& expected) {
-    // RapidCheck prints only the scenario that was drawn, and the property has changed it since.
-    auto const expect = [&](ScenarioParts const& asked) {
-        auto const actual = permitted(asked);
-        if (actual != expected) RC_LOG() << "The scenario that fails: " << rc::toString(asked) << '\n';
-        RC_ASSERT(actual == expected);
-    };
-    expect(parts);
-    if (!parts.is_outgoing()) expect(looped(parts));
+    REQUIRE_EQ(permitted(parts), expected);
+    if (!parts.is_outgoing()) REQUIRE_EQ(permitted(looped(parts)), expected);
 }
 
 void expect_permitted(ScenarioParts const& parts, Outcome const& expected) {

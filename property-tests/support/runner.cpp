@@ -1,0 +1,60 @@
+#include "support/runner.hpp"
+
+#include <exception>
+#include <optional>
+#include <sstream>
+#include <utility>
+
+#include "support/counterexample.hpp"
+
+namespace ssbroute::testing {
+namespace {
+
+using rc::detail::CaseResult;
+
+CaseResult run_once(void (*check)(Interest&), Interest& interest) {
+    current_run() = {};
+    try {
+        check(interest);
+        return CaseResult(CaseResult::Type::Success);
+    } catch (CaseResult const& result) {
+        return result;
+    } catch (std::exception const& error) {
+        return CaseResult(CaseResult::Type::Failure, std::string("Exception: ") + error.what());
+    }
+}
+
+}  // namespace
+
+PropertyResult run_property(void (*check)(Interest&), rc::detail::TestParams const& parameters,
+                            rc::detail::TestMetadata const& metadata) {
+    PropertyResult result;
+    std::optional<std::string> failed_at;
+    Counterexample smallest;
+    auto const run = [&] {
+        Interest interest;
+        auto verdict = run_once(check, interest);
+        if (verdict.type != CaseResult::Type::Failure) {
+            ++result.runs;
+            result.interesting_runs += interest.occurred() ? 1 : 0;
+            return verdict;
+        }
+        // Shrinking must not drift to another failure, such as an input that is no longer valid.
+        auto const location = verdict.description.substr(0, verdict.description.find('\n'));
+        if (failed_at.value_or(location) != location) return CaseResult(CaseResult::Type::Discard);
+        failed_at = location;
+        smallest = std::move(current_run());
+        return verdict;
+    };
+    auto const checked = rc::detail::checkProperty(rc::detail::toProperty(run), metadata, parameters);
+    std::ostringstream message;
+    if (rc::detail::FailureResult failure{}; checked.match(failure))
+        message << "Falsified in run " << failure.numSuccess + 1 << ", at " << failure.description << '\n'
+                << smallest.text();
+    else if (!checked.is<rc::detail::SuccessResult>())
+        rc::detail::printResultMessage(checked, message);
+    result.failure = message.str();
+    return result;
+}
+
+}  // namespace ssbroute::testing
