@@ -62,8 +62,9 @@ PROPERTY(ASecondTargetsAcknowledgementIsRefusedOrIgnored, "second-acknowledgemen
     auto parts = draw_network(dice, NetworkFocus::two_targets);
     parts.parameters.acknowledgements = Acknowledgements::by_event;
     set_routes(parts, {at_a, "Shop"}, {catch_all_route(address_of_b)});
-    std::string const first = dice.percent(50) ? "m2" : "m1";
-    std::string const second = first == "m1" ? "m2" : "m1";
+    std::string first = "m1";
+    std::string second = "m2";
+    if (dice.percent(50)) first.swap(second);
     auto const later = parts.start.after_seconds(seconds_up_to(dice, 90));
     parts.events = {{parts.start, SendMessage{"m1"}},
                     {parts.start, RouteAltered{{at_a, "Shop"}, catch_all_route(address_of_c)}},

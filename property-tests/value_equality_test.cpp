@@ -106,7 +106,7 @@ PROPERTY(ServiceNamesOutsideAsciiAreComparedByteByByte,
 
     parts.searched().routes.clear();
     if (!parts.message.to_broker_instance) parts.searched().routes = {route_to("LOCAL")};
-    auto& home = parts.database(dice.percent(50) ? "B" : "A");
+    auto& home = dice.percent(50) ? parts.database("B") : parts.searched();
     home.service_broker_guid = common_identifier();
     home.services = {similar};
     expect_permitted(parts, names.are_equal ? Outcome(Deliver{home.name}) : Delay{});

@@ -14,7 +14,9 @@ namespace ssbroute::testing {
 /// A value without a readable form, such as an enumerator without an id, does not compile.
 template <typename Value>
 std::string words(Value const& value) {
-    if constexpr (std::is_convertible_v<Value, std::string_view>) {
+    if constexpr (std::is_array_v<Value>) {
+        return static_cast<char const*>(value);
+    } else if constexpr (std::is_convertible_v<Value, std::string_view>) {
         return std::string(value);
     } else if constexpr (std::is_same_v<Value, bool>) {
         return value ? "true" : "false";

@@ -69,6 +69,7 @@ ScenarioParts without_routes(ScenarioParts parts, RoutePredicate const& is_remov
 ScenarioParts with_shadowed_routes(ScenarioParts parts) {
     auto& table = parts.searched();
     if (table.routes.empty() || !table.routes.front().remote_service_name) return parts;
+    if (!any_dice().keeps()) return parts;
     Route shadowed{.name = "R", .address = Address("TCP://shadowed:4022")};
     add_route(table, shadowed, table.routes.size());
     shadowed.remote_service_name = ServiceName(dynamic_routing_service);
