@@ -61,6 +61,7 @@ tl::expected<std::string, std::error_code> create_unique(std::string const& stem
 
 Expected<void> replace_atomically(std::string const& path, std::string_view text) {
     auto const target = link_target(path);
+    system::DeferredInterrupts const until_renamed;
     auto const temporary = create_unique((target.parent_path() / ".ssbroute").string(), "tmp", text, path);
     if (!temporary) return write_error(path, temporary.error().message());
     std::error_code error;
@@ -85,6 +86,7 @@ Expected<std::string> back_up_if_needed(std::string const& path, std::string_vie
     if (!std::ifstream(path, std::ios::binary).read(old.data(), static_cast<std::streamsize>(size)))
         return write_error(path, "cannot read it to make a backup: " + last_system_error());
     if (old.empty() || old == replacement || is_unedited_script(old)) return "";
+    system::DeferredInterrupts const until_complete;
     auto const backup = create_unique(path, "bak", old, path);
     if (!backup) return write_error(path, "cannot create a backup: " + backup.error().message());
     return *backup;

@@ -1,11 +1,14 @@
 #include "io/output/output_file.hpp"
 
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <iterator>
 #include <string>
+#include <sys/resource.h>
+#include <tuple>
 
 #include "io/files.hpp"
 #include "test_support/temporary_directory.hpp"
@@ -60,6 +63,23 @@ TEST_F(OutputFile, LeavesAnExistingTemporaryFileAlone) {
     auto const other = directory.write(".ssbroute.tmp", "other");
     ASSERT_TRUE(write_output(path, "new"));
     EXPECT_EQ(content_of(other), "other");
+}
+
+// The file size limit raises a signal in the middle of a write.
+void terminate_while_writing(std::string const& path) {
+    std::signal(SIGXFSZ, [](int) { std::raise(SIGTERM); });
+    rlimit const one_byte{1, 1};
+    setrlimit(RLIMIT_FSIZE, &one_byte);
+    std::ignore = write_script(path, "new");
+}
+
+TEST_F(OutputFile, SigtermLeavesNoTemporaryFileOrPartialBackup) {
+    EXPECT_EXIT(terminate_while_writing(path), ::testing::KilledBySignal(SIGTERM), "");
+    EXPECT_TRUE(fs::is_empty(directory.path()));
+    directory.write("fix.sql", "edited");
+    EXPECT_EXIT(terminate_while_writing(path), ::testing::KilledBySignal(SIGTERM), "");
+    EXPECT_EQ(content(), "edited");
+    EXPECT_FALSE(fs::exists(path + ".bak"));
 }
 
 TEST_F(OutputFile, MarksOnlyNonAsciiScriptsAsUtf8) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <vector>
 
 namespace ssbroute::system {
 
@@ -19,5 +20,24 @@ bool is_open_as(std::FILE* stream, std::string const& path);
 /// systems the file gets the permissions of `original`, if that exists, and where allowed its owner and
 /// group.
 std::error_code create_file(std::string const& path, std::string_view text, std::string const& original);
+
+/// Delays SIGINT, SIGTERM and SIGHUP in this thread until it is destroyed. Does nothing on Windows or in
+/// WebAssembly.
+class DeferredInterrupts {
+public:
+    DeferredInterrupts() : blocked_(block()) {}
+    ~DeferredInterrupts() { unblock(blocked_); }
+    DeferredInterrupts(DeferredInterrupts const&) = delete;
+    DeferredInterrupts(DeferredInterrupts&&) = delete;
+    DeferredInterrupts& operator=(DeferredInterrupts const&) = delete;
+    DeferredInterrupts& operator=(DeferredInterrupts&&) = delete;
+
+private:
+    // Returns the signals that were not blocked already.
+    static std::vector<int> block();
+    static void unblock(std::vector<int> const& signals);
+
+    std::vector<int> blocked_;
+};
 
 }  // namespace ssbroute::system

@@ -1,4 +1,5 @@
 #include <cerrno>
+#include <csignal>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <tuple>
@@ -33,6 +34,20 @@ bool write_to_disk(int descriptor, std::string_view text) {
     return fsync(descriptor) == 0 || errno == EINVAL;
 }
 
+// Blocks or unblocks a signal, and returns whether it was blocked before.
+bool change_mask([[maybe_unused]] int how, [[maybe_unused]] int number) {
+#ifdef __EMSCRIPTEN__
+    return false;
+#else
+    sigset_t signals{};
+    sigset_t before{};
+    sigemptyset(&signals);
+    sigaddset(&signals, number);
+    pthread_sigmask(how, &signals, &before);
+    return sigismember(&before, number) == 1;
+#endif
+}
+
 }  // namespace
 
 std::filesystem::file_status status_of(std::filesystem::path const& path) {
@@ -62,6 +77,17 @@ std::error_code create_file(std::string const& path, std::string_view text, std:
     if (close(descriptor) != 0 && error == 0) error = errno;
     if (error != 0) unlink(path.c_str());
     return {error, std::generic_category()};
+}
+
+std::vector<int> DeferredInterrupts::block() {
+    std::vector<int> blocked;
+    for (int const number : {SIGINT, SIGTERM, SIGHUP})
+        if (!change_mask(SIG_BLOCK, number)) blocked.push_back(number);
+    return blocked;
+}
+
+void DeferredInterrupts::unblock(std::vector<int> const& signals) {
+    for (int const number : signals) change_mask(SIG_UNBLOCK, number);
 }
 
 }  // namespace ssbroute::system

@@ -59,4 +59,8 @@ std::error_code create_file(std::string const& path, std::string_view text, std:
     return {error, std::generic_category()};
 }
 
+std::vector<int> DeferredInterrupts::block() { return {}; }
+
+void DeferredInterrupts::unblock(std::vector<int> const& /*signals*/) {}
+
 }  // namespace ssbroute::system
