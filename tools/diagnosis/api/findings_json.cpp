@@ -16,9 +16,6 @@ namespace {
 
 using formats::OrderedJson;
 
-// The SARIF rule for errors and warnings about the input. It follows the rules of the diagnostics.
-constexpr auto input_rule = "invalid-input";
-
 std::string percent_encoded(std::string_view path) {
     constexpr std::string_view plain = "-._~/";
     std::string result;
@@ -50,12 +47,25 @@ std::optional<OrderedJson> in_file(std::string_view path) {
     return OrderedJson{{"artifactLocation", {{"uri", uri(path)}}}};
 }
 
+// Braces mark placeholders (SARIF 2.1.0, 3.11.5), and [text](target) is a link (3.11.6). Other brackets and
+// backslashes need no escape, and are common in SQL Server names.
+OrderedJson sarif_message(std::string_view text) {
+    bool const resembles_link = text.find("](") != std::string_view::npos;
+    std::string escaped;
+    for (char const c : text) {
+        if (c == '{' || c == '}') escaped += c;
+        if (resembles_link && (c == '[' || c == ']' || c == '\\')) escaped += '\\';
+        escaped += c;
+    }
+    return {{"text", escaped}};
+}
+
 OrderedJson sarif_rules() {
     auto rules = OrderedJson::array();
     for (auto const& one : diagnosis::kinds())
         rules.push_back({{"id", one.id},
-                         {"shortDescription", {{"text", one.sentence}}},
-                         {"help", {{"text", one.remedy}}},
+                         {"shortDescription", sarif_message(one.sentence)},
+                         {"help", sarif_message(one.remedy)},
                          {"defaultConfiguration", {{"level", name(one.severity)}}},
                          {"properties", {{"tags", diagnosis::rules_of(one.kind)}}}});
     rules.push_back(
@@ -107,7 +117,7 @@ OrderedJson sarif_result(formats::Reported const& reported, std::string const& d
     return {{"ruleId", input_rule},
             {"ruleIndex", diagnosis::kinds().size()},
             {"level", name(reported.weight())},
-            {"message", {{"text", reported.message}}},
+            {"message", sarif_message(reported.message)},
             {"locations", OrderedJson::array({result_location(reported.place, default_file)})}};
 }
 
@@ -117,12 +127,12 @@ OrderedJson sarif_result(diagnosis::Diagnostic const& finding, std::string const
     return {{"ruleId", diagnosis::id(finding.kind)},
             {"ruleIndex", static_cast<std::size_t>(finding.kind)},
             {"level", name(finding.severity)},
-            {"message", {{"text", text_of(finding)}}},
+            {"message", sarif_message(text_of(finding))},
             {"locations", OrderedJson::array({location})}};
 }
 
 OrderedJson sarif_notification(formats::Reported const& reported) {
-    OrderedJson value = {{"level", name(reported.weight())}, {"message", {{"text", reported.message}}}};
+    OrderedJson value = {{"level", name(reported.weight())}, {"message", sarif_message(reported.message)}};
     if (auto file = at_place(reported.place)) {
         value["locations"] = OrderedJson::array({OrderedJson{{"physicalLocation", std::move(*file)}}});
     }
@@ -151,7 +161,7 @@ OrderedJson write_sarif(diagnosis::LintReport const& report, std::vector<formats
     auto notifications = OrderedJson::array();
     for (auto const& one : reported) notifications.push_back(sarif_notification(one));
     for (auto const& one : report.unseen)
-        notifications.push_back({{"level", name(Severity::note)}, {"message", {{"text", one.sentence}}}});
+        notifications.push_back({{"level", name(Severity::note)}, {"message", sarif_message(one.sentence)}});
     OrderedJson const invocation = {{"executionSuccessful", true},
                                     {"toolExecutionNotifications", std::move(notifications)}};
     OrderedJson const driver = {{"name", "ssbroute"}, {"version", version}, {"rules", sarif_rules()}};

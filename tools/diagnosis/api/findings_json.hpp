@@ -9,6 +9,9 @@
 
 namespace ssbroute::api {
 
+/// The SARIF rule for errors and warnings about the input. It follows the rules of the diagnostics.
+inline constexpr auto input_rule = "invalid-input";
+
 /// `findings`, the remarks on the input in `reported`, and what could not be checked in `assumptions`.
 formats::OrderedJson write_findings(diagnosis::LintReport const& report,
                                     std::vector<formats::Reported> const& reported, UtcTime now);

@@ -141,6 +141,21 @@ TEST(Sarif, ReportsARejectedStatementAsAResult) {
         "artifactLocation": {"uri": "a.sql"}, "region": {"startLine": 3, "startColumn": 7}})"));
 }
 
+TEST(Sarif, EscapesLinksAndPlaceholdersInMessages) {
+    auto const expect_text = [](std::string const& message, std::string const& expected) {
+        auto finding = about_routes();
+        auto reported = remark("a.sql");
+        finding.message = reported.message = message;
+        auto const run = sarif({finding}, {reported});
+        for (auto const& one : {run.at("results").at(0), run.at("results").at(1),
+                                run.at("invocations").at(0).at("toolExecutionNotifications").at(0)})
+            EXPECT_EQ(one.at("message").at("text").get<std::string>().substr(0, expected.size()), expected);
+    };
+    expect_text("[t](1) {0}", R"(\[t\](1) {{0}})");
+    expect_text(R"(\[t](1).)", R"(\\\[t\](1).)");
+    expect_text(R"([Sales] on SQL01\A)", R"([Sales] on SQL01\A)");
+}
+
 TEST(Sarif, HasNoResultForARemarkThatCannotFailTheCheck) {
     std::vector remarks(3, remark("a.sql"));
     remarks[0].severity = Severity::note;

@@ -128,6 +128,10 @@ Expected<diagnosis::LintOptions> Lint::lint_options() const {
     diagnosis::LintOptions options;
     options.soon = std::int64_t{soon_days_} * 86400;
     for (auto const& text : ignored_) {
+        if (text == api::input_rule)
+            return tl::unexpected(
+                Error{"--ignore " + text,
+                      "problems in the input cannot be ignored; correct the file or leave it out"});
         auto const kind = diagnosis::kind_with_id(text);
         if (!kind)
             return tl::unexpected(

@@ -71,6 +71,7 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
     contains port-missing network-route-hides-local-service
     [[ $output != *expired-route* ]]
     refused "--ignore expired: no diagnostic has this id" ssbroute lint --ignore expired faulty.json
+    refused "--ignore invalid-input: problems in the input cannot be ignored" ssbroute lint --ignore invalid-input faulty.json
 }
 
 @test "--list tells what can be found, as the schema does" {
