@@ -122,6 +122,7 @@ diagnosis_tests = executable(
         'fixes/grading_test.cpp',
         'fixes/link_rule_test.cpp',
         'fixes/objection_wording_test.cpp',
+        'fixes/topology_test.cpp',
         'kinds_test.cpp',
         'outages_test.cpp',
         'planner/planner_test.cpp',

@@ -28,7 +28,7 @@ Diagnostic endpoint_down(TripHop const& at, ServerId id) {
     if (is_known_to_be(endpoint.exists, false)) {
         auto const& routed = at.estate.index().routed_ports;
         int port = id == at.hop.server ? usual_broker_port : *host_and_port(at.hop.link->address.text()).port;
-        if (routed.contains(id)) port = routed.at(id);
+        if (routed.contains(id)) port = *routed.at(id).begin();
         found.message =
             "The server has no Service Broker endpoint, so it cannot exchange messages with other servers.";
         found.place = endpoint.exists->place;

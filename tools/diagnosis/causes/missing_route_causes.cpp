@@ -68,8 +68,6 @@ MaybeCause no_route_to_local_service(TripHop const& at) {
 // SCOPE-1, SCOPE-2.
 MaybeCause route_in_another_database(TripHop const& at) {
     auto const own = at.table();
-    // With several possible targets, another database's route may be for another tenant.
-    bool const is_shared = at.destinations().sites.size() > 1;
     for (auto const& table : values_of(at.estate.index().tables, at.service().text())) {
         if (table.server != own.server || table == own) continue;
         for (auto const& route :
@@ -79,7 +77,7 @@ MaybeCause route_in_another_database(TripHop const& at) {
                                 fmt::format("Database {} has no route for '{}'. Route {} is in {}, and each "
                                             "database uses only its own routes.",
                                             own.database, at.service().text(), route.name, table.database),
-                                add_route(at, is_shared ? nullptr : &route, table.database));
+                                add_route_like(at, route));
     }
     return std::nullopt;
 }

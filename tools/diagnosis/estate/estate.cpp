@@ -119,16 +119,11 @@ Instance without_assumed_services(ServerId id, Instance const& instance, EstateI
     return *Instance::create(std::move(parts));
 }
 
-// The addresses in a server's routes, each with the spelling that a fix may copy, if there is one.
-std::map<Address, std::optional<Address>> addresses_in_routes(Server const& server) {
-    std::map<Address, std::optional<Address>> addresses;
+std::set<std::string> addresses_in_routes(Server const& server) {
+    std::set<std::string> addresses;
     for (auto const& database : server.instance.databases())
         for (auto const* route : database.routes.as_given())
-            for (auto const& address : network_addresses_of(*route)) {
-                auto& spelling = addresses[address];
-                if (!server.is_unconfirmed_route(database.name, route->name))
-                    spelling = preferred_address(spelling.value_or(address), address);
-            }
+            for (auto const& address : network_addresses_of(*route)) addresses.insert(address.text());
     return addresses;
 }
 
@@ -151,28 +146,25 @@ void index_connection_names(std::vector<Server> const& servers, EstateIndex& ind
 void link_server(ServerId id, Server& server, EstateIndex& index) {
     std::vector<Address> own;
     for (auto const& host : server.background.facts.hosts) index.domains.add(host);
-    for (auto const& [address, spelling] : addresses_in_routes(server)) {
+    for (auto const& text : addresses_in_routes(server)) {
+        Address const address(text);
         auto const matches = index.hosts.resolve(id, address);
         auto const [host, port] = host_and_port(address.text());
         index.domains.add(host);
         if (port) index.ports.insert(*port);
         for (auto const& match : matches) {
-            if (port && match.has_port) {
-                auto& routed = index.routed_ports.try_emplace(match.server, *port).first->second;
-                routed = std::min(routed, *port);
-            }
             index.neighbors[id].insert(match.server);
             index.neighbors[match.server].insert(id);
+            if (!port || !match.has_port || match.server == id) continue;
+            index.routed_addresses[match.server][tcp_address(host, *port).text()].insert(id);
+            if (!match.is_port_given || index.hosts.is_computer_name(match.server, host))
+                index.routed_ports[match.server].insert(*port);
         }
         if (matches.size() != 1 || !matches.front().has_port || !address.is_well_formed()) continue;
         auto const& match = matches.front();
         bool const leads_there = match.role == ListenerRole::none || match.role == ListenerRole::primary;
         if (match.server == id && leads_there && !server.instance.is_own_address(address))
-            own.push_back(address);
-        bool const is_own_name = !match.is_alias || index.hosts.is_computer_name(match.server, host);
-        if (!spelling || match.server == id || !is_own_name || is_loopback_host(host)) continue;
-        auto& used = index.addresses.try_emplace(match.server, *spelling).first->second;
-        used = preferred_address(used, *spelling);
+            add_once(own, address);
     }
     if (own.empty()) return;
     auto parts = parts_of(server.instance);
@@ -198,15 +190,6 @@ void index_databases(ServerId id, Instance const& instance, EstateIndex& index) 
     if (instance.message_forwarding() == MessageForwarding::enabled ||
         any_of(instance.msdb().routes.as_given(), [](Route const* one) { return !one->address.is_local(); }))
         index.forwarders.push_back(id);
-}
-
-void index_service_addresses(Server const& server, EstateIndex& index) {
-    for (auto const& database : server.instance.databases())
-        for (auto const* route : database.routes.as_given())
-            if (route->remote_service_name && route->address.is_network() &&
-                !server.is_unconfirmed_route(database.name, route->name))
-                index.service_addresses[{*route->remote_service_name, route->broker_instance}].emplace(
-                    route->address.text());
 }
 
 void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
@@ -300,7 +283,6 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
         index->servers.emplace(servers[id].name, id);
         servers[id].identified = identified_databases(servers[id].instance);
         link_server(id, servers[id], *index);
-        index_service_addresses(servers[id], *index);
         nodes->push_back(std::make_shared<Node const>(id, std::move(servers[id]), *index));
         index_databases(id, estate.targets(id), *index);
     }

@@ -67,13 +67,10 @@ struct EstateIndex {
     std::map<Site, std::vector<std::string>> self_named_routes = {};
     /// For each server, the servers that it has a route to or that have a route to it.
     std::vector<std::set<ServerId>> neighbors = {};
-    /// The address by which existing routes reach a server.
-    std::map<ServerId, Address> addresses = {};
-    /// The network addresses that a fix may copy, as spelled, by the service and identifier of their routes.
-    std::map<std::pair<ServiceName, std::optional<BrokerIdentifier>>, std::set<std::string>>
-        service_addresses = {};
-    /// The port by which existing routes reach a server, under any of its names.
-    std::map<ServerId, int> routed_ports = {};
+    /// The addresses by which other servers' routes reach a server, as spelled, and those other servers.
+    std::map<ServerId, std::map<std::string, std::set<ServerId>>> routed_addresses = {};
+    /// The ports of those addresses, except for port mappings.
+    std::map<ServerId, std::set<int>> routed_ports = {};
     /// The domains of all servers and routes.
     HostDomains domains = {};
     /// For a server whose connection name also fits another server, that one.

@@ -39,10 +39,6 @@ Address tcp_address(std::string_view host, int port) {
     return Address(fmt::format("TCP://{}:{}", host, port));
 }
 
-Address preferred_address(Address const& one, Address const& other) {
-    return other.text() < one.text() ? other : one;
-}
-
 bool is_loopback_host(std::string_view host) {
     return ascii::equal_without_case(host, "localhost") || host == "127.0.0.1" || host == "[::1]" ||
            host == ".";

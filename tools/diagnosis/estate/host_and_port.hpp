@@ -22,9 +22,6 @@ HostAndPort host_and_port(std::string_view text);
 
 Address tcp_address(std::string_view host, int port);
 
-/// Chooses between two addresses of one server, so that the order of the input does not.
-Address preferred_address(Address const& one, Address const& other);
-
 bool is_loopback_host(std::string_view host);
 
 }  // namespace ssbroute::diagnosis

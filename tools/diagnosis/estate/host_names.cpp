@@ -53,13 +53,19 @@ void HostNames::add_alias(std::vector<Server> const& servers, AliasTarget const&
     if (!is_shared && is_listener && role != ListenerRole::secondary) role = ListenerRole::primary;
     auto& names = names_[alias.server];
     if ((is_shared || is_listener) && names.shared_alias.empty()) names.shared_alias = host;
+    names.hosts.push_back(alias.address);
     add(host, {alias.server, port ? port : names.port, true, role, port.has_value()});
 }
 
 void HostNames::add(Server const& server) {
     ServerId const id = names_.size();
     auto const& facts = server.background.facts;
-    Names names{server.port()};
+    Names names{server.port(), {{server.host()}}};
+    auto const add_own = [&](std::string const& host, std::optional<int> port) {
+        add(host, {.server = id,
+                   .port = port,
+                   .is_declared = !server.is_merged_name(host) || host == server.host()});
+    };
     names.instance = ServerIdentity::parse(server.connection_name()).instance.value_or("");
     if (facts.is_provisional) names.provisional_domain = domain_of(ServerIdentity::parse(server.name).host);
     if (!facts.hosts.empty()) names.computer = ascii::lower(server.host());
@@ -67,11 +73,10 @@ void HostNames::add(Server const& server) {
         auto const parsed = host_and_port(address.text());
         if (is_loopback_host(parsed.host)) continue;
         if (names.computer.empty()) names.computer = ascii::lower(parsed.host);
-        add(parsed.host, {id, names.port ? parsed.port : std::nullopt});
+        add_own(parsed.host, names.port ? parsed.port : std::nullopt);
     }
-    for (auto const& host : facts.hosts) add(host, {id, names.port});
-    if (auto const host = host_and_port(server.name).host; !is_loopback_host(host))
-        add(host, {id, names.port});
+    for (auto const& host : facts.hosts) add_own(host, names.port);
+    if (auto const host = host_and_port(server.name).host; !is_loopback_host(host)) add_own(host, names.port);
     for (auto const& host : facts.listeners) {
         auto const role = role_behind(server, host);
         add(host, {id, names.port, true, role == ListenerRole::none ? ListenerRole::unknown : role});
@@ -154,13 +159,19 @@ std::vector<HostMatch> HostNames::resolve(ServerId from, Address const& address)
             (is_port_taken || entry.role == ListenerRole::none))
             continue;
         bool const has_port = entry.port ? entry.port == wanted.port : wanted.port != database_engine_port;
+        bool const is_declared =
+            entry.is_declared && !entry.is_by_short_name &&
+            (!is_loopback_host(host) || names_[from].computer == names_[entry.server].computer);
         auto const known = std::find_if(matches.begin(), matches.end(),
                                         [&](HostMatch const& one) { return one.server == entry.server; });
         if (known == matches.end()) {
-            matches.push_back({entry.server, has_port, entry.is_by_short_name, entry.is_alias, entry.role});
+            matches.push_back({entry.server, has_port, entry.is_by_short_name, entry.is_alias, entry.role,
+                               is_declared, entry.is_port_given});
             continue;
         }
-        known->has_port = known->has_port || has_port;
+        known->has_port |= has_port;
+        known->is_declared |= is_declared;
+        known->is_port_given |= entry.is_port_given;
         if (known->role == ListenerRole::unknown && entry.role == ListenerRole::primary)
             known->role = entry.role;
     }

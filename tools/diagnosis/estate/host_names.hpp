@@ -31,6 +31,10 @@ struct HostMatch {
     /// The name is an alias or a listener, so it can stand for several replicas.
     bool is_alias = false;
     ListenerRole role = ListenerRole::none;
+    /// The input or an alias states that the server has this name. A route to it is no such statement.
+    bool is_declared = true;
+    /// The port comes from an alias, so it may be mapped to another one.
+    bool is_port_given = false;
 };
 
 class HostNames {
@@ -43,6 +47,8 @@ public:
     [[nodiscard]] bool is_computer_name(ServerId server, std::string_view host) const;
     /// An alias that the server shares with another, which is taken to be a listener; empty if there is none.
     [[nodiscard]] std::string shared_alias(ServerId server) const;
+    /// The server's own host, which can be empty, followed by its aliases.
+    [[nodiscard]] std::vector<HostAndPort> const& names_of(ServerId id) const { return names_[id].hosts; }
 
 private:
     struct Entry {
@@ -52,10 +58,12 @@ private:
         ListenerRole role = ListenerRole::none;
         /// The user gave the port with the alias, so another port of that host is another instance.
         bool is_port_given = false;
+        bool is_declared = true;
         bool is_by_short_name = false;
     };
     struct Names {
         std::optional<int> port;
+        std::vector<HostAndPort> hosts;
         /// Empty for servers whose addresses name no computer; they are taken to share one.
         std::string computer = {};
         std::string shared_alias = {};

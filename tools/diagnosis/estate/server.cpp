@@ -85,10 +85,10 @@ Instance Server::active_instance() const {
     return Instance::create(std::move(parts)).value_or(instance);
 }
 
-bool Server::is_unconfirmed_route(std::string_view database, std::string_view route) const {
-    return background.facts.is_provisional || any_of(background.facts.merged_names, [&](auto const& merged) {
-               return is_one_of(place_of(database, route).file, merged.second);
-           });
+bool Server::is_merged_name(std::string_view host) const {
+    return any_of(background.facts.merged_names, [&](auto const& merged) {
+        return ascii::equal_without_case(ServerIdentity::parse(merged.first).host, host);
+    });
 }
 
 // The name that the user chose may be only a label, so it is used only if the input does not contradict it.
@@ -100,10 +100,7 @@ std::string Server::host() const {
     for (auto const& address : instance.addresses())
         if (background.facts.hosts.empty()) hosts.push_back(host_and_port(address.text()).host);
     for (auto const& one : hosts) {
-        auto const is_merged = [&](auto const& merged) {
-            return ascii::equal_without_case(ServerIdentity::parse(merged.first).host, one);
-        };
-        if (is_loopback_host(one) || any_of(background.facts.merged_names, is_merged)) continue;
+        if (is_loopback_host(one) || is_merged_name(one)) continue;
         if (!ascii::equal_without_case(first_label(one), first_label(label))) return one;
         if (one.size() > label.size()) label = one;
     }

@@ -59,8 +59,8 @@ struct Server {
     }
     /// Whether the input shows that the database does not have the service.
     [[nodiscard]] bool lacks_service(std::string const& database, ServiceName const& service) const;
-    /// Whether the route comes from a file that may be meant for another server. No fix copies its address.
-    [[nodiscard]] bool is_unconfirmed_route(std::string_view database, std::string_view route) const;
+    /// Whether the host is only assumed to be this server.
+    [[nodiscard]] bool is_merged_name(std::string_view host) const;
     /// The name of its computer. Empty if the input gives none.
     [[nodiscard]] std::string host() const;
     /// The name for sqlcmd's :connect. Empty if the input gives none.

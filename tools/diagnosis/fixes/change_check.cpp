@@ -13,6 +13,7 @@
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/server_identity.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/omitted_input.hpp"
@@ -134,40 +135,26 @@ bool uses_unusual_port(Estate const& estate) {
     return false;
 }
 
-// The usual port is a fair assumption, unless the instance shares its computer or the estate uses others.
-std::optional<Objection> guesses_port(Proposal const& proposal) {
-    auto const* route = resulting_route(proposal.change());
-    if (route == nullptr) return std::nullopt;
-    auto const& estate = proposal.at.estate;
+// Routes that agree supply an unknown port. Without routes, the usual port is a fair assumption, unless the
+// instance shares its computer or the estate uses others.
+bool guesses_port(Estate const& estate, HostMatch const& match, bool is_only_match) {
+    auto const& server = estate.server(match.server);
+    if (server.port() || match.is_port_given) return false;
+    auto const& routed = values_of(estate.index().routed_ports, match.server);
+    if (!routed.empty()) return routed.size() > 1 || !(is_only_match || match.is_alias);
     auto const& ports = estate.index().ports;
-    bool const is_unlike_routes =
-        !ports.empty() &&
-        !ports.contains(host_and_port(route->address.text()).port.value_or(usual_broker_port));
-    for (auto const& match : estate.index().hosts.resolve(proposal.site.server, route->address)) {
-        auto const& server = estate.server(match.server);
-        if (match.has_port && !server.port() && !estate.index().addresses.contains(match.server) &&
-            (is_named_instance(server) || is_unlike_routes || uses_unusual_port(estate)))
-            return Objection{
-                Condition::verifiable,
-                fmt::format("Neither an endpoint nor a route shows the port of {}.", server.name)};
-    }
-    return std::nullopt;
+    return is_named_instance(server) || (!ports.empty() && !ports.contains(usual_broker_port)) ||
+           uses_unusual_port(estate);
 }
 
-// Routes in two domains both lead to a server that has only a short name, but at most one of them is right.
-std::optional<Objection> guesses_domain(Proposal const& proposal) {
-    if (!std::holds_alternative<sql::CreateRoute>(proposal.change())) return std::nullopt;
-    auto const& index = proposal.at.estate.index();
-    auto const& address = resulting_route(proposal.change())->address;
-    auto const host = host_and_port(address.text()).host;
-    if (!index.domains.has_several(host) ||
-        !any_of(index.hosts.resolve(proposal.site.server, address),
-                [](HostMatch const& match) { return match.is_by_short_name; }))
-        return std::nullopt;
-    return Objection{
-        Condition::verifiable,
-        fmt::format("The input has {}, and does not say which one is meant. Name it with --alias.",
-                    fmt::join(index.domains.names_of(host), " and "))};
+// An ALTER ROUTE that changes an address is always the DBA's decision, so only a new route needs this check.
+std::optional<Objection> guesses_address(Proposal const& proposal) {
+    auto const* create = std::get_if<sql::CreateRoute>(&proposal.change());
+    if (create == nullptr || proposal.cause.fix->keeps_addresses) return std::nullopt;
+    for (auto const& address : network_addresses_of(create->route))
+        if (auto objection = check_address(proposal.at.estate, proposal.site.server, address))
+            return objection;
+    return std::nullopt;
 }
 
 std::optional<Objection> may_reach_other_server(Proposal const& proposal) {
@@ -259,6 +246,26 @@ std::string advice_instead_of(Estate const& estate, Site const& site, sql::Fix c
 
 }  // namespace
 
+std::optional<Objection> check_address(Estate const& estate, ServerId from, Address const& address) {
+    auto const host = host_and_port(address.text()).host;
+    auto const matches = estate.index().hosts.resolve(from, address);
+    if (!any_of(matches, [](HostMatch const& match) { return match.is_declared; }))
+        return Objection{Condition::verifiable, fmt::format("No given server is known to be {}.", host),
+                         fmt::format("Does the server at {} expect these messages?", address.text())};
+    if (auto const& names = estate.index().domains.names_of(host);
+        names.size() > 1 && first_label(host) == host)
+        return Objection{
+            Condition::verifiable,
+            fmt::format("The input has {}, and does not say which one is meant. Name it with --alias.",
+                        fmt::join(names, " and "))};
+    for (auto const& match : matches)
+        if (guesses_port(estate, match, matches.size() == 1))
+            return Objection{Condition::verifiable,
+                             fmt::format("Neither an endpoint nor the routes determine the port of {}.",
+                                         estate.server(match.server).name)};
+    return std::nullopt;
+}
+
 std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause) {
     constexpr std::array checks = {cannot_run,
                                    may_be_standby,
@@ -268,8 +275,7 @@ std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause
                                    may_start_copy,
                                    depends_on_unknown_sender,
                                    breaks_after_failover,
-                                   guesses_port,
-                                   guesses_domain,
+                                   guesses_address,
                                    may_reach_other_server,
                                    has_no_known_use};
     Proposal const proposal{at, cause, {at.estate.index().servers.at(cause.fix_server), cause.database}};

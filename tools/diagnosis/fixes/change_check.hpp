@@ -15,6 +15,9 @@ inline constexpr std::string_view master_advice =
     "A USE may be missing. The broker of master cannot be enabled, so create the services and routes in a "
     "user database.";
 
+/// Rule 4 of the policy: objects if the host is not declared, or if its domain or port is a guess.
+std::optional<Objection> check_address(Estate const& estate, ServerId from, Address const& address);
+
 /// Checks the fix of the cause that was found at a hop.
 std::optional<Objection> check_change(TripHop const& at, Diagnostic const& cause);
 

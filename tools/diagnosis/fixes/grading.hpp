@@ -6,6 +6,7 @@
 // 2. Changing a route's address or identifier, or enabling a broker, is the DBA's decision. So is a fix
 //    that depends on such a change, or for which two databases qualify.
 // 3. An executable fix must work, harm no other message, and be able to run.
+// 4. A host that an executable fix introduces is a declared name of a given server.
 #pragma once
 
 #include <optional>

@@ -91,13 +91,6 @@ TEST_F(LinkRule, ASeparateStagingPairDoesNotBlockFixesThatChooseNoDestination) {
     EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
 }
 
-TEST_F(LinkRule, ANeighborsRouteToAnUnknownServerIsNotCopied) {
-    hosts.erase("depot");
-    hosts["shop"].databases["Neighbor"] = {guid_3, {"Orders"}, sales.routes};
-    sales.routes.clear();
-    EXPECT_EQ(failed_condition(), Condition::established);
-}
-
 TEST_F(LinkRule, AnExpiredRouteIsRenewedOnlyToItsOwnGivenDatabase) {
     hosts["former"] = {};
     sales.routes = {route_via("Stock", "former").until("2025-01-01T00:00:00Z")};

@@ -159,7 +159,7 @@ TEST_F(ObjectionWording, UnknownPort) {
     hosts["shop"].port.reset();
     hosts["other"].port = 5022;
     parts.routes.clear();
-    EXPECT_THAT(note(), HasSubstr("Neither an endpoint nor a route shows the port of shop"));
+    EXPECT_THAT(note(), HasSubstr("Neither an endpoint nor the routes determine the port of shop"));
 }
 
 }  // namespace

@@ -43,19 +43,16 @@ std::string new_route_name(TripHop const& at, std::optional<BrokerIdentifier> co
     return name;
 }
 
-// The address that leads toward the destination. Adds any caveat to the fix's note.
-Address choose_address(TripHop const& at, Destinations const& destinations, sql::Fix& fix) {
-    auto const destination = likely_destination(at, destinations);
-    auto const next = destination ? next_address(at, *destination) : NextAddress();
-    if (!next.address) {
-        ask_for_value(
-            fix,
-            fmt::format("Fill in the host that runs the service. This query, run there, gives the port: {}",
-                        port_query));
-        return Address("TCP://<host>:<port>");
-    }
-    add_note(fix, next.note);
-    return *next.address;
+// The addresses that lead toward the destination, or a placeholder. Adds any caveat to the fix's note.
+NextAddress choose_address(TripHop const& at, std::optional<Site> const& destination, sql::Fix& fix,
+                           bool may_add_mirror = false) {
+    auto next = destination ? next_address(at, *destination, may_add_mirror) : NextAddress();
+    for (auto const& note : next.notes) add_note(fix, note);
+    if (next.address) return next;
+    ask_for_value(
+        fix, fmt::format("Fill in the host that runs the service. This query, run there, gives the port: {}",
+                         port_query));
+    return {Address("TCP://<host>:<port>")};
 }
 
 bool is_on_path(TripHop const& at, ServerId server, Destinations const& destinations) {
@@ -148,24 +145,19 @@ bool has_incoming_route(Estate const& estate, Site const& site) {
 
 }  // namespace
 
-sql::Fix add_route(TripHop const& at, Route const* model, std::optional<std::string> const& model_database) {
+sql::Fix add_route(TripHop const& at, Route const* model) {
     sql::Fix fix{sql::EnableBroker{}};
     auto addressee = at.walk.addressee(at.hop);
     if (!at.identifier() && model != nullptr) addressee.identifier = model->broker_instance;
     auto const destinations = destinations_of(at.estate, addressee);
-    auto const& server = at.estate.server(at.hop.server);
-    bool const copies =
-        model != nullptr &&
-        !server.is_unconfirmed_route(model_database.value_or(at.table().database), model->name) &&
-        !misses_destination(at, *model, addressee, destinations);
-    Route route{"",
-                at.service(),
-                at.identifier(),
-                {},
-                copies ? model->address : choose_address(at, destinations, fix),
-                {}};
-    if (copies || !destinations.is_guess) route.broker_instance = addressee.identifier;
-    if (copies) route.mirror_address = model->mirror_address;
+    auto const destination = likely_destination(at, destinations);
+    fix.keeps_addresses = model != nullptr && !misses_destination(at, *model, addressee, destinations);
+    auto const next = fix.keeps_addresses ? NextAddress{model->address, model->mirror_address}
+                                          : choose_address(at, destination, fix, !destinations.is_guess);
+    Route route{"", at.service(), at.identifier(), {}, *next.address, next.mirror_address};
+    if (fix.keeps_addresses || !destinations.is_guess) route.broker_instance = addressee.identifier;
+    if (!fix.keeps_addresses && next.mirror_address)
+        route.broker_instance = at.estate.database(*destination).service_broker_guid;
     choose_identifier(at, route, fix);
     route.name = new_route_name(at, route.broker_instance);
     // MATCH-3: a table's first route for a service also takes the messages that have no identifier.
@@ -181,13 +173,24 @@ sql::Fix add_route(TripHop const& at, Route const* model, std::optional<std::str
     return fix;
 }
 
+sql::Fix add_route_like(TripHop const& at, Route const& other) {
+    bool const is_located = !at.destinations().sites.empty();
+    auto fix = add_route(at, is_located ? nullptr : &other);
+    fix.keeps_addresses = false;
+    if (is_located && at.estate.index().hosts.resolve(at.hop.server, other.address).empty())
+        add_note(fix, fmt::format("Route {} uses {}. If that is the same server, select it with --alias.",
+                                  other.name, other.address.text()));
+    return fix;
+}
+
 sql::Fix redirect(TripHop const& at) {
     auto const& route = *at.lookup.route;
     bool const serves_others = !route.remote_service_name || (at.identifier() && !route.broker_instance &&
                                                               at.estate.sites_with(at.service()).size() > 1);
     if (serves_others) return add_route(at);
     sql::Fix fix{sql::EnableBroker{}};
-    fix.change = change_address(at, choose_address(at, at.destinations(), fix));
+    fix.change =
+        change_address(at, *choose_address(at, likely_destination(at, at.destinations()), fix).address);
     if (resulting_route(fix.change)->mirror_address)
         add_note(fix, "Check that the route's two addresses are then those of the mirroring partners.");
     else if (route.mirror_address)

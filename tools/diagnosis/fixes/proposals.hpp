@@ -2,18 +2,18 @@
 #pragma once
 
 #include <optional>
-#include <string>
 
 #include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/walk/trip_hop.hpp"
 
 namespace ssbroute::diagnosis {
 
-/// A new route for the message in the hop's table. It takes the addresses of `model`, unless the input shows
-/// them to be wrong or its file may be meant for another server. Give `model_database` if the model is in
-/// another table of the hop's server.
-sql::Fix add_route(TripHop const& at, Route const* model = nullptr,
-                   std::optional<std::string> const& model_database = {});
+/// A new route for the message in the hop's table. It keeps the addresses of `model`, a route of that table,
+/// unless the input shows them to be wrong.
+sql::Fix add_route(TripHop const& at, Route const* model = nullptr);
+
+/// The same for a route of another table, whose addresses are suggested only if the target was not given.
+sql::Fix add_route_like(TripHop const& at, Route const& other);
 
 /// Sends the message toward its destination instead of where the hop's route leads.
 sql::Fix redirect(TripHop const& at);

@@ -1,12 +1,17 @@
 #include "diagnosis/fixes/topology.hpp"
 
+#include <array>
+#include <cstdint>
 #include <deque>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/listeners.hpp"
+#include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
@@ -16,12 +21,6 @@ namespace {
 
 bool are_linked(Estate const& estate, ServerId a, ServerId b) {
     return estate.index().neighbors[a].contains(b);
-}
-
-std::optional<HostMatch> match_for(Estate const& estate, ServerId from, Address const& address, ServerId to) {
-    for (auto const& match : estate.index().hosts.resolve(from, address))
-        if (match.server == to) return match;
-    return std::nullopt;
 }
 
 bool forwards_service(Estate const& estate, ServerId server, ServiceName const& service) {
@@ -93,60 +92,85 @@ std::optional<ServerId> next_server(TripHop const& at, ServerId to, std::optiona
     return chain ? chain : with_route;
 }
 
+enum class NameKind : std::uint8_t { other_listener, server, own_listener };
+
 // A listener follows the primary of its group, so it suits only the databases of that group.
-bool stays_valid(TripHop const& at, Address const& address, HostMatch const& match, Site const& destination) {
-    if (match.server != destination.server)
-        return match.role == ListenerRole::none &&
-               at.estate.index().hosts.resolve(at.hop.server, address).size() == 1;
-    return match.role == ListenerRole::none ||
-           ascii::equal_without_case(
-               first_label(host_and_port(address.text()).host),
-               first_label(listener_of(at.estate.server(match.server), destination.database)));
+NameKind kind_of(Estate const& estate, std::string_view host, ListenerRole role, Site const& site) {
+    auto const& server = estate.server(site.server);
+    auto const is_host = [&](std::string const& name) {
+        return ascii::equal_without_case(first_label(name), first_label(host));
+    };
+    if (is_host(listener_of(server, site.database)) ||
+        (is_host(estate.index().hosts.shared_alias(site.server)) &&
+         (role == ListenerRole::none || may_be_behind(server, site.database, host))))
+        return NameKind::own_listener;
+    bool const is_listener = role != ListenerRole::none || any_of(server.background.facts.listeners, is_host);
+    return is_listener ? NameKind::other_listener : NameKind::server;
 }
 
-// The address by which another table already sends this service's messages to the server. Routes with the
-// message's identifier come first.
-std::optional<Address> address_in_use(TripHop const& at, ServerId to, Site const& destination) {
-    for (auto const& identifier : {at.identifier(), std::optional<BrokerIdentifier>()})
-        for (auto const& text : values_of(at.estate.index().service_addresses, {at.service(), identifier})) {
-            Address address(text);
-            auto const match = match_for(at.estate, at.hop.server, address, to);
-            if (match && match->has_port && address.is_well_formed() &&
-                stays_valid(at, address, *match, destination))
-                return address;
+// Chooses among the declared names: the database's listener, then a name that routes use, then the server's
+// own.
+NextAddress address_of(Estate const& estate, ServerId from, Site const& site) {
+    auto const& hosts = estate.index().hosts;
+    auto const& server = estate.server(site.server);
+    auto const& routed = values_of(estate.index().routed_addresses, site.server);
+    auto const& ports = values_of(estate.index().routed_ports, site.server);
+    int const port = server.port().value_or(ports.empty() ? usual_broker_port : *ports.begin());
+    auto names = hosts.names_of(site.server);
+    names.push_back({listener_of(server, site.database)});
+    for (auto const& one : routed) names.push_back(host_and_port(one.first));
+
+    NextAddress next;
+    std::optional<std::array<bool, 7>> best;
+    std::set<std::string> undeclared;
+    for (auto const& name : names) {
+        auto const address = tcp_address(name.host, name.port.value_or(port));
+        for (auto const& match : hosts.resolve(from, address)) {
+            if (match.server != site.server || !address.is_well_formed()) continue;
+            auto const kind = kind_of(estate, name.host, match.role, site);
+            if (kind == NameKind::other_listener) continue;
+            if (!match.is_declared && !is_loopback_host(name.host))
+                undeclared.insert(ascii::lower(name.host));
+            auto const& users = values_of(routed, address.text());
+            bool const is_used_alias = match.is_alias && !users.empty();
+            bool const selects_domain = is_used_alias && hosts.is_computer_name(site.server, name.host);
+            bool const knows_port = name.port || server.port() || !ports.empty();
+            std::array const rank = {kind == NameKind::own_listener,
+                                     !check_address(estate, from, address),
+                                     selects_domain,
+                                     users.contains(from),
+                                     is_used_alias,
+                                     !users.empty(),
+                                     knows_port};
+            if (!match.is_declared || (best && rank <= *best)) continue;
+            best = rank;
+            next = {address};
+            if (kind == NameKind::server &&
+                is_known_to_be(server.facts(site.database).role, ReplicaRole::primary))
+                next.notes.emplace_back(
+                    "The database is in an availability group whose listener is not known. This address "
+                    "works "
+                    "until the next failover; use the listener's name instead if there is one.");
+            if (!knows_port)
+                next.notes.push_back(fmt::format("The endpoint's port on {} was not given; this assumes {}.",
+                                                 server.name, port));
         }
-    return std::nullopt;
+    }
+    if (!undeclared.empty())
+        next.notes.push_back(
+            fmt::format("Other routes refer to {0} as {1}. To use such a name, add --alias HOST={0}.",
+                        server.name, fmt::join(undeclared, " or ")));
+    return next;
 }
 
-NextAddress address_of_server(TripHop const& at, ServerId id, Site const& destination) {
-    auto const& index = at.estate.index();
-    auto const& server = at.estate.server(id);
-    auto const role = id == destination.server ? server.facts(destination.database).role : std::nullopt;
-    NextAddress next{address_in_use(at, id, destination)};
-    if (is_known_to_be(role, ReplicaRole::principal) && !(at.lookup.route && at.lookup.route->mirror_address))
-        next.note = "The database is mirrored: add MIRROR_ADDRESS so that the route survives a failover.";
-    if (next.address) return next;
-
-    auto host = index.hosts.shared_alias(id);
-
-    if (host.empty() && is_known_to_be(role, ReplicaRole::primary)) {
-        host = listener_of(server, destination.database);
-        if (host.empty())
-            next.note =
-                "The database is in an availability group whose listener is not known. This address works "
-                "until the next failover; use the listener's name instead if there is one.";
-    }
-    if (auto const used = index.addresses.find(id); host.empty() && used != index.addresses.end()) {
-        next.address = used->second;
-        return next;
-    }
-    if (host.empty()) host = server.host();
-    auto const address = tcp_address(host, server.port().value_or(usual_broker_port));
-    if (address.is_well_formed()) next.address = address;
-    if (next.address && !server.port())
-        next.note = fmt::format("The endpoint's port on {} was not given; this assumes {}.", server.name,
-                                usual_broker_port);
-    return next;
+std::optional<Address> mirror_address(Estate const& estate, ServerId from, Site const& principal) {
+    std::vector<Site> mirrors;
+    for (auto const& site : estate.sites_with(*estate.database(principal).service_broker_guid))
+        if (is_known_to_be(estate.server(site.server).facts(site.database).role, ReplicaRole::mirror))
+            mirrors.push_back(site);
+    if (mirrors.size() != 1 || mirrors.front().server == from) return std::nullopt;
+    auto const address = address_of(estate, from, mirrors.front()).address;
+    return address && !check_address(estate, from, *address) ? address : std::nullopt;
 }
 
 }  // namespace
@@ -170,11 +194,21 @@ bool acts_as_forwarder(TripHop const& at, ServerId server) {
            });
 }
 
-NextAddress next_address(TripHop const& at, Site const& destination) {
+NextAddress next_address(TripHop const& at, Site const& destination, bool may_add_mirror) {
     if (destination.server == at.hop.server) return {Address("LOCAL")};
     auto const opposite = opposite_walk(at, destination);
-    auto const server = next_server(at, destination.server, opposite);
-    return address_of_server(at, server.value_or(destination.server), destination);
+    auto const server = next_server(at, destination.server, opposite).value_or(destination.server);
+    if (server != destination.server) return address_of(at.estate, at.hop.server, {server, "msdb"});
+    auto next = address_of(at.estate, at.hop.server, destination);
+    if (!is_known_to_be(at.estate.server(server).facts(destination.database).role, ReplicaRole::principal))
+        return next;
+    if (auto mirror = mirror_address(at.estate, at.hop.server, destination);
+        may_add_mirror && mirror != next.address)
+        next.mirror_address = std::move(mirror);
+    if (!next.mirror_address && !(at.lookup.route && at.lookup.route->mirror_address))
+        next.notes.emplace_back(
+            "The database is mirrored: add MIRROR_ADDRESS so that the route survives a failover.");
+    return next;
 }
 
 }  // namespace ssbroute::diagnosis

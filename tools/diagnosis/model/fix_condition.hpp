@@ -13,7 +13,7 @@ enum class Condition : std::uint8_t {
     effective,          ///< 3: planner/trip_check.cpp
     harmless,           ///< 3: fixes/harm.cpp
     runnable,           ///< 3: fixes/change_check.cpp
-    verifiable,         ///< the input suffices to check the others: fixes/change_check.cpp
+    verifiable,         ///< 4, and the input suffices to check the others: fixes/change_check.cpp
 };
 
 }  // namespace ssbroute::diagnosis

@@ -34,6 +34,8 @@ struct Fix {
     bool is_candidate_obvious = false;
     /// Why the planner left the fix to the DBA.
     std::optional<diagnosis::Condition> failed_condition = {};
+    /// The new route has the addresses of the route that it renews or corrects in the same table.
+    bool keeps_addresses = false;
 };
 
 struct FixStep {

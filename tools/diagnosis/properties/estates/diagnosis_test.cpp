@@ -203,6 +203,40 @@ TEST(Estates, TheScriptChangesNoDestinationAndEnablesNoBroker) {
     }));
 }
 
+// The names in the exports. Routes also use qualified names, which no export declares.
+std::set<Address> declared_addresses(Deployment const& deployment) {
+    std::set<Address> declared;
+    for (auto const& database : deployment.databases) {
+        auto const& server = deployment.servers[database.server];
+        declared.insert(address_of(server.name, server.port));
+        if (database.replication == Replication::availability_group)
+            declared.insert(address_of(database.listener(), server.port));
+    }
+    return declared;
+}
+
+TEST(Estates, AnUnrelatedDatabaseBringsNoUndeclaredHostIntoAnExecutableFix) {
+    EXPECT_TRUE(rc::check([] {
+        auto const before = with_faults(healthy_deployment());
+        auto const found = diagnose_exports(with_unrelated_databases(before));
+        auto steps = diagnosis::lint(found.estate).plan.steps;
+        steps.insert(steps.end(), found.plan.steps.begin(), found.plan.steps.end());
+        for (auto const& step : steps) {
+            auto const* route = diagnosis::resulting_route(step.fix.change);
+            if (route == nullptr || !is_executable(step)) continue;
+            // A renewed or corrected route keeps the addresses that its table had.
+            auto allowed = declared_addresses(before);
+            for (auto const& table : before.databases)
+                if (table.name == sql::database_of(step.fix.change) &&
+                    before.servers[table.server].name == step.server)
+                    for (auto const& old : table.routes)
+                        allowed.insert({old.address, old.mirror_address.value_or(old.address)});
+            for (auto const& address : diagnosis::network_addresses_of(*route))
+                if (!allowed.contains(address)) RC_FAIL(sql::statement(step.fix.change, now()));
+        }
+    }));
+}
+
 TEST(Estates, TheScriptBreaksNothingThatWorked) {
     EXPECT_TRUE(rc::check([] {
         auto const before = with_faults(healthy_deployment());

@@ -351,6 +351,36 @@ Deployment with_copy(Deployment deployment) {
     return deployment;
 }
 
+Deployment with_unrelated_databases(Deployment deployment) {
+    auto const any_address = [&](std::size_t likely) {
+        auto const& server = deployment.servers[one_in(4) ? below(deployment.servers.size()) : likely];
+        return address_of(server.name + *rc::gen::element<std::string>("", "-lab", ".lab.example", domain),
+                          one_in(4) ? 5999 : server.port);
+    };
+    auto const targets = deployment.databases;
+    for (std::size_t server = 0; server < deployment.servers.size(); ++server) {
+        DeployedDatabase unrelated{
+            server, "Unrelated", BrokerIdentifier(fmt::format("{:08}-AAAA-4AAA-8AAA-AAAAAAAAAAAA", server))};
+        for (auto const& target : targets)
+            for (auto const& service : target.services) {
+                if (one_in(2)) continue;
+                Route route{fmt::format("R{}", unrelated.routes.size()),
+                            service,
+                            {},
+                            {},
+                            any_address(target.server),
+                            {}};
+                if (one_in(2)) route.broker_instance = target.guid;
+                if (auto const mirror = any_address(target.standby.value_or(server));
+                    route.broker_instance && mirror != route.address && one_in(2))
+                    route.mirror_address = mirror;
+                unrelated.routes.push_back(std::move(route));
+            }
+        deployment.databases.push_back(std::move(unrelated));
+    }
+    return deployment;
+}
+
 Deployment arbitrary_deployment() {
     ServiceName const from("Orders");
     ServiceName const to("Billing");

@@ -18,6 +18,10 @@ Deployment with_one_fault(Deployment deployment);
 /// fenced off in one of the usual ways.
 Deployment with_copy(Deployment deployment);
 
+/// Adds a database without services to each server. It has arbitrary routes for the other databases'
+/// services.
+Deployment with_unrelated_databases(Deployment deployment);
+
 /// Up to three servers with one waiting message. The routes can have any identifier, stale ones included, and
 /// lead to any server or mirrored pair, their own included.
 Deployment arbitrary_deployment();

@@ -173,7 +173,7 @@ TEST(ServerNames, AMergeSuppliesNoAddress) {
                 ElementsAre("DEPOT TCP://STORE:4022"));
 }
 
-TEST(ServerNames, AFixCopiesARouteOnlyFromAScriptWithTheExactName) {
+TEST(ServerNames, ARouteInAnotherDatabaseSuppliesNoHost) {
     for (std::string const model :
          {"CREATE DATABASE Lab USE Lab CREATE ROUTE Back WITH SERVICE_NAME = 'Till'",
           "USE msdb CREATE ROUTE Back WITH SERVICE_NAME = 'Till'"}) {
@@ -183,11 +183,11 @@ TEST(ServerNames, AFixCopiesARouteOnlyFromAScriptWithTheExactName) {
                 .verified;
         };
         EXPECT_THAT(verified_with("depot.lab.test"), ElementsAre("DEPOT TCP://STORE:4022")) << model;
-        EXPECT_THAT(verified_with("depot"), ElementsAre("DEPOT TCP://store.lab.test:4022")) << model;
+        EXPECT_THAT(verified_with("depot"), ElementsAre("DEPOT TCP://STORE:4022")) << model;
     }
 }
 
-TEST(ServerNames, AFixCopiesTheSameRouteInEitherFileOrder) {
+TEST(ServerNames, AFixHasTheSameAddressInEitherFileOrder) {
     auto const with_route = [](std::string const& database, std::string const& host) {
         return script("depot",
                       fmt::format("CREATE DATABASE {0} USE {0} CREATE ROUTE Back WITH SERVICE_NAME = 'Till', "
@@ -204,8 +204,7 @@ TEST(ServerNames, AFixCopiesTheSameRouteInEitherFileOrder) {
 
 TEST(ServerNames, NoFixIsVerifiedThatDependsOnAChoiceOfDomain) {
     auto const live = route_to("store.live.test");
-    EXPECT_THAT(result_of({store(), depot(""), live}).verified,
-                ElementsAre("DEPOT TCP://store.live.test:4022"));
+    EXPECT_THAT(result_of({store(), depot(""), live}).verified, ElementsAre("DEPOT TCP://STORE:4022"));
     EXPECT_THAT(
         result_of({store(), depot(""), live, script("store.lab.test")}, {{"store.live.test", "STORE"}})
             .verified,
@@ -220,7 +219,7 @@ TEST(ServerNames, NoFixIsVerifiedThatDependsOnAChoiceOfDomain) {
         auto const result = result_of({store(), depot(""), live, other});
         EXPECT_EQ(result.verdict, Verdict::blocked) << other.name;
         EXPECT_THAT(result.verified, IsEmpty()) << other.name;
-        EXPECT_THAT(result.offered, Contains("DEPOT TCP://store.live.test:4022")) << other.name;
+        EXPECT_THAT(result.offered, Contains("DEPOT TCP://STORE:4022")) << other.name;
     }
 }
 
