@@ -42,7 +42,6 @@ diagnosis_library = static_library(
         'estate/copies.cpp',
         'estate/destinations.cpp',
         'estate/estate.cpp',
-        'estate/host_and_port.cpp',
         'estate/host_names.cpp',
         'estate/identifiers.cpp',
         'estate/listeners.cpp',

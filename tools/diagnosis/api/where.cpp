@@ -13,9 +13,9 @@
 #include "diagnosis/api/hop_decision.hpp"
 #include "diagnosis/api/imported_estate.hpp"
 #include "diagnosis/diagnose.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/map/map_formats.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "formats/picture/format.hpp"
 

@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/omitted_input.hpp"

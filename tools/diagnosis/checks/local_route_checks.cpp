@@ -7,8 +7,8 @@
 #include <unordered_map>
 
 #include "diagnosis/checks/checks.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "diagnosis/topics.hpp"
 #include "model/ascii.hpp"

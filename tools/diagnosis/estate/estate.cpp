@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 #include "model/stand_in.hpp"

@@ -7,9 +7,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/listeners.hpp"
 #include "diagnosis/estate/server.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "model/address.hpp"
 #include "model/error.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 
 namespace ssbroute::diagnosis {

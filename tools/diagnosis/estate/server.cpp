@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 

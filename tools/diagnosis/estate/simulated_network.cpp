@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "diagnosis/estate/destinations.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {

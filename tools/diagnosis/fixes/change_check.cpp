@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"

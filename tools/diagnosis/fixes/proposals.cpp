@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/grading.hpp"
@@ -15,6 +14,7 @@
 #include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {

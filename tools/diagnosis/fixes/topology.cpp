@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/listeners.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 

@@ -10,6 +10,7 @@
 
 #include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "formats/sql/script.hpp"
 #include "formats/sql/statements.hpp"
@@ -253,7 +254,7 @@ std::vector<std::string> source_server_names(std::vector<ImportedInstance> const
         auto const suffix = given.instance.value_or("");
         if (auto const& reported = one.background.facts.server_name)
             names.push_back(reported->value);
-        else if (!is_this_computer(given.host))
+        else if (!diagnosis::is_loopback_host(given.host))
             names.push_back(given.key() + (suffix.starts_with('\\') ? suffix : ""));
     }
     return names;

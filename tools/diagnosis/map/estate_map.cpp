@@ -5,8 +5,8 @@
 #include <numeric>
 #include <utility>
 
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/map/grouping.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 
 namespace ssbroute::picture {
 namespace {

@@ -1,5 +1,6 @@
 #include "diagnosis/model/host_domains.hpp"
 
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 
@@ -11,14 +12,8 @@ void HostDomains::add(std::string_view host) {
 }
 
 void HostDomains::add(Route const& route) {
-    auto const add_host_of = [&](std::string_view address) {
-        auto const slashes = address.find("//");
-        if (slashes == std::string_view::npos) return;
-        address.remove_prefix(slashes + 2);
-        add(address.substr(0, address.find(':')));
-    };
-    add_host_of(route.address.text());
-    if (route.mirror_address) add_host_of(route.mirror_address->text());
+    add(diagnosis::host_and_port(route.address.text()).host);
+    if (route.mirror_address) add(diagnosis::host_and_port(route.mirror_address->text()).host);
 }
 
 void HostDomains::add(HostDomains const& other) {

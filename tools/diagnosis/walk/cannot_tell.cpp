@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 

@@ -4,9 +4,9 @@
 #include <fmt/ranges.h>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "model/ascii.hpp"
 

@@ -4,9 +4,9 @@
 #include <string_view>
 
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/kinds.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {

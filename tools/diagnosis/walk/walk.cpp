@@ -4,10 +4,10 @@
 #include <set>
 #include <utility>
 
-#include "diagnosis/estate/host_and_port.hpp"
 #include "diagnosis/estate/listeners.hpp"
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 

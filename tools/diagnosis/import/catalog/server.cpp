@@ -8,6 +8,7 @@
 #include "diagnosis/import/catalog/lifetime.hpp"
 #include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "formats/json/json_text.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
@@ -30,7 +31,7 @@ Route auto_created_local() {
 // A name as a message quotes it.
 // A server as a sentence about it calls it.
 std::string called(std::string_view server) {
-    return server.empty() || is_this_computer(server) ? "this server" : in_quotes(server);
+    return server.empty() || diagnosis::is_loopback_host(server) ? "this server" : in_quotes(server);
 }
 
 std::string numbered(int message_number, std::string_view message) {
@@ -107,13 +108,6 @@ Route made(std::string_view name, RouteDefinition const& definition, std::option
             lifetime,
             Address(*definition.address),
             optional_of<Address>(definition.mirror_address)};
-}
-
-// The host of a well-formed network address.
-std::string host_of(Address const& address) {
-    auto const text = address.canonical();
-    auto const begin = text.find("//") + 2;
-    return text.substr(begin, text.rfind(':') - begin);
 }
 
 // When a route whose lifetime counts from `now` expires; of what no time can hold, the nearest that one can.
@@ -559,9 +553,10 @@ void Server::restore(Background const& background) {
             case Unknown::services: knows_databases_ = false; break;
             case Unknown::port:
                 for (auto const& address : loaded_addresses_)
-                    if (address.is_network() && address.is_well_formed() &&
-                        !is_this_computer(host_of(address)))
-                        add_host(host_of(address));
+                    if (auto const host = diagnosis::host_and_port(address.canonical()).host;
+                        address.is_network() && address.is_well_formed() &&
+                        !diagnosis::is_loopback_host(host))
+                        add_host(host);
                 loaded_addresses_.clear();
                 break;
             case Unknown::statement:
@@ -618,7 +613,7 @@ Expected<Instance> Server::instance() const {
         return std::find(parts.addresses.begin(), parts.addresses.end(), address) != parts.addresses.end();
     };
     if (auto const port = port_ ? port_ : assumed_port_) {
-        std::vector<std::string> hosts = {"localhost", "127.0.0.1", "[::1]"};
+        std::vector<std::string> hosts(diagnosis::loopback_hosts.begin(), diagnosis::loopback_hosts.end());
         hosts.insert(hosts.end(), facts_.hosts.begin(), facts_.hosts.end());
         for (auto const& host : hosts) {
             Address address(fmt::format("TCP://{}:{}", host, *port));

@@ -1,20 +1,13 @@
 #include "diagnosis/import/catalog/servers.hpp"
 
 #include <algorithm>
-#include <array>
 #include <fmt/format.h>
 #include <utility>
 
+#include "diagnosis/model/host_and_port.hpp"
 #include "model/stand_in.hpp"
 
 namespace ssbroute::formats {
-
-bool is_this_computer(std::string_view host) {
-    constexpr std::array<std::string_view, 6> names = {".",         local_server, "localhost",
-                                                       "127.0.0.1", "::1",        "[::1]"};
-    return std::any_of(names.begin(), names.end(),
-                       [&](auto name) { return ascii::equal_without_case(host, name); });
-}
 
 Server& Servers::named(std::string_view name) {
     auto place = places_.find(ascii::lower(name));
@@ -24,7 +17,7 @@ Server& Servers::named(std::string_view name) {
         if (place->second == servers_.size()) {
             servers_.emplace_back(server, strictness_);
             auto const host = ServerIdentity::parse(server).host;
-            if (!is_this_computer(host)) servers_.back().add_host(host);
+            if (!diagnosis::is_loopback_host(host)) servers_.back().add_host(host);
         }
         if (auto const given = ServerIdentity::parse(name);
             given.has_domain() && binding_.resolve(name).kind == BoundName::Kind::merged &&

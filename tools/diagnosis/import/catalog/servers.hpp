@@ -21,10 +21,6 @@ namespace ssbroute::formats {
 /// The instance that a script is of, and that it connects to, where nothing says which.
 inline constexpr std::string_view local_server = "(local)";
 
-/// Whether a host means the computer that one is on: `.`, `(local)`, `localhost`, `127.0.0.1`, `::1`,
-/// `[::1]`.
-bool is_this_computer(std::string_view host);
-
 /// A stored procedure that a script defines.
 struct Procedure {
     std::string database = {};

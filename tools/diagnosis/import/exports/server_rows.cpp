@@ -8,6 +8,7 @@
 
 #include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "text/utf_8.hpp"
 
@@ -77,7 +78,7 @@ private:
         update(facts.login_sees_everything, rows_.properties.is_sysadmin);
         if (rows_.properties.utc_time) facts.exported_at = rows_.properties.utc_time;
         for (auto const& name : {rows_.name(), rows_.machine_name.value_or("")})
-            if (auto const host = ServerIdentity::parse(name).host; !is_this_computer(host))
+            if (auto const host = ServerIdentity::parse(name).host; !diagnosis::is_loopback_host(host))
                 server_.add_host(host);
         std::unordered_set<std::string> listeners(facts.listeners.begin(), facts.listeners.end());
         for (auto const& [host, group_id] : rows_.listeners) {

@@ -16,6 +16,7 @@
 #include "diagnosis/import/tsql/parse.hpp"
 #include "diagnosis/import/tsql/procedures.hpp"
 #include "diagnosis/import/tsql/session.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "formats/sql/script.hpp"
 #include "model/ascii.hpp"
 #include "text/utf_8.hpp"
@@ -314,7 +315,8 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
 }
 
 void Interpreter::connect(Connection const& connection) {
-    bool const is_start = is_this_computer(connection.host) && !connection.instance && !connection.port;
+    bool const is_start =
+        diagnosis::is_loopback_host(connection.host) && !connection.instance && !connection.port;
     paths_.arrive(execution_resumes_);
     if (start_.is_dry_run)
         servers_.binding().count(connection.host);

@@ -1,4 +1,4 @@
-#include "diagnosis/estate/host_and_port.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -40,8 +40,9 @@ Address tcp_address(std::string_view host, int port) {
 }
 
 bool is_loopback_host(std::string_view host) {
-    return ascii::equal_without_case(host, "localhost") || host == "127.0.0.1" || host == "[::1]" ||
-           host == ".";
+    auto const is_host = [&](std::string_view name) { return ascii::equal_without_case(host, name); };
+    return std::any_of(loopback_hosts.begin(), loopback_hosts.end(), is_host) || is_host(".") ||
+           is_host("(local)") || is_host("::1");
 }
 
 }  // namespace ssbroute::diagnosis
