@@ -15,7 +15,7 @@ std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report c
     };
     std::map<Answers, std::vector<CaseReport const*>> groups;
     for (auto const& one : report.cases) {
-        if (one.verdict != Verdict::contested) continue;
+        if (one.verdict != Verdict::contested || !is_required(report, one)) continue;
         Answers needed = 0;
         for (auto const& evidence : one.evidence)
             needed |= *std::min_element(evidence.allowed.begin(), evidence.allowed.end(),

@@ -8,8 +8,8 @@
 
 namespace ssbroute::conformance {
 
-/// A case is listed under the bit of each reading whose other answer it needs, preferring answers that the
-/// implementation follows. The key is 0 if only the case itself lists the reply as contested.
+/// A required case is listed under the bit of each reading whose other answer it needs, preferring answers
+/// that the implementation follows. The key is 0 if only the case itself lists the reply as contested.
 std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report const& report,
                                                                         ReadingProfile const& profile);
 

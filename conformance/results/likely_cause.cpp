@@ -114,7 +114,7 @@ std::vector<Cause> likely_causes(Report const& report, PartialProfile const& fol
     // The failures go first, because they rule out most mistakes at once.
     auto answered = failing;
     for (auto const& one : report.cases)
-        if (one.verdict <= Verdict::contested) answered.push_back(&one);
+        if (one.verdict <= Verdict::contested && is_required(report, one)) answered.push_back(&one);
     auto const mistakes = mistakes_explaining(answered, followed);
     auto const has_other_rule = [&](Mistake const* one) {
         return one->symptom->rule != mistakes.front()->symptom->rule;

@@ -8,7 +8,7 @@
 
 namespace ssbroute::conformance {
 
-/// For decisions, the rule of a known mistake that explains every new failure and that no passing case
+/// For decisions, the rule of a known mistake that explains every new failure and that no required case
 /// refutes. Empty if mistakes in different rules qualify. `followed` has the implementation's readings.
 ///
 /// For timelines, the three rules that the histories break most often.

@@ -153,6 +153,7 @@ Summary summarize(Report const& report) {
         auto const verdict = static_cast<std::size_t>(one.verdict);
         ++summary.by_verdict[verdict];
         if (fails(report, one)) ++summary.new_failures;
+        if (!is_required(report, one)) continue;
         for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
     }
     summary.by_rule = scores_of(report);

@@ -189,6 +189,8 @@ struct Summary {
     VerdictCounts by_verdict{};
     /// Of the rules that a case passes, in the order of the specification.
     std::vector<RuleScore> by_rule;
+    /// Inferred from the required cases. The answer to an optional one may only reflect how a value is
+    /// parsed.
     ReadingProfile profile;
     /// Cases that fail the run.
     std::size_t new_failures = 0;

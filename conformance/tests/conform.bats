@@ -6,7 +6,7 @@ load conform
 # ---- Verdicts ------------------------------------------------------------------------------------------------
 
 @test "the oracle conforms to the whole corpus, and follows the preferred readings" {
-    run conform --impl "'$SSBROUTE' serve" --cases "$golden"
+    run conform --impl "'$SSBROUTE' serve" --cases "$golden" --optional
     [ "$status" -eq 0 ]
     shows_not 'not the preferred|inconsistent'
     # It makes a difference only together with another reading.

@@ -28,6 +28,7 @@ passes_with_readings() {
         echo "$answer"
         passes_with_readings '' "$answer"
         case $answer in
+            identifier-only-route=last-resort) ;; # needs --optional
             only-route=taken) ;;                  # shows only together with another reading
             waiting-for-a-request=request-end) ;; # looks like a long time-out, which is permitted anyway
             *) grep -qx "$answer" inferred ;;

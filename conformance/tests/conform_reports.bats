@@ -238,3 +238,28 @@ PYTHON
     grep -q 'Note over i2: south is the principal' failover.mmd
     grep -q 'i0->>i2: m2' failover.mmd
 }
+
+@test "optional cases show a reading only if the run requires them" {
+    local options=(--filter 'readings/identifier-only-route/*' --filter 'examples/1-*'
+        --impl "${SSBROUTE@Q} serve --reading identifier-only-route=last-resort")
+    run -0 conform "${options[@]}"
+    shows 'identifier-only-route needs --optional'
+    shows_not last-resort
+    run -0 conform "${options[@]}" --optional
+    shows 'contested cases? needs? identifier-only-route=last-resort'
+    shows 'identifier-only-route: last-resort'
+    shows_not 'needs --optional'
+}
+
+@test "an optional case that passes does not refute the likely cause" {
+    local expired=rules/expiry/outgoing-earlier-today
+    "$SSBROUTE" cases --filter "$expired" >cases.jsonl
+    "$SSBROUTE" cases --filter "$expired" | sed -E 's/"id":"[^"]*/&-microsecond/; s/("now":"[^"Z]*)/\1.000001/' >>cases.jsonl
+    # It ignores lifetimes, except in the optional case.
+    local lucky="sed -u '/[.]000001/!s/\"lifetime\":\"[^\"]*\"/\"lifetime\":null/g' | $router"
+    run -1 conform --cases cases.jsonl --impl "$lucky"
+    shows '1 conforms, 1 violates'
+    shows '^EXPIRY-1 .*It answers as if'
+    run -1 conform --cases cases.jsonl --impl "$lucky" --optional
+    shows_not 'Likely cause'
+}

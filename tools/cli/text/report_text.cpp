@@ -220,6 +220,14 @@ std::string other_answers_text(conformance::ReadingProfile const& profile) {
                        text(conformance::PartialProfile{answers, answers}));
 }
 
+std::string inferred_readings_text(Report const& report, conformance::ReadingProfile const& profile) {
+    auto text = readings_text(readings_of(report), profile);
+    // SQL Server rejects the routes of those cases, so the option would not help a recording.
+    if (!text.empty() && !report.requires_optional && !report.command.empty())
+        text += "  identifier-only-route needs --optional, because only optional cases test it\n";
+    return text;
+}
+
 // What to do with the readings that a recording of SQL Server settles.
 std::string server_answers_text(conformance::ReadingProfile const& profile) {
     auto const answers = profile.followed({}).answers;
@@ -325,8 +333,7 @@ std::string report_text(Report const& report, Summary const& summary) {
     text += examples_text(report) + cases_text(report, most_shown) + not_asked_text(report) +
             (is_brief && !passes(report, summary) ? "" : contested_text(report, summary)) +
             unsupported_text(summary, most_shown) + frequencies_text(report) + warnings_text(report);
-    text +=
-        is_brief ? other_answers_text(summary.profile) : readings_text(readings_of(report), summary.profile);
+    text += is_brief ? other_answers_text(summary.profile) : inferred_readings_text(report, summary.profile);
     text += known_failures_text(report);
     text += counts_text(report.implementation, summary.by_verdict, report.selected);
     if (report.suite == conformance::Suite::timelines)
