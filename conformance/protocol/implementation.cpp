@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <sstream>
 #include <stdexcept>
 
 #include "formats/json/timelines/protocol_json.hpp"
@@ -25,6 +26,8 @@ constexpr milliseconds no_wait{0};
 constexpr int most_lines_of_an_answer = 200;
 
 double seconds(milliseconds time) { return static_cast<double>(time.count()) / 1000; }
+
+std::string answered_twice(std::string_view line) { return "answered twice: " + shortened(line); }
 
 }  // namespace
 
@@ -114,7 +117,38 @@ OrFault<std::optional<Response>> Implementation::ask(std::string_view question, 
 
 void Implementation::end() {
     if (!process_) return;
-    auto const ended = await_exit();
+    log_end(await_exit());
+    process_.reset();
+}
+
+std::optional<Fault> Implementation::end_and_check() {
+    if (!process_) return std::nullopt;
+    auto ended = await_exit();
+    std::optional<Fault> fault;
+    std::istringstream lines(std::exchange(ended.unread_output, {}));
+    auto const is_second_reply = [&](std::string const& line) {
+        // The output may be a long log, so most lines are not parsed.
+        if (line.find("\"id\"") == std::string::npos) return false;
+        auto const reply = read_reply(line, subject_);
+        return reply && was_asked(reply->id);
+    };
+    for (std::string line; std::getline(lines, line);) {
+        if (!fault && is_second_reply(line))
+            fault = Fault{Lost::garbage, answered_twice(line), process_->error_tail()};
+        else
+            ended.unread_output += line + "\n";
+    }
+    log_end(ended);
+    process_.reset();
+    return fault;
+}
+
+// Whether the running process has received a request with this id.
+bool Implementation::was_asked(formats::Json const& reply_id) const {
+    return reply_id.is_number_integer() && reply_id >= first_id_of_process_ && reply_id <= last_id_;
+}
+
+void Implementation::log_end(ProcessExit const& ended) const {
     if (ended.kind == ProcessExit::Kind::failure)
         log_exit(ExitProblem::failure,
                  {ended.description + " after its input was closed", process_->error_tail()});
@@ -122,7 +156,6 @@ void Implementation::end() {
         log_exit(
             ExitProblem::late_output,
             {"wrote to standard output after its last reply (log to standard error): " + shortened(output)});
-    process_.reset();
 }
 
 ProcessExit Implementation::await_exit() {
@@ -180,11 +213,9 @@ OrFault<Response> Implementation::check_id(Reply reply, IdForm form) {
         return tl::unexpected(fail(
             Lost::garbage, fmt::format("answered with the id {} instead of {}; return the id unchanged: {}",
                                        reply.id.dump(), expected.dump(), answer)));
-    bool const is_repeated =
-        reply.id.is_number_integer() && reply.id >= first_id_of_process_ && reply.id < last_id_;
-    if (!is_repeated)
+    if (!was_asked(reply.id))
         return tl::unexpected(fail(Lost::garbage, fmt::format("answered with an unknown id: {}", answer)));
-    auto fault = fail(Lost::garbage, fmt::format("answered twice: {}", answer));
+    auto fault = fail(Lost::garbage, answered_twice(line_));
     fault.is_about_previous = true;
     return tl::unexpected(std::move(fault));
 }
@@ -202,6 +233,12 @@ std::string Implementation::mistake_in_line(Error const& error) {
         if (formats::parse_json(text))
             return fmt::format("spread an answer over {} lines; it has to be one line of JSON: {}", i + 1,
                                shortened(text));
+    }
+    if (trim(first).empty()) {
+        auto const rest = trim(text);
+        return fmt::format(
+            "wrote an empty line to standard output, where only answers belong{}{}",
+            rest.empty() ? "" : ", followed by: ", shortened(rest.substr(0, rest.find_first_of("\r\n"))));
     }
     return fmt::format(
         "wrote a line that is not JSON to standard output, where only answers belong (log to standard "
@@ -231,6 +268,8 @@ Fault Implementation::fail(Waited waited, std::string_view instead_of) {
     if (waited == Waited::too_long)
         return fail(Lost::garbage, fmt::format("wrote more than {} MiB on one line instead of {}",
                                                Process::longest_line >> 20U, instead_of));
+    if (waited != Waited::timed_out && !process_->partial_line().empty())
+        instead_of = "ending its last line with a newline";
     if (waited == Waited::closed)
         return fail(Lost::crash, fmt::format("closed its output instead of {}", instead_of));
     if (waited == Waited::failed) return fail(Lost::crash, fmt::format("exited instead of {}", instead_of));
@@ -243,11 +282,19 @@ std::string Implementation::silence(std::string_view instead_of) {
     auto const time = seconds(limits_.timeout);
     if (read(patience) == Waited::line)
         return fmt::format("spent more than {} s {}; increase --timeout", time, instead_of);
+    std::string partial(process_->partial_line());
     process_->finish_input();
     constexpr std::string_view remedy = "increase --timeout, or flush standard output after each line";
-    if (read(patience) == Waited::line)
-        return fmt::format("spent more than {} s {}, so it is slow or buffers its output; {}", time,
-                           instead_of, remedy);
+    if (partial.empty()) {
+        if (read(patience) == Waited::line)
+            return fmt::format("spent more than {} s {}, so it is slow or buffers its output; {}", time,
+                               instead_of, remedy);
+        partial = process_->partial_line();
+    }
+    if (!partial.empty())
+        return fmt::format(
+            "left a line unfinished for {} s; end each reply with a newline, and flush standard output: {}",
+            time, shortened(partial));
     return fmt::format("wrote nothing for {} s instead of {}; unless it hangs, {}", time, instead_of, remedy);
 }
 

@@ -60,6 +60,8 @@ public:
     OrFault<std::optional<Response>> ask(std::string_view question, IdForm form = IdForm::integer);
     /// Ends the running process, if any, and logs an unclean exit. The next request starts a new process.
     void end();
+    /// Like `end`, but returns a second reply in the remaining output as a fault of the last request.
+    [[nodiscard]] std::optional<Fault> end_and_check();
 
     [[nodiscard]] Exchange const& last_exchange() const { return last_exchange_; }
 
@@ -69,6 +71,8 @@ private:
     OrFault<std::optional<Identity>> start_and_greet();
     Waited send(Exchange exchange);
     ProcessExit await_exit();
+    void log_end(ProcessExit const& ended) const;
+    [[nodiscard]] bool was_asked(formats::Json const& reply_id) const;
     ProcessExit end_process(std::chrono::milliseconds after_end_of_input);
     void log_exit(ExitProblem problem, UncleanExit unclean) const;
     Waited read(std::chrono::milliseconds patience);

@@ -105,7 +105,7 @@ void Process::drain_until(Clock::time_point deadline, std::function<bool()> cons
             exchange(nap);
         else
             std::this_thread::sleep_for(nap);
-        unread_.resize(std::min(unread_.size(), taken_ + longest_tail));
+        unread_.resize(std::min(unread_.size(), taken_ + longest_line));
         if (Clock::now() >= deadline) return;
     }
 }

@@ -68,6 +68,9 @@ public:
     /// Writes, and waits for the next line of standard output, which `line` then holds without its end.
     Waited read_line(std::string& line, Clock::time_point deadline, Stop const& stop);
 
+    /// After `read_line` has found no line: the output that no newline has ended.
+    [[nodiscard]] std::string_view partial_line() const { return std::string_view(unread_).substr(taken_); }
+
     /// The end of what it has said on standard error, so far as it has been read.
     [[nodiscard]] std::string const& error_tail() const { return error_tail_; }
 

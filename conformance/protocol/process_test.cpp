@@ -110,7 +110,7 @@ TEST_F(ProcessTest, WaitsForASlowExitAndKeepsOnlyTheStartOfTheOutput) {
     auto process = Process::start("cat; sleep 0.3; head -c 20000000 /dev/zero; exit 7").value();
     auto const ended = process.end(patient, stop);
     EXPECT_EQ(ended.description, "ended with status 7");
-    EXPECT_EQ(ended.unread_output.size(), Process::longest_tail);
+    EXPECT_EQ(ended.unread_output.size(), Process::longest_line);
 }
 
 TEST_F(ProcessTest, DoesNotWaitForTheExitAfterAStop) {

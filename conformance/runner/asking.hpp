@@ -41,7 +41,7 @@ private:
 ///
 /// `questions.next()` returns the next request's number, if any, and `question(number)` its text.
 /// `put(number, answer, seconds)` records the result. It is called again, with a fault, if the implementation
-/// replies twice before the next request is answered. `another_job_failed` ends the loop after the current
+/// replies twice. `another_job_failed` ends the loop after the current
 /// request.
 template <typename Questions>
 void ask_all(Questions& questions, Implementation& implementation, Stop const& another_job_failed = {}) {
@@ -67,7 +67,8 @@ void ask_all(Questions& questions, Implementation& implementation, Stop const& a
         previous = number;
         if (another_job_failed.requested()) return;
     }
-    implementation.end();
+    if (auto fault = implementation.end_and_check(); fault && previous)
+        questions.put(*previous, tl::unexpected(std::move(*fault)), 0);
 }
 
 /// Runs `ask_all` in `options.jobs` threads, and reports `questions.progress()` to `watch` until they end.

@@ -139,14 +139,35 @@ TEST_F(ImplementationTest, ARepeatedAnswerSpoilsItself) {
     EXPECT_EQ(told.faults.at(5).kind, Lost::garbage);
 }
 
+TEST_F(ImplementationTest, ASecondReplyToTheLastRequestIsGarbage) {
+    for (auto const& trailing : {drop, "seq 5000; " + drop, "id=1; " + drop, drop + " | tr -d '\\n'"}) {
+        auto const told = asked(speaking(drop) + "; " + trailing, 3);
+        ASSERT_THAT(numbers(told.faults), ElementsAre(2U)) << trailing;
+        EXPECT_EQ(told.faults.at(2).kind, Lost::garbage);
+    }
+}
+
+TEST_F(ImplementationTest, NamesAMissingNewline) {
+    auto const unterminated = drop + " | tr -d '\\n'";
+    EXPECT_THAT(fault_of(speaking(unterminated), milliseconds(500)),
+                AllOf(HasSubstr("newline"), HasSubstr("drop")));
+    EXPECT_THAT(fault_of(speaking(unterminated + "; exit")), HasSubstr("newline"));
+}
+
+TEST_F(ImplementationTest, NamesAnEmptyLineAndTheBannerAfterIt) {
+    EXPECT_THAT(fault_of(R"(printf '\n> router start\n\n'; )" + speaking(drop)),
+                AllOf(HasSubstr("an empty line"), EndsWith("> router start")));
+    EXPECT_THAT(fault_of(speaking(R"(printf '\r\n'; )" + drop)), HasSubstr("an empty line"));
+}
+
 TEST_F(ImplementationTest, OutputAfterTheLastReplyCausesOnlyAWarning) {
     Implementation::Limits const limits;
-    auto const repeats = speaking(drop + "; case $line in *'scenario\": 19}') " + drop + ";; esac");
+    auto const invents_id = speaking(drop) + "; id=21; " + drop;
     auto const says_bye = speaking(drop) + "; printf bye";
     auto const adds_blank_line = speaking(drop) + "; echo";
-    for (auto const& command : {repeats, says_bye, adds_blank_line})
+    for (auto const& command : {invents_id, says_bye, adds_blank_line})
         EXPECT_THAT(asked(command, 20, limits).faults, IsEmpty());
-    EXPECT_THAT(limits.exits->warning(repeats), HasSubstr(R"({"id": 20, )"));
+    EXPECT_THAT(limits.exits->warning(invents_id), HasSubstr(R"({"id": 21, )"));
     EXPECT_THAT(limits.exits->warning(says_bye), AllOf(HasSubstr("after its last reply"), EndsWith(": bye")));
     EXPECT_EQ(limits.exits->warning(adds_blank_line), "");
 }

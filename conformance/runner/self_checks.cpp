@@ -67,7 +67,7 @@ Check check_canary(SuiteCase const& canary, OrFault<std::optional<Response>> con
 }
 
 SelfChecks run_with(SuiteCase const& canary, Implementation& implementation, Identity const& identity,
-                    Stop const& stop) {
+                    Stop const& stop, Subject subject) {
     SelfChecks result;
     result.implementation = identity;
     result.checks.push_back({"handshake", Held::yes, "the implementation reports its name and version"});
@@ -78,10 +78,17 @@ SelfChecks run_with(SuiteCase const& canary, Implementation& implementation, Ide
     // The other checks would only repeat a protocol mistake that the cases report.
     if (stop.requested() || (!first && first.error().kind == Lost::garbage)) return result;
     auto const answer = implementation.ask(question, Implementation::IdForm::string);
-    result.checks.push_back(check("string-id", fault_of(answer), implementation.last_exchange(),
+    // If the first request failed too, the cause is probably the scenario, not the subject of the check.
+    auto const with_advice = [&](std::optional<Fault> failure) {
+        if (failure && !first && subject == Subject::scenario)
+            failure->why +=
+                R"(; this check sends an incoming message, and declining it with {"id": ..., "unsupported": "REASON"} is enough)";
+        return failure;
+    };
+    result.checks.push_back(check("string-id", with_advice(fault_of(answer)), implementation.last_exchange(),
                                   "a string id is returned unchanged"));
     auto fault = implementation.try_unknown_request();
-    if (!fault) fault = fault_of(implementation.ask(question));
+    if (!fault) fault = with_advice(fault_of(implementation.ask(question)));
     result.checks.push_back(check("unknown-request", fault, implementation.last_exchange(),
                                   "an unknown request is refused, and the next question answered"));
     return result;
@@ -98,11 +105,11 @@ OrFault<SelfChecks> run_self_checks(std::string const& command, Implementation::
     if (!identity) return SelfChecks{};
     if (subject == Subject::timeline) {
         auto const golden = canary_of_timelines(identity->parameters);
-        return run_with(TimelineCase(golden, {}), implementation, *identity, stop);
+        return run_with(TimelineCase(golden, {}), implementation, *identity, stop, subject);
     }
     auto const golden = canary_case();
     return run_with(DecisionCase(golden, {}, Conventions::required, Traces::left_out), implementation,
-                    *identity, stop);
+                    *identity, stop, subject);
 }
 
 }  // namespace ssbroute::conformance

@@ -263,3 +263,12 @@ PYTHON
     run -1 conform --cases cases.jsonl --impl "$lucky" --optional
     shows_not 'Likely cause'
 }
+
+@test "a router that crashes on the scenario of the protocol checks is told that it can decline it" {
+    absent
+    run -1 conform --cases corpus --impl "$misbehaving crash 1"
+    shows '^check failed string-id: .*declining it .*unsupported'
+    shows '^check failed unknown-request: .*declining it '
+    run -1 conform --cases corpus --impl "$misbehaving dies-of-unknown"
+    shows_not declining
+}
