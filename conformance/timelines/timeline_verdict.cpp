@@ -167,12 +167,13 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
     PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing);
     auto const fit = permitted.fit(given);
     if (fit == Fit::right) return {Verdict::conforms, explanation};
+    auto const fits = reading_fit(golden.timeline, response, timing);
     for (auto const& other : golden.otherwise)
         if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing).fit(given) ==
             Fit::right)
-            return contested_under({answers_in(other.profile), answers_in(other.profile)}, explanation);
-    auto by_readings =
-        judge_by_readings(reading_fit(golden.timeline, response, timing), declared, explanation);
+            return contested_under({answers_in(other.profile), answers_in(other.profile)}, fits, declared,
+                                   explanation);
+    auto by_readings = judge_by_readings(fits, declared, explanation);
     if (by_readings && by_readings->verdict == Verdict::contested) return *by_readings;
     if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
     if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;

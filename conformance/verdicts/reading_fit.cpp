@@ -61,14 +61,25 @@ ReadingFit ReadingFit::explore(std::function<Fit(delivery::ProfileOverTime const
 
 std::optional<PartialProfile> ReadingFit::nearest(Fit least, PartialProfile const& declared,
                                                   Answers preferred) const {
-    std::optional<PartialProfile> best;
-    for (auto const& [answers, fit] : fits_) {
-        if (fit < least || declared.conflicts_with({met_, answers}) != 0) continue;
-        auto const differing = (answers ^ preferred) & met_;
-        if (!best || std::popcount(differing) < std::popcount(best->fixed))
-            best = PartialProfile{differing, answers & differing};
+    auto const changes = minimal_changes(least, declared, preferred);
+    return changes.empty() ? std::nullopt : std::optional(changes.front());
+}
+
+std::vector<PartialProfile> ReadingFit::minimal_changes(Fit least, PartialProfile const& declared,
+                                                        Answers preferred) const {
+    std::vector<Answers> sufficient;
+    for (auto const& [answers, fit] : fits_)
+        if (fit >= least && declared.conflicts_with({met_, answers}) == 0)
+            sufficient.push_back((answers ^ preferred) & met_);
+    std::stable_sort(sufficient.begin(), sufficient.end(),
+                     [](Answers a, Answers b) { return std::popcount(a) < std::popcount(b); });
+    std::vector<PartialProfile> minimal;
+    for (auto const changed : sufficient) {
+        auto const is_subset = [&](PartialProfile const& one) { return (one.fixed & ~changed) == 0; };
+        if (std::none_of(minimal.begin(), minimal.end(), is_subset))
+            minimal.push_back({changed, changed & ~preferred});
     }
-    return best;
+    return minimal;
 }
 
 std::optional<Evidence> ReadingFit::evidence() const {

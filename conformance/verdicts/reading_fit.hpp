@@ -41,6 +41,9 @@ public:
     /// The fewest changes to `preferred` that agree with `declared` and give at least this fit.
     [[nodiscard]] std::optional<PartialProfile> nearest(Fit least, PartialProfile const& declared,
                                                         Answers preferred) const;
+    /// Every set of such changes that has no sufficient subset, the smallest first.
+    [[nodiscard]] std::vector<PartialProfile> minimal_changes(Fit least, PartialProfile const& declared,
+                                                              Answers preferred) const;
     /// Returns nullopt if the response is right under all readings, or under none.
     [[nodiscard]] std::optional<Evidence> evidence() const;
 

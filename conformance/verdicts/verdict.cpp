@@ -39,6 +39,13 @@ std::string inferred_rules_text(GoldenCase const& golden) {
     return result;
 }
 
+std::string only_under(std::vector<PartialProfile> const& alternatives) {
+    std::string result;
+    for (auto const& one : alternatives)
+        result += (result.empty() ? "permitted only under " : " or under ") + text(one);
+    return result;
+}
+
 // What the case itself says an outcome would need.
 std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& response) {
     auto const* one = std::get_if<OneOutcome>(&response);
@@ -53,8 +60,10 @@ std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& r
 Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
                       PartialProfile const& declared, Response const& response,
                       std::string const& explanation) {
-    if (auto const needed = listed(golden, response)) return contested_under(*needed, explanation);
-    return judge_by_readings(expectation.fit(response), declared, explanation)
+    auto const fit = expectation.fit(response);
+    if (auto const needed = listed(golden, response))
+        return contested_under(*needed, fit, declared, explanation);
+    return judge_by_readings(fit, declared, explanation)
         .value_or(Judgement{Verdict::violates, explanation + "; no reading of the documentation permits it"});
 }
 
@@ -137,28 +146,34 @@ Judgement tolerated_because(std::string_view reason, std::string const& explanat
     return {Verdict::differs, fmt::format("{}; tolerated because {}", explanation, reason)};
 }
 
-Judgement contested_under(PartialProfile const& needed, std::string const& explanation) {
-    return {Verdict::contested, fmt::format("{}; permitted only under {}", explanation, text(needed))};
+Judgement contested_under(PartialProfile const& needed, ReadingFit const& fit, PartialProfile const& declared,
+                          std::string const& explanation) {
+    std::vector alternatives = {needed};
+    for (auto const& other : fit.minimal_changes(Fit::right, declared, declared.answers))
+        if (other.fixed != 0 && other != needed) alternatives.push_back(other);
+    return {Verdict::contested, fmt::format("{}; {}", explanation, only_under(alternatives))};
 }
 
 std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared,
                                            std::string const& explanation) {
     if (auto const needed = fit.nearest(Fit::right, declared, declared.answers)) {
-        if (needed->fixed != 0) return contested_under(*needed, explanation);
+        if (needed->fixed != 0) return contested_under(*needed, fit, declared, explanation);
         return Judgement{Verdict::violates, explanation + "; the oracle permits it, the case does not"};
     }
     if (auto const needed = fit.nearest(Fit::part, declared, declared.answers))
         return Judgement{Verdict::incomplete,
                          fmt::format("{}; a part of what is permitted under {}", explanation,
                                      needed->fixed == 0 ? "the same readings" : text(*needed))};
-    auto const excluded = fit.nearest(Fit::right, {}, declared.answers);
-    if (!excluded) return std::nullopt;
-    PartialProfile const in_force{declared.fixed & excluded->fixed, declared.answers & excluded->fixed};
+    auto const excluded = fit.minimal_changes(Fit::right, {}, declared.answers);
+    if (excluded.empty()) return std::nullopt;
+    Answers changed = 0;
+    for (auto const& one : excluded) changed |= one.fixed;
+    PartialProfile const in_force{declared.fixed & changed, declared.answers & changed};
     // The oracle fills in every answer that the user did not give.
     bool const may_be_default = in_force.answers == 0 && declared.fixed == fully_declared({}).fixed;
     return Judgement{
         Verdict::violates,
-        fmt::format("{}; permitted only under {}, {} {}", explanation, text(*excluded),
+        fmt::format("{}; {}, {} {}", explanation, only_under(excluded),
                     may_be_default ? "not under the preferred" : "and the profile declares", text(in_force))};
 }
 

@@ -71,8 +71,9 @@ Judgement excused(Judgement judgement, std::string_view convention);
 
 /// The verdict for a tolerated reply.
 Judgement tolerated_because(std::string_view reason, std::string const& explanation);
-/// The verdict for a response that needs these readings.
-Judgement contested_under(PartialProfile const& needed, std::string const& explanation);
+/// The verdict for a response that the answers in `needed` permit. It also names the alternatives in `fit`.
+Judgement contested_under(PartialProfile const& needed, ReadingFit const& fit, PartialProfile const& declared,
+                          std::string const& explanation);
 /// Judges a response that the case does not list. Nothing if no reading permits it.
 std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared,
                                            std::string const& explanation);

@@ -131,5 +131,22 @@ TEST(Verdict, IdsGoThereAndBack) {
     EXPECT_EQ(verdict_with_id("good"), std::nullopt);
 }
 
+TEST(Verdict, NamesEveryMinimalChangeThatPermitsAReply) {
+    auto const alone = bit(Reading::forwarding_inactive);
+    auto const pair = bit(Reading::absent_service_incoming) | bit(Reading::no_match_incoming);
+    ReadingFit const fit(alone | pair, [&](Answers answers) {
+        return (answers & alone) != 0 || answers == pair ? Fit::right : Fit::wrong;
+    });
+    auto const explanation = [&](PartialProfile const& declared) {
+        auto const judgement = judge_by_readings(fit, declared, "");
+        return judgement ? judgement->explanation : "";
+    };
+    std::string const either =
+        "only under forwarding-inactive=delay or under absent-service-incoming=delay, no-match-incoming=drop";
+    EXPECT_THAT(explanation({}), EndsWith(either));
+    EXPECT_THAT(explanation({alone | pair, 0}), HasSubstr(either + ", and the profile declares"));
+    EXPECT_THAT(explanation({pair, 0}), EndsWith("only under forwarding-inactive=delay"));
+}
+
 }  // namespace
 }  // namespace ssbroute::conformance

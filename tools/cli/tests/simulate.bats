@@ -369,7 +369,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
         "conversations": [{"id": "c1", "instance": "here", "database": "Shop", "from_service_name": "Orders", "to_service_name": "Missing"}],
         "events": [{"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m1", "conversation": "c1"}]}' >recorded.json
     run -1 ssbroute check-history recorded.json
-    [ "${lines[-1]}" = 'permitted only under absent-service-outgoing=drop' ]
+    [ "${lines[-1]}" = 'permitted only under other readings, such as absent-service-outgoing=drop' ]
     run -1 ssbroute check-history --json - < <(cat recorded.json)
     contains '"permitted_under":{"absent-service-outgoing":"drop"}'
     run -0 ssbroute check-history --reading absent-service-outgoing=drop recorded.json

@@ -131,7 +131,8 @@ std::string hints_text(conformance::HistoryHints const& hints, delivery::Timing 
     for (auto const timing : hints.permitted_with)
         lines += fmt::format("hint: {}\n", timing_hint(timing, given));
     if (hints.permitted_under.fixed != 0)
-        lines += fmt::format("permitted only under {}\n", conformance::text(hints.permitted_under));
+        lines += fmt::format("permitted only under other readings, such as {}\n",
+                             conformance::text(hints.permitted_under));
     if (auto const options = untried_options(hints, given); !options.empty())
         lines += fmt::format(
             "note: some hints were not tried; to see whether the history passes, try these options, alone or "
