@@ -151,7 +151,7 @@ Exclusion PermittedPaths::exclusion(TableRoute one) {
             its_round = round;
         }
     });
-    auto const reasons = why_not(scenario(), traced(furthest).steps);
+    auto const reasons = why_not(scenario(), traced(furthest).steps, profile_);
     auto const found = std::find_if(reasons.begin(), reasons.end(), [&](WhyNot const& reason) {
         return reason.round == its_round && reason.route == one.route->name;
     });

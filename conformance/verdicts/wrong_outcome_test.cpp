@@ -203,7 +203,9 @@ TEST(WrongOutcome, EscapesLineBreaks) {
         outgoing("Shop", "Kiln\n").in({database("Shop").routing_by({route("Ma\nin").to("Kiln").at(north)})});
     auto const text = OutcomeJudge{}.explanation(scenario, send_to("TCP://north:4022/\n"));
     EXPECT_THAT(text, mentions("got send to TCP://north:4022/\\u000a (", "Ma\\u000ain", "'Kiln\\u000a'"));
-    EXPECT_THAT(OutcomeJudge{}.explanation(scenario, send_to(south)), Not(HasSubstr("Ma\nin")));
+    auto const shadowed = from_shop({route("Main").to("Kiln").at(north), route("A\nny").at(spare)});
+    EXPECT_THAT(OutcomeJudge{}.explanation(shadowed, send_to(south)),
+                mentions("Route A\\u000any is not taken"));
 }
 
 }  // namespace

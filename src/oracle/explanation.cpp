@@ -71,10 +71,17 @@ Explanation explain(Scenario const& scenario, Outcome const& outcome, std::vecto
     return {std::move(trace), std::move(routes), in_queue};
 }
 
+Explanation explain_under(Profile const& followed, Scenario const& scenario, Outcome const& outcome,
+                          std::vector<TraceStep> trace) {
+    auto routes = why_not(scenario, trace, followed);
+    auto const in_queue = expected_status(scenario, outcome, trace);
+    return {std::move(trace), std::move(routes), in_queue};
+}
+
 ExplainedOutcome explained(RoutingProcess& process, OutcomeWithWay found, Profile const& profile,
                            OtherReadings other_readings) {
-    auto explanation =
-        explain(process.scenario(), found.outcome, trace(process, found, profile, other_readings));
+    auto explanation = explain_under(profile.deviating_in(found.readings), process.scenario(), found.outcome,
+                                     trace(process, found, profile, other_readings));
     auto picks = picks_of(process, profile, other_readings, found.way);
     return {std::move(found.outcome), found.readings, std::move(explanation), std::move(picks)};
 }

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "model/match.hpp"
+#include "oracle/why_not.hpp"
 
 namespace ssbroute {
 namespace {
@@ -150,7 +151,7 @@ Expected<FollowedWay> follow(RoutingProcess& process, Picks const& picks, Profil
                            question.wanted, recorder.step_of(choices.size())});
         before.push_back(question.wanted);
     }
-    auto explanation = explain(process.scenario(), outcome, recorder.trace());
+    auto explanation = explain_under(profile, process.scenario(), outcome, recorder.trace());
     return FollowedWay{std::move(outcome), std::move(choices), std::move(explanation)};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 #include <fmt/format.h>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
@@ -119,10 +120,12 @@ std::size_t count_distinct_candidates(Round const& round) {
 // Explains the routes of one table.
 class Explainer {
 public:
-    Explainer(Scenario const& scenario, Round const& round) : scenario_(scenario), round_(round) {
+    Explainer(Scenario const& scenario, Round const& round, std::optional<IdentifierOnlyRoute> reading)
+        : scenario_(scenario), round_(round), reading_(reading) {
         for (auto const* route : round.table->routes.as_given()) {
             bool const by_identifier_only = !route->remote_service_name && route->broker_instance;
-            identifier_only_match_ |= by_identifier_only && round.matching.contains(route->name);
+            if (by_identifier_only && round.matching.contains(route->name))
+                reading_ = IdentifierOnlyRoute::last_resort;
             if (!round.choices.empty() && *round.choices.back()->chosen == route->name) chosen_ = route;
         }
     }
@@ -157,11 +160,12 @@ private:
 
         if (!route.remote_service_name) {
             if (!route.broker_instance || !round_.last_resort_was_tried) return earlier_step_ended(route);
-            // Under identifier-only-route = last-resort, a message with the route's identifier would match.
-            if (!identifier_only_match_ && (!given || given == route.broker_instance))
+            if (reading_ == IdentifierOnlyRoute::last_resort) return another_identifier(route, Rule::match_5);
+            if (!reading_ && given && given != route.broker_instance)
                 return because(route, Rule::match_5,
-                               "it has an identifier and no service name: no message can match it");
-            return another_identifier(route, Rule::match_5);
+                               "it has no service name, and its identifier is not the message's");
+            return because(route, Rule::match_5,
+                           "it has an identifier and no service name: no message can match it");
         }
 
         Rule const step = !route.broker_instance ? Rule::match_2 : given ? Rule::match_1 : Rule::match_3;
@@ -221,16 +225,15 @@ private:
     Round const& round_;
     Route const* chosen_ = nullptr;  // last
     std::size_t distinct_candidates_ = count_distinct_candidates(round_);
-    bool identifier_only_match_ = false;
+    std::optional<IdentifierOnlyRoute> reading_;  // empty if neither the caller nor the trace shows it
 };
 
-}  // namespace
-
-std::vector<WhyNot> why_not(Scenario const& scenario, std::vector<TraceStep> const& trace) {
+std::vector<WhyNot> explain_rounds(Scenario const& scenario, std::vector<TraceStep> const& trace,
+                                   std::optional<IdentifierOnlyRoute> reading) {
     std::vector<WhyNot> result;
     std::size_t number = 0;
     for (auto const& round : rounds_of(scenario, trace)) {
-        Explainer const explainer(scenario, round);
+        Explainer const explainer(scenario, round, reading);
         for (auto const* route : round.table->routes.as_given())
             if (auto reason = explainer.explain(*route)) {
                 reason->round = number;
@@ -239,6 +242,19 @@ std::vector<WhyNot> why_not(Scenario const& scenario, std::vector<TraceStep> con
         ++number;
     }
     return result;
+}
+
+}  // namespace
+
+std::vector<WhyNot> why_not(Scenario const& scenario, std::vector<TraceStep> const& trace,
+                            Profile const& followed) {
+    return explain_rounds(
+        scenario, trace,
+        static_cast<IdentifierOnlyRoute>(followed.preferred(Reading::identifier_only_route)));
+}
+
+std::vector<WhyNot> why_not(Scenario const& scenario, std::vector<TraceStep> const& trace) {
+    return explain_rounds(scenario, trace, std::nullopt);
 }
 
 }  // namespace ssbroute

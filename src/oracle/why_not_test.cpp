@@ -33,7 +33,7 @@ std::vector<WhyNot> reasons(Scenario const& scenario, std::string const& outcome
                             Profile const& profile = {}) {
     RoutingProcess process(scenario);
     for (auto const& one : answer_with_ways(process, profile))
-        if (text(one.outcome) == outcome) return why_not(scenario, trace(process, one, profile));
+        if (text(one.outcome) == outcome) return explained(process, one, profile).explanation.why_not;
     throw std::runtime_error("no way leads to " + outcome);
 }
 
@@ -257,6 +257,16 @@ TEST(WhyNot, DoesNotCallALastResortRouteUnmatchableForAnotherIdentifier) {
         outgoing("A", "Svc").with(guid_1).in({database("A").routing_by({route("R").with("Broker")})});
     EXPECT_THAT(why(scenario, "delay", last_resort),
                 ElementsAre(::testing::StartsWith("A.R MATCH-5: this route is for the identifier Broker")));
+}
+
+TEST(WhyNot, BlamesTheMissingServiceNameIfNoIdentifierWouldMatch) {
+    auto const scenario =
+        outgoing("A", "Svc").with(guid_1).in({database("A").routing_by({route("R").with("Broker")})});
+    EXPECT_THAT(why(scenario, "delay"),
+                ElementsAre(::testing::EndsWith("no service name: no message can match it")));
+    // The trace alone does not show the reading.
+    EXPECT_THAT(why(scenario, ScriptedArbiter()),
+                ElementsAre(::testing::EndsWith("no service name, and its identifier is not the message's")));
 }
 
 TEST(WhyNot, ARouteOfLastResortWasTriedWhereTheDynamicRoutingServiceIsAskedLast) {
