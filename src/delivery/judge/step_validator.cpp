@@ -278,7 +278,7 @@ private:
         if (step_.kind == ObservationKind::expire && !gives_up_expired(time_, message_.key, step_))
             return {{id(RuleOverTime::loop_2)}, "the conversation's lifetime is not over"};
         if (step_.kind == ObservationKind::error && step_.part == Part::message)
-            return {{id(RuleOverTime::forward_2)},
+            return {candidates.empty() ? missing_copy().rules : rules_behind(candidates, step_, false),
                     "the conversation has not ended for a sender at this instance"};
         if (candidates.empty()) {
             auto violation = missing_copy();

@@ -63,6 +63,11 @@ TEST_F(ValidatorTest, AcknowledgesAReplyToEitherIdentifierOfARestoredTarget) {
     EXPECT_EQ(acknowledged_to("hub"), "4 MATCH-1");
 }
 
+TEST_F(ValidatorTest, BlamesTheMatchingRuleIfAMissingRouteIsTreatedAsAnError) {
+    set_up({}, {send(0, "m")});
+    EXPECT_THAT(verdict({step(0, "shop", "m", Kind::error)}), StartsWith("0 MATCH-7"));
+}
+
 TEST_F(ValidatorTest, StopsASenderThatHasReceivedAnError) {
     profile.prefer(ReadingOverTime::unroutable_forward, 1);
     set_up({route_to("hub")}, {send(0, "m"), send(10, "n")});
