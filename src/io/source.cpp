@@ -5,9 +5,8 @@
 namespace ssbroute::formats {
 
 std::string too_large(std::size_t limit) {
-    return "larger than the limit of " + std::to_string(limit >> 20U) + " MB; " +
-           (limit == largest_source ? "remove the parts that are unrelated to Service Broker"
-                                    : "split it into smaller parts");
+    return "larger than the limit of " + std::to_string(limit >> 20U) +
+           " MB; split it into smaller parts, or remove the parts that you do not need";
 }
 
 std::string known_as(std::string const& path) { return path == "-" ? "standard input" : path; }

@@ -52,15 +52,7 @@ bool DocumentBuilder::parse_error(std::size_t position, std::string const& token
                                  end_of(text_.substr(0, position)), shortened(token))});
 }
 
-// A parsed value takes many times the memory of its text, so limiting the file size is not enough.
-bool DocumentBuilder::count_value() {
-    constexpr std::size_t most_values = 10'000'000;
-    return ++values_ <= most_values ||
-           fail({"", "the JSON has more than the limit of 10,000,000 values; split it into smaller parts"});
-}
-
 bool DocumentBuilder::start(Json::value_t container) {
-    if (!count_value()) return false;
     if (open_.size() == deepest_nesting)
         return fail(
             {pointer(), fmt::format("expected at most {} nested arrays and objects", deepest_nesting)});

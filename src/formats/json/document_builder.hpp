@@ -48,7 +48,6 @@ public:
     /// Adds a scalar or a complete container.
     template <typename Value>
     bool add(Value&& value) {
-        if (!count_value()) return false;
         place(Json(std::forward<Value>(value)));
         return true;
     }
@@ -81,7 +80,6 @@ private:
         return slot_;
     }
 
-    bool count_value();
     bool start(Json::value_t container);
     bool end() {
         open_.pop_back();
@@ -93,7 +91,6 @@ private:
 
     std::string_view text_;
     Json root_;
-    std::size_t values_ = 0;
     Json* slot_ = nullptr;
     std::vector<Open> open_;
     std::optional<Error> error_;

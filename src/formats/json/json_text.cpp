@@ -1,6 +1,7 @@
 #include "formats/json/json_text.hpp"
 
 #include "formats/json/document_builder.hpp"
+#include "formats/json/outline.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -27,6 +28,10 @@ Expected<Json> parse_json(std::string_view text) {
     if (auto const zero = text.find('\0'); zero != std::string_view::npos)
         return tl::unexpected(
             Error{"", end_of(text.substr(0, zero + 1)) + ": expected JSON, found a zero byte"});
+    // A parsed value takes many times the memory of its text, so limiting the file size is not enough.
+    if (has_more_values_than(10'000'000, text))
+        return tl::unexpected(
+            Error{"", "the JSON has more than the limit of 10,000,000 values; split it into smaller parts"});
 
     DocumentBuilder builder(text);
     if (!Json::sax_parse(text, &builder)) return tl::unexpected(*builder.error());

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <string>
 
+#include "formats/json/outline.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
@@ -216,6 +217,14 @@ TEST(PlaceAndMessage, ShortensBoth) {
     EXPECT_THAT(text, HasSubstr("ppp...: mmm"));
     EXPECT_THAT(text, EndsWith("mmm..."));
     EXPECT_LT(text.size(), 3000U);
+}
+
+TEST(JsonValueCount, IgnoresNamesStringContentsAndLaterDocuments) {
+    for (auto const* four_values : {"[0,0,0]", "[[[[]]]]", " [ { } ,\r\n[ ] , 12 ]",
+                                    R"({"a,": "\",[", "\\": [null]})", "[0,0,0]\n[0,0,0]"}) {
+        EXPECT_TRUE(has_more_values_than(3, four_values)) << four_values;
+        EXPECT_FALSE(has_more_values_than(4, four_values)) << four_values;
+    }
 }
 
 }  // namespace

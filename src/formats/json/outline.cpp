@@ -55,7 +55,35 @@ private:
     bool is_in_id_ = false;
 };
 
+// The offset of the quote that closes the string at `start`. It is beyond the text if there is none.
+std::size_t end_of_string(std::string_view text, std::size_t start) {
+    auto at = start + 1;
+    while (at < text.size() && text[at] != '"') at += text[at] == '\\' ? 2U : 1U;
+    return at;
+}
+
 }  // namespace
+
+// Each value but the root follows a comma or is the first in its container, so it takes at least two bytes.
+bool has_more_values_than(std::size_t limit, std::string_view text) {
+    if (text.size() / 2 < limit) return false;
+    std::size_t values = 1;
+    int depth = 0;
+    bool follows_bracket = false;
+    for (std::size_t at = 0; at < text.size() && values <= limit; ++at) {
+        char const c = text[at];
+        if (c == ' ' || c == '\t' || c == '\r' || c == '\n') continue;
+        if (c == ']' || c == '}')
+            --depth;
+        else if (c == ',' || follows_bracket)
+            ++values;
+        follows_bracket = c == '[' || c == '{';
+        if (follows_bracket) ++depth;
+        if (c == '"') at = end_of_string(text, at);
+        if (depth <= 0) break;
+    }
+    return values > limit;
+}
 
 ObjectOutline outline_of(std::string_view text) {
     OutlineScanner scanner;

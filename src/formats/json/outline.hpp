@@ -1,6 +1,7 @@
 // Scans the top level of a JSON object that may be invalid or too large to parse.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <optional>
 #include <set>
@@ -21,6 +22,10 @@ struct ObjectOutline {
 
 /// Builds no document. Stops at the first syntax error, or at nesting far beyond `deepest_nesting`.
 ObjectOutline outline_of(std::string_view text);
+
+/// Whether the first JSON value in the text consists of more than `limit` values, including itself. Allocates
+/// nothing, and does not check the syntax.
+bool has_more_values_than(std::size_t limit, std::string_view text);
 
 /// The member `id` of a parsed object, if it is an integer or a string.
 std::optional<Json> id_of(Json const& object);

@@ -255,3 +255,12 @@ LINES
     run -0 serve
     contains '{"id":1,"error":' "256 MB" '{"id":2,"permitted"'
 }
+
+# bats test_tags=long
+@test "a request with too many values is refused before they fill the memory" {
+    { printf '{"id": 1, "scenario": ['; yes '{},' | head -n 10000000 | tr -d '\n'; printf '{}]}\n{"id": 2}\n'; } >requests
+    # A sanitizer reserves more than that for itself.
+    if [ "${SANITIZE:-none}" = none ]; then ulimit -v 500000; fi
+    run -0 ssbroute serve <requests
+    contains '"id":1' 'limit of 10,000,000 values' '"id":2'
+}
