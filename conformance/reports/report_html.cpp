@@ -246,6 +246,9 @@ std::string cases_section(Report const& report, Summary const& summary) {
 }  // namespace
 
 std::string html_report(Report const& report, Summary const& summary) {
+    if (!has_results(report))
+        return page("Conformance run without results",
+                    heading(report, summary) + checks(report) + about(report), "");
     auto const findings = smallest_failure_section(report, summary) + causes(summary) +
                           bullet_section("Lines to change in the list of known failures", report.ratchet) +
                           bullet_section("Notes", report.notes) +

@@ -50,6 +50,9 @@ std::vector<OrderedJson> outcomes_of(OrderedJson const& response) {
 
 // What differs between reports that cannot be shards of one run; nothing if they can.
 std::string difference(Report const& a, Report const& b) {
+    if (a.shard.of != b.shard.of) return "the number of shards";
+    // Such a shard may not know its implementation or its cases, and fails the merged report anyway.
+    if (!has_results(a) || !has_results(b)) return "";
     if (a.suite != b.suite) return "the suite";
     if (a.suite_version != b.suite_version) return "the version of the suite";
     if (a.implementation.name != b.implementation.name ||
@@ -58,7 +61,6 @@ std::string difference(Report const& a, Report const& b) {
     if (a.implementation.level != b.implementation.level) return "the level";
     if (a.implementation.parameters != b.implementation.parameters) return "the set of declared parameters";
     if (a.timing != b.timing) return "--tolerance or --network-timeout";
-    if (a.shard.of != b.shard.of) return "the number of shards";
     if (a.requires_optional != b.requires_optional) return "--optional";
     if (a.repeat != b.repeat) return "the number of repetitions";
     if (!(a.declared == b.declared)) return "the declared profile";
@@ -117,6 +119,8 @@ std::optional<Shard> shard_from(std::string_view text) {
         other_fault == std::errc() && rest == end && shard.number >= 1 && shard.number <= shard.of;
     return is_sound ? std::optional(shard) : std::nullopt;
 }
+
+bool has_results(Report const& report) { return report.ending == Ending::complete || !report.cases.empty(); }
 
 std::vector<std::string> all_warnings(Report const& report) {
     auto warnings = report.warnings;
@@ -256,6 +260,7 @@ std::string_view id(Frequency frequency) {
 
 Expected<Report> merge(std::vector<Report> shards) {
     if (shards.empty()) return tl::unexpected(Error{"", "expected at least one report"});
+    std::stable_partition(shards.begin(), shards.end(), has_results);
     auto result = std::move(shards.front());
     std::set<std::size_t> numbers = {result.shard.number};
     for (auto one = std::next(shards.begin()); one != shards.end(); ++one) {

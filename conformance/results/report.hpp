@@ -135,6 +135,9 @@ struct Report {
     std::string exit_warning;
 };
 
+/// False if the run stopped before it could report any case.
+bool has_results(Report const& report);
+
 /// `warnings` and `exit_warning`.
 std::vector<std::string> all_warnings(Report const& report);
 

@@ -155,6 +155,13 @@ std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<st
     return places;
 }
 
+Report stopped_report(std::string check, std::string reason) {
+    auto report = empty_report({}, {});
+    report.ending = Ending::interrupted;
+    report.checks.push_back({std::move(check), Held::no, std::move(reason)});
+    return report;
+}
+
 void settle(Report& report, std::span<SelectedCase const> cases, RunOptions const& options) {
     overrule_minority(report, [&](CaseReport const& one) { return is_listed_as_known(options, one.id); });
     auto selected = cases.begin();

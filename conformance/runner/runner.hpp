@@ -65,6 +65,9 @@ struct Progress {
 OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop,
                     std::function<void(Progress const&)> const& watch);
 
+/// The report of a run that stopped without results. Its only check has failed, and gives the reason.
+Report stopped_report(std::string check, std::string reason);
+
 /// Makes the verdicts final, which requires comparing the answers of all cases.
 void settle(Report& report, std::span<SelectedCase const> cases, RunOptions const& options);
 

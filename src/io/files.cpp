@@ -41,14 +41,20 @@ Expected<std::string> read_file(std::string const& path, std::size_t most_bytes)
     return read_all(**file, path, most_bytes);
 }
 
-Expected<std::vector<std::string>> files_below(std::string const& directory) {
+std::vector<std::string> json_files_below(std::string const& directory, fs::directory_options options,
+                                          std::error_code& fault) {
     std::vector<std::string> files;
-    std::error_code fault;
     std::error_code no_matter;
-    for (fs::recursive_directory_iterator entry(directory, fault), end; !fault && entry != end;
+    for (fs::recursive_directory_iterator entry(directory, options, fault), end; !fault && entry != end;
          entry.increment(fault))
         if (entry->path().extension() == ".json" && entry->is_regular_file(no_matter))
             files.push_back(entry->path().string());
+    return files;
+}
+
+Expected<std::vector<std::string>> files_below(std::string const& directory) {
+    std::error_code fault;
+    auto files = json_files_below(directory, fs::directory_options::none, fault);
     if (fault) return tl::unexpected(Error{directory, "cannot read the directory: " + fault.message()});
     if (files.empty()) return tl::unexpected(Error{directory, "the directory has no .json files"});
     std::sort(files.begin(), files.end());
@@ -65,6 +71,16 @@ std::set<std::string>& input_paths() {
 }  // namespace
 
 void record_input(std::string const& path) { input_paths().insert(path); }
+
+void record_inputs(std::vector<std::string> const& paths) {
+    for (auto const& path : paths) {
+        record_input(path);
+        std::error_code reported_when_read;
+        for (auto const& file :
+             json_files_below(path, fs::directory_options::skip_permission_denied, reported_when_read))
+            record_input(file);
+    }
+}
 
 std::vector<std::string> recorded_inputs() { return {input_paths().begin(), input_paths().end()}; }
 

@@ -26,6 +26,8 @@ Expected<std::unique_ptr<std::istream>> open_input(std::string const& path);
 
 /// Protects a file from being overwritten by this process. read_sources calls it for everything it reads.
 void record_input(std::string const& path);
+/// Protects the files that read_sources would read, before they are read.
+void record_inputs(std::vector<std::string> const& paths);
 std::vector<std::string> recorded_inputs();
 
 }  // namespace ssbroute::formats

@@ -37,6 +37,7 @@ if not for_browsers
         'commands/conform_deduplication.cpp',
         'commands/conform_exhaustive.cpp',
         'commands/conform_laws.cpp',
+        'commands/conform_stopped.cpp',
         'commands/decide.cpp',
         'commands/fuzz.cpp',
         'commands/report.cpp',

@@ -6,7 +6,9 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
+#include <memory>
 #include <system_error>
+#include <thread>
 
 #include "io/files.hpp"
 #include "io/output/script_file.hpp"
@@ -24,14 +26,6 @@ tl::unexpected<Error> write_error(std::string const& path, std::string const& ca
 
 std::string last_system_error() { return std::generic_category().message(errno); }
 
-bool is_input(std::string const& path) {
-    auto const inputs = recorded_inputs();
-    return std::any_of(inputs.begin(), inputs.end(), [&](std::string const& input) {
-        std::error_code ignored;
-        return input == "-" ? system::is_open_as(stdin, path) : fs::equivalent(input, path, ignored);
-    });
-}
-
 // Renaming over a file that a standard stream is redirected to would discard the stream's output.
 std::FILE* standard_stream_named(std::string const& path) {
     if (path == "-" || system::is_open_as(stdout, path)) return stdout;
@@ -45,6 +39,31 @@ fs::path link_target(fs::path path) {
     for (int links = 0; links < max_links && fs::is_symlink(path, ignored); ++links)
         path = path.parent_path() / fs::read_symlink(path, ignored);
     return path;
+}
+
+bool is_regular_or_missing(fs::file_status status) {
+    return status.type() == fs::file_type::regular || status.type() == fs::file_type::not_found;
+}
+
+bool is_written_by_renaming(std::string const& path) {
+    return !path.empty() && standard_stream_named(path) == nullptr && is_regular_or_missing(status_of(path));
+}
+
+// A file that does not exist yet is identified by its directory and name.
+bool is_same_file(std::string const& a, std::string const& b) {
+    std::error_code ignored;
+    if (fs::equivalent(a, b, ignored)) return true;
+    auto const first = fs::absolute(link_target(a), ignored);
+    auto const second = fs::absolute(link_target(b), ignored);
+    return first.filename() == second.filename() &&
+           fs::equivalent(first.parent_path(), second.parent_path(), ignored);
+}
+
+bool is_input(std::string const& path) {
+    auto const inputs = recorded_inputs();
+    return std::any_of(inputs.begin(), inputs.end(), [&](std::string const& input) {
+        return input == "-" ? system::is_open_as(stdin, path) : is_same_file(input, path);
+    });
 }
 
 // Creates STEM.EXTENSION, or STEM.2.EXTENSION and so on if that exists. Returns the name.
@@ -108,14 +127,44 @@ Expected<void> check_output(std::string const& path, Overwrite overwrite) {
         if (!directory.empty() && !fs::is_directory(status_of(directory)))
             return write_error(path, "no such directory: " + directory.string());
     }
-    if (!fs::is_regular_file(status)) return {};
+    if (!is_regular_or_missing(status)) return {};
     if (overwrite == Overwrite::refuse_input && is_input(path))
         return tl::unexpected(
             Error{"", fmt::format("refusing to overwrite input file {}; choose another output file", path)});
     // A rename would succeed even on a read-only file.
-    if (standard_stream_named(path) == nullptr && !std::ofstream(path, std::ios::app))
+    if (replaces_file(path) && !std::ofstream(path, std::ios::app))
         return write_error(path, last_system_error());
     return {};
+}
+
+Expected<void> check_distinct_outputs(std::vector<std::string> const& paths) {
+    for (auto path = paths.begin(); path != paths.end(); ++path) {
+        auto const collides = [&](std::string const& earlier) {
+            return *path == "-" ? earlier == "-"
+                                : is_written_by_renaming(*path) && is_same_file(earlier, *path);
+        };
+        if (std::any_of(paths.begin(), path, collides))
+            return tl::unexpected(
+                Error{"", fmt::format("refusing to write two outputs to {}; give each its own file",
+                                      *path == "-" ? "standard output" : *path)});
+    }
+    return {};
+}
+
+Expected<void> with_lock(std::string const& path, std::function<Expected<void>()> const& update,
+                         std::chrono::milliseconds timeout) {
+    if (!is_written_by_renaming(path)) return update();
+    auto const lock = link_target(path).string() + ".ssbroute.lock";
+    auto const deadline = std::chrono::steady_clock::now() + timeout;
+    while (auto const error = system::create_file(lock, "", path)) {
+        if (error != std::errc::file_exists) return write_error(path, error.message());
+        if (std::chrono::steady_clock::now() >= deadline)
+            return write_error(path, "it is locked; if no other run is updating it, delete " + lock);
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    auto const unlock = [](char const* name) { std::remove(name); };
+    std::unique_ptr<char const, decltype(unlock)> const held(lock.c_str(), unlock);
+    return update();
 }
 
 Expected<void> write_output(std::string const& path, std::string_view text, Overwrite overwrite) {
@@ -125,9 +174,7 @@ Expected<void> write_output(std::string const& path, std::string_view text, Over
         if (written && std::fflush(stream) == 0) return {};
         return write_error(path == "-" ? "standard output" : path, last_system_error());
     }
-    auto const type = status_of(path).type();
-    bool const is_replaceable = type == fs::file_type::regular || type == fs::file_type::not_found;
-    return is_replaceable ? replace_atomically(path, text) : write_in_place(path, text);
+    return is_written_by_renaming(path) ? replace_atomically(path, text) : write_in_place(path, text);
 }
 
 Expected<std::string> write_script(std::string const& path, std::string_view script) {

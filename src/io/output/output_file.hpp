@@ -1,9 +1,12 @@
 // Output files. Every file that the program writes goes through here.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/error.hpp"
 
@@ -17,6 +20,16 @@ bool replaces_file(std::string const& path);
 /// Fails if the path is a directory, is in a missing directory, is read-only, or is an input that has been
 /// read under any name. Call it before a long run; writing checks again.
 Expected<void> check_output(std::string const& path, Overwrite overwrite = Overwrite::refuse_input);
+
+/// Fails if two paths name one file, even one that does not exist yet. Devices, pipes and empty paths are
+/// exempt.
+Expected<void> check_distinct_outputs(std::vector<std::string> const& paths);
+
+/// Runs `update`, which reads and replaces the file, while no other process does. The lock is the file
+/// `PATH.ssbroute.lock`, so it outlasts the replacement. Fails if the lock is not released within `timeout`.
+/// A device or an empty path needs no lock.
+Expected<void> with_lock(std::string const& path, std::function<Expected<void>()> const& update,
+                         std::chrono::milliseconds timeout = std::chrono::seconds(30));
 
 /// Replaces a regular file atomically, keeping its permissions and any symbolic links to it. Devices and
 /// pipes are written in place, and `-` is standard output.

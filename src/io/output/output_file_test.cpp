@@ -108,5 +108,19 @@ TEST_F(OutputFile, BacksUpEveryEditOfAGeneratedScript) {
     EXPECT_EQ(content_of(path + ".2.bak"), changed);
 }
 
+TEST_F(OutputFile, StaysLockedUnderEveryNameWhileItIsReplaced) {
+    auto const link = directory.path() + "/link";
+    fs::create_symlink(path, link);
+    auto const write_second = [&] {
+        return with_lock(link, [&] { return write_output(link, "second"); }, {});
+    };
+    auto const nested = with_lock(path, [&] { return write_output(path, "first").and_then(write_second); });
+    ASSERT_FALSE(nested);
+    EXPECT_THAT(nested.error().message, ::testing::EndsWith("delete " + path + ".ssbroute.lock"));
+    EXPECT_EQ(content(), "first");
+    EXPECT_TRUE(write_second());
+    EXPECT_EQ(content(), "second");
+}
+
 }  // namespace
 }  // namespace ssbroute::formats

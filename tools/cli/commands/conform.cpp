@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <chrono>
+#include <exception>
 #include <filesystem>
 #include <fmt/format.h>
 #include <memory>
 #include <optional>
 #include <system_error>
+#include <tuple>
 #include <type_traits>
 #include <utility>
 
@@ -208,8 +210,13 @@ ExitStatus Conform::run() const {
 }
 
 ExitStatus Conform::run_chosen_mode() const {
-    if (auto const sound = reports_.check(); !sound) return complain(sound.error());
+    // A report can be written before these are read.
+    formats::record_inputs(paths_);
+    formats::record_inputs({profile_, known_, results_});
+    if (auto const sound = reports_.check(known_to_update_); !sound) return complain(sound.error());
     if (auto const error = contradiction()) return complain(*error);
+    if (!conformance::shard_from(shard_))
+        return complain({"--shard " + shard_, "expected K/N with K from 1 to N"});
     if (exhaustive_) return run_exhaustive();
     if (deduplication_) return run_deduplication();
     if (laws_) {
@@ -217,22 +224,33 @@ ExitStatus Conform::run_chosen_mode() const {
         return options ? check_laws(implementations_, *options, strict_, stop_on_interrupt())
                        : complain(options.error());
     }
+    if (list_) return run_suite();
+    reports_.replace_existing(stopped_report("the run has not finished, or could not write this report"));
+    try {
+        return run_suite();
+    } catch (std::exception const& error) {
+        std::ignore = reports_.write_stopped(stopped_report(error.what()));
+        throw;
+    }
+}
+
+ExitStatus Conform::run_suite() const {
     if (errors_) {
         auto const corpus = built_in_error_cases();
-        return corpus ? run(*corpus) : complain(corpus.error());
+        return corpus ? run(*corpus) : stop(corpus.error());
     }
     if (!timelines_ && paths_.empty())
         return run(conformance::built_in_decisions(derived_.value_or(results_.empty()),
                                                    conformance::filter_of(globs_)));
     auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
                                         : read_case_sources(paths_);
-    if (!sources) return complain(sources.error());
+    if (!sources) return stop(sources.error());
     if (timelines_) {
         auto const corpus = formats::timeline_cases_of(*sources);
-        return corpus ? run(*corpus) : complain(corpus.error());
+        return corpus ? run(*corpus) : stop(corpus.error());
     }
     auto const corpus = formats::decisions_of(*sources);
-    return corpus ? run(*corpus) : complain(corpus.error());
+    return corpus ? run(*corpus) : stop(corpus.error());
 }
 
 // Options that do not go together.
@@ -265,13 +283,11 @@ std::optional<Error> Conform::contradiction() const {
 }
 
 Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
-    auto const shard = conformance::shard_from(shard_);
-    if (!shard) return tl::unexpected(Error{"--shard " + shard_, "expected K/N with K from 1 to N"});
     if (ids.empty())
         return tl::unexpected(Error{"--cases", timelines_
                                                    ? "no timelines found; omit --timelines to run decisions"
                                                    : "no decisions found; add --timelines to run timelines"});
-    auto places = conformance::select(ids, globs_, *shard);
+    auto places = conformance::select(ids, globs_, shard());
     if (places.empty())
         return tl::unexpected(Error{"", "no cases selected; check --cases, --filter and --shard"});
     // Otherwise a mistyped filter would be hidden by the others.
@@ -285,7 +301,7 @@ template <typename Case>
 ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto const ids = ids_of(corpus);
     auto const selected = select(ids);
-    if (!selected) return complain(selected.error());
+    if (!selected) return stop(selected.error());
     auto const& places = *selected;
     if (list_) {
         Output output;
@@ -293,14 +309,13 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         return output.finish();
     }
     auto options = this->options();
-    if (!options) return complain(options.error());
+    if (!options) return stop(options.error());
     // A mistake in the list is reported before the run.
     auto const known = known_failures();
-    if (!known) return complain(known.error());
+    if (!known) return stop(known.error());
     options->known = known->listed_verdicts();
     // The first shard is enough, because merging keeps its warnings.
-    options->probes_deduplication =
-        repeat_ > 1 || (paths_.empty() && globs_.empty() && conformance::shard_from(shard_)->number == 1);
+    options->probes_deduplication = repeat_ > 1 || (paths_.empty() && globs_.empty() && shard().number == 1);
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -311,14 +326,14 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     if constexpr (std::is_same_v<Case, GoldenCase>) {
         if (!results_.empty()) {
             auto report = conformance::sql_server::judge_results(results_, corpus, cases, *options);
-            if (!report) return complain(report.error());
+            if (!report) return stop(report.error());
             reports.push_back(std::move(*report));
         }
     }
     for (auto const& implementation : implementations_) {
         options->command = implementation;
         auto report = conformance::run(cases, *options, stop_on_interrupt(), progress_line());
-        if (!report) return complain_of(implementation, report.error());
+        if (!report) return stop(implementation, report.error());
         using conformance::Sampled;
         if (!known_.empty() || !known_to_update_.empty())
             sample(*report, cases, known_.empty() ? Sampled::all_cases : Sampled::listed_cases, *options,
@@ -326,7 +341,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         reports.push_back(std::move(*report));
     }
     for (auto& report : reports) {
-        report.shard = *conformance::shard_from(shard_);
+        report.shard = shard();
         // Merging shards compares their selections.
         if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus)};
         report.is_strict = strict_;
@@ -340,8 +355,11 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     }
     if (reports.size() > 1) return compare(reports);
     auto& report = reports.front();
-    if (auto const applied = apply_known(report, {ids.begin(), ids.end()}); !applied)
-        return complain(applied.error());
+    // Other shards may update the same list.
+    auto const applied = formats::with_lock(known_to_update_, [&] {
+        return apply_known(report, {ids.begin(), ids.end()});
+    });
+    if (!applied) return stop(applied.error());
     auto summary = diagnose(report, *options);
     // The diagnosis starts more processes.
     report.exit_warning = exits_->warning(report.command);
@@ -411,6 +429,10 @@ ExitStatus Conform::compare(std::vector<Report> const& reports) const {
     bool const all_pass = std::all_of(reports.begin(), reports.end(),
                                       [](Report const& report) { return passes(report, summarize(report)); });
     return all_pass ? ExitStatus::done : ExitStatus::failure;
+}
+
+conformance::Shard Conform::shard() const {
+    return conformance::shard_from(shard_).value_or(conformance::Shard{});
 }
 
 conformance::Suite Conform::suite() const {

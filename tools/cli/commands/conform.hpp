@@ -24,6 +24,13 @@ public:
 private:
     [[nodiscard]] ExitStatus run_chosen_mode() const;
     [[nodiscard]] std::optional<Error> contradiction() const;
+    [[nodiscard]] ExitStatus run_suite() const;
+    /// Ends a run early. Prints the reason, and writes it to the requested reports.
+    [[nodiscard]] ExitStatus stop(Error const& error) const;
+    [[nodiscard]] ExitStatus stop(std::string const& implementation, conformance::Fault const& fault) const;
+    [[nodiscard]] conformance::Report stopped_report(std::string check, std::string reason,
+                                                     std::string const& implementation) const;
+    [[nodiscard]] conformance::Report stopped_report(std::string reason) const;
     /// The positions of the ids that --filter and --shard select.
     [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
     [[nodiscard]] ExitStatus run_exhaustive() const;
@@ -32,13 +39,15 @@ private:
     [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
     /// The list of --known or --update-known; empty if there is none yet.
     [[nodiscard]] Expected<conformance::KnownFailures> known_failures() const;
-    /// Updates the list of known failures if requested, and marks its cases in the report.
+    /// Updates the list of known failures if requested, and marks its cases in the report. To update it, hold
+    /// its lock.
     [[nodiscard]] Expected<void> apply_known(conformance::Report& report,
                                              conformance::CaseIds existing) const;
     [[nodiscard]] conformance::Summary diagnose(conformance::Report const& report,
                                                 conformance::RunOptions const& options) const;
     [[nodiscard]] ExitStatus compare(std::vector<conformance::Report> const& reports) const;
     [[nodiscard]] Expected<conformance::RunOptions> options() const;
+    [[nodiscard]] conformance::Shard shard() const;
     [[nodiscard]] conformance::Suite suite() const;
     [[nodiscard]] std::string reproduce(std::string const& implementation) const;
 

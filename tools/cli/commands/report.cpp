@@ -4,6 +4,7 @@
 
 #include "cli/text/output.hpp"
 #include "conformance/reports/report_json.hpp"
+#include "conformance/runner/runner.hpp"
 #include "formats/json/own_formats.hpp"
 #include "io/files.hpp"
 
@@ -38,11 +39,15 @@ ReportCommand::ReportCommand(CLI::App& program)
 }
 
 ExitStatus ReportCommand::run() const {
+    formats::record_inputs(files_);
     if (auto const sound = reports_.check(); !sound) return complain(sound.error());
-    auto reports = read_reports(files_);
-    if (!reports) return complain(reports.error());
-    auto const report = conformance::merge(std::move(*reports));
-    if (!report) return complain(report.error());
+    reports_.replace_existing(conformance::stopped_report("merge", "the merge has not finished"));
+    auto const report = read_reports(files_).and_then(conformance::merge);
+    if (!report) {
+        complain(report.error());
+        return reports_.write_stopped(
+            conformance::stopped_report("merge", formats::place_and_message(report.error())));
+    }
     return conclude(*report, summarize(*report), reports_);
 }
 

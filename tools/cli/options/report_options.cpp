@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <fmt/format.h>
 #include <iterator>
+#include <tuple>
 
 #include "api/catalogue.hpp"
 #include "api/embedded.hpp"
@@ -62,19 +63,31 @@ void ReportOptions::add_to(CLI::App& command) {
         ->expected(1);
 }
 
-Expected<bool> ReportOptions::check() const {
-    std::size_t on_standard_output = 0;
+Expected<void> ReportOptions::check(std::string const& other_output) const {
+    std::vector files = {other_output};
     for (auto const& text : wanted) {
         auto const one = wanted_from(text);
         if (one.kind == nullptr)
             return tl::unexpected(
                 Error{"--report " + text, "expected KIND=FILE with junit, json, html or tap"});
-        if (one.file == standard_output && ++on_standard_output > 1)
-            return tl::unexpected(Error{"--report " + text, "only one report can go to standard output"});
-        if (auto const writable = formats::check_output(one.file); !writable)
-            return tl::unexpected(writable.error());
+        if (auto writable = formats::check_output(one.file); !writable) return writable;
+        files.push_back(one.file);
     }
-    return true;
+    return formats::check_distinct_outputs(files);
+}
+
+void ReportOptions::replace_existing(Report const& unfinished) const {
+    for (auto const& text : wanted) {
+        auto const one = wanted_from(text);
+        // The final write reports a lasting error.
+        if (one.kind != nullptr && formats::replaces_file(one.file))
+            std::ignore = formats::write_output(one.file, one.kind->write(unfinished, summarize(unfinished)));
+    }
+}
+
+ExitStatus ReportOptions::write_stopped(Report const& stopped) const {
+    std::ignore = write(stopped, summarize(stopped));
+    return ExitStatus::unusable;
 }
 
 bool ReportOptions::show_traces() const {
@@ -103,12 +116,13 @@ ExitStatus ReportOptions::write_comparison(std::vector<Report> const& reports) c
 }
 
 ExitStatus ReportOptions::write(Report const& report, Summary const& summary) const {
+    auto result = ExitStatus::done;
     for (auto const& text : wanted) {
         auto const one = wanted_from(text);
         auto const status = replace_file(one.file, one.kind->write(report, summary));
-        if (status != ExitStatus::done) return status;
+        if (result == ExitStatus::done) result = status;
     }
-    return ExitStatus::done;
+    return result;
 }
 
 ExitStatus conclude(Report const& report, Summary summary, ReportOptions const& options) {

@@ -17,8 +17,13 @@ struct ReportOptions {
     std::vector<std::string> wanted;
 
     void add_to(CLI::App& command);
-    /// The Error of a report that cannot be: an unknown kind, no file, or two of them on standard output.
-    [[nodiscard]] Expected<bool> check() const;
+    /// Fails for an unknown kind, and for a file that is unwritable, a recorded input or used for two
+    /// outputs.
+    [[nodiscard]] Expected<void> check(std::string const& other_output = "") const;
+    /// Replaces the files of an earlier run, so that none of them looks current if this run is killed.
+    void replace_existing(conformance::Report const& unfinished) const;
+    /// Writes the report of a run that has stopped early, and returns that run's exit status.
+    [[nodiscard]] ExitStatus write_stopped(conformance::Report const& stopped) const;
     /// Whether one of them shows the way to each outcome.
     [[nodiscard]] bool show_traces() const;
     /// Whether standard output is a report, and not for people.
@@ -27,7 +32,7 @@ struct ReportOptions {
     [[nodiscard]] bool only_html() const;
     /// Writes a comparison of several implementations instead.
     [[nodiscard]] ExitStatus write_comparison(std::vector<conformance::Report> const& reports) const;
-    /// Writes all reports, and stops at the first that cannot be written.
+    /// Writes all reports, even if one of them cannot be written.
     [[nodiscard]] ExitStatus write(conformance::Report const& report,
                                    conformance::Summary const& summary) const;
 };
