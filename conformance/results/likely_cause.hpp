@@ -16,10 +16,12 @@ std::vector<Cause> likely_causes(Report const& report, PartialProfile const& fol
 
 std::optional<SmallestFailure> smallest_failure(Report const& report);
 
-/// Whether the case transcribes one of Microsoft's routing examples, instead of varying it, and is judged by
-/// what that example says.
-inline bool is_example(CaseReport const& one) {
-    return one.id.starts_with("examples/") && !one.transcribes.empty() && one.departure.empty();
+/// Whether the case transcribes one of Microsoft's routing examples, instead of varying it.
+inline bool transcribes_example(CaseReport const& one) {
+    return one.id.starts_with("examples/") && !one.transcribes.empty();
 }
+
+/// Whether the case transcribes an example, and is judged by what that example says.
+inline bool is_example(CaseReport const& one) { return transcribes_example(one) && one.departure.empty(); }
 
 }  // namespace ssbroute::conformance

@@ -8,6 +8,9 @@
 
 namespace ssbroute::conformance {
 
+/// Whether the case transcribes a passage. Derived cases never do.
+inline bool is_transcribed(formats::GoldenCase const& golden) { return !golden.transcribes.empty(); }
+
 /// Says what the passage says, and why `expected` differs from it. Empty if they agree, or if the case
 /// transcribes no passage.
 std::string departure_from_passage(formats::GoldenCase const& golden, std::span<Outcome const> expected);

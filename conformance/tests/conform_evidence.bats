@@ -87,7 +87,7 @@ PYTHON
     echo '{"readings": {"absent-service-incoming": "delay"}}' >profile.json
     run conform --impl "$(always '{"outcome": {"outcome": "delay"}}')" --cases corpus --profile profile.json
     [ "$status" -eq 0 ]
-    shows ' 1 cases, 1 conforms$'
+    shows ' 1 case, 1 conforms$'
     run conform --impl "$drops" --cases corpus --profile profile.json
     [ "$status" -eq 1 ]
     shows '^violates one/absent'

@@ -131,7 +131,7 @@ smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<
 
 @test "only an unfiltered run suggests starting with the examples" {
     run -1 conform --no-derived --impl "$router --deviate match-2-left-out"
-    shows 'examples fail. Start with --filter'
+    shows 'examples fail. Start with --transcribed'
     run -1 conform --filter 'examples/2-*' --impl "$router --deviate match-2-left-out"
-    shows 'examples fail.$'
+    shows 'examples fails?.$'
 }

@@ -5,10 +5,39 @@ load conform
 
 @test "only transcribed cases are attributed to Microsoft, and they are listed first" {
     run -1 conform --cases "$examples" --impl "$drops"
-    shows "of the $(cat "$examples"/*.json | grep '"transcribes"' | grep -vc 'Example 1 ¶2') cases transcribed from Microsoft's examples fail"
+    shows "of the $(cat "$examples"/*.json | grep -c '"transcribes"') cases transcribed from Microsoft's examples fail"
     [ "$(grep -c '^violates ' <<<"$output")" -eq "$(grep -c "^violates .*(Microsoft's Example " <<<"$output")" ]
     run -1 conform --cases "$examples" --impl "$router --deviate disabled-services-seen"
-    shows_not Microsoft
+    shows "36 cases transcribed from Microsoft's examples all pass"
+    shows_not '^violates .*Microsoft'
+    run -1 conform --cases "$examples" --impl "$misbehaving string-ids-as-numbers" --update-known known.txt
+    shows_not 'all pass'
+}
+
+@test "--transcribed selects exactly the cases that transcribe a passage" {
+    "$SSBROUTE" cases --filter '*examples/3-*' >all.jsonl
+    diff <("$SSBROUTE" cases --transcribed --filter '*examples/3-*') <(grep '"transcribes"' all.jsonl)
+    diff <(conform --transcribed --list --cases all.jsonl) <(conform --transcribed --list --filter '*examples/3-*')
+    [ "$(conform --transcribed --list --shard 2/4 | wc -l)" -eq 9 ]
+    run -0 conform --transcribed --impl "$router --deviate disabled-services-seen"
+    shows ': 36 cases, 36 conforms$'
+    shows_not 'all pass'
+    for option in --derived --timelines --errors --exhaustive --laws --deduplication '--filter=rules/*'; do
+        run -2 conform --transcribed --impl "$router" "$option"
+        shows --transcribed
+    done
+}
+
+@test "--transcribed keeps the other known failures, and its shards merge only with each other" {
+    run -0 conform --filter 'derived/examples/3-*/outgoing-order-parts/*' --filter 'rules/expiry/*' --impl "$drops" --update-known known.txt
+    cp known.txt before.txt
+    run -0 conform --transcribed --impl "$router" --known known.txt --shard 1/2 --report json=1.json
+    run -0 conform --transcribed --impl "$router" --update-known known.txt --shard 2/2 --report json=2.json
+    cmp known.txt before.txt
+    run -0 "$SSBROUTE" report merge 1.json 2.json
+    run -0 conform --no-derived --impl "$router" --shard 2/2 --report json=2.json
+    run -2 "$SSBROUTE" report merge 1.json 2.json
+    shows 'not from the same run'
 }
 
 @test "a router that does what a passage says is not told that it violates the passage" {

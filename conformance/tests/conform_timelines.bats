@@ -34,9 +34,9 @@ one_timeline() {
 
 @test "timelines: every verdict" {
     one_timeline 0 first
-    shows '1 cases, 1 conforms$'
+    shows '1 case, 1 conforms$'
     one_timeline 0 all
-    shows '1 cases, 1 conforms$'
+    shows '1 case, 1 conforms$'
     one_timeline 0 all-otherwise
     shows '^contested timelines/picked-identifier/'
     shows 'permitted only under picked-identifier=kept$'

@@ -53,10 +53,10 @@ exits() {
     diff -r first found
     run -1 grep '"permitted":' found/*.json
     exits 1 conform --timelines --cases found --impl "$(edited steps twice)"
-    shows '1 cases, 1 violates$'
+    shows '1 case, 1 violates$'
     exits 0 conform --timelines --cases found --impl "$(edited steps none)"
     exits 0 conform --timelines --cases found --impl "'$SSBROUTE' serve"
-    shows '1 cases, 1 conforms$'
+    shows '1 case, 1 conforms$'
     check_report timeline-group found/*.json
 }
 

@@ -30,6 +30,8 @@ struct CommandHelp {
 // The help lists the commands in this order.
 constexpr std::array command_help = {
     CommandHelp{"conform", for_implementers,
+                "Start with Microsoft's examples\n"
+                "--transcribed --impl 'python3 router.py'\n"
                 "Run the suite against your router\n"
                 "--impl 'python3 router.py'\n"
                 "Test conversations over time, and write a report\n"
@@ -83,8 +85,8 @@ Add your router's "outcome" to a request to get a verdict on it. The handshake
 
 )"},
     CommandHelp{"cases", for_implementers,
-                "Export the example cases for your own test harness\n"
-                "--filter 'examples/*' > cases.jsonl\n"
+                "Export Microsoft's examples for your own test harness\n"
+                "--transcribed > cases.jsonl\n"
                 "Write a script that runs the cases on a test server\n"
                 "--format tsql > suite.sql"},
     CommandHelp{"check-decisions", for_implementers,
@@ -94,6 +96,9 @@ Add your router's "outcome" to a request to get a verdict on it. The handshake
                 "--json --profile profile.json decisions.jsonl",
                 R"(Each line is a record. The id is optional, and other members are ignored:
   {"id": 7, "scenario": {...}, "outcome": {"outcome": "delay"}}
+
+A scenario that `conform` treats as optional, such as one with a GUID in braces, is
+judged like any other. The log of a passing `conform` run can therefore fail here.
 
 )"},
     CommandHelp{"check-history", for_implementers,
@@ -123,7 +128,7 @@ A message without "origin_database" arrived from outside the instance.
 A route's "lifetime" is the time of expiry, such as "2026-01-01T00:00:00Z", not a
 number of seconds. If any route has one, set the scenario's "now" to the time of the decision.
 
-Microsoft's examples are built in as the groups 'examples/1-*' to 'examples/7-*':
+Microsoft's examples and our variations are the groups 'examples/1-*' to 'examples/7-*':
   1  Default configuration
   2  Network route to a specific service
   3  Network route to a mirrored database

@@ -1,11 +1,14 @@
 #include "cli/commands/cases.hpp"
 
 #include <cstdio>
+#include <functional>
+#include <utility>
 
 #include "cli/text/output.hpp"
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/request_json.hpp"
+#include "conformance/review/passages.hpp"
 #include "conformance/runner/runner.hpp"
 #include "conformance/sql_server/suite_script.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
@@ -94,6 +97,18 @@ Cases::Cases(CLI::App& program)
         "Include cases that change msdb and create an endpoint; needs an empty instance (tsql)");
     command_->add_flag("--cleanup", cleanup_, "Print a script that cleans up after an interrupted run (tsql)")
         ->excludes(filter);
+    command_
+        ->add_flag("--transcribed", transcribed_,
+                   "Print only the cases transcribed from Microsoft's examples")
+        ->excludes("--derived", "--timelines", "--cleanup");
+}
+
+Expected<std::vector<formats::GoldenCase>> Cases::decisions(bool derived_by_default,
+                                                            conformance::CaseFilter const& filter) const {
+    auto cases =
+        conformance::built_in_decisions(!transcribed_ && derived_.value_or(derived_by_default), filter);
+    if (transcribed_) std::erase_if(cases, std::not_fn(conformance::is_transcribed));
+    return matching_cases<formats::GoldenCase>(std::move(cases), globs_);
 }
 
 ExitStatus Cases::run() const {
@@ -103,8 +118,7 @@ ExitStatus Cases::run() const {
         return complain({cleanup_ ? "--cleanup" : "--instance-wide", "requires --format tsql"});
     if (timelines_)
         return print_case_lines(matching_cases(formats::timelines_of(conformance::golden_corpus()), globs_));
-    return print_case_lines(matching_cases<formats::GoldenCase>(
-        conformance::built_in_decisions(derived_.value_or(true), conformance::filter_of(globs_)), globs_));
+    return print_case_lines(decisions(true, conformance::filter_of(globs_)));
 }
 
 ExitStatus Cases::print_script() const {
@@ -114,8 +128,7 @@ ExitStatus Cases::print_script() const {
     filter.condition = [matching = filter](std::string const& id) {
         return matching.selects(id) && !conformance::is_value_case(id);
     };
-    auto const cases = matching_cases<formats::GoldenCase>(
-        conformance::built_in_decisions(derived_.value_or(cleanup_), filter), globs_);
+    auto const cases = decisions(cleanup_, filter);
     if (!cases) return complain(cases.error());
     Output output;
     if (cleanup_) {

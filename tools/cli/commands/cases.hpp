@@ -7,6 +7,9 @@
 #include <vector>
 
 #include "cli/exit_status.hpp"
+#include "conformance/derived/case_filter.hpp"
+#include "formats/json/golden_json.hpp"
+#include "model/error.hpp"
 
 namespace ssbroute::cli {
 
@@ -18,10 +21,13 @@ public:
 
 private:
     [[nodiscard]] ExitStatus print_script() const;
+    [[nodiscard]] Expected<std::vector<formats::GoldenCase>> decisions(
+        bool derived_by_default, conformance::CaseFilter const& filter) const;
 
     CLI::App* command_;
     std::vector<std::string> globs_;
     std::string format_ = "jsonl";
+    bool transcribed_ = false;
     bool timelines_ = false;
     std::optional<bool> derived_;
     bool instance_wide_ = false;

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <memory>
+#include <numeric>
 #include <optional>
 #include <system_error>
 #include <tuple>
@@ -30,6 +31,7 @@
 #include "conformance/fingerprint.hpp"
 #include "conformance/reports/comparison.hpp"
 #include "conformance/results/excused_answers.hpp"
+#include "conformance/review/passages.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/runner/investigation.hpp"
 #include "conformance/runner/sampling.hpp"
@@ -55,15 +57,37 @@ std::vector<std::string> ids_of(std::vector<Case> const& corpus) {
     return ids;
 }
 
+template <typename Value>
+std::vector<Value> elements_at(std::vector<Value> const& values, std::vector<std::size_t> const& places) {
+    std::vector<Value> elements;
+    elements.reserve(places.size());
+    for (auto const place : places) elements.push_back(values[place]);
+    return elements;
+}
+
 // All that there is to a case, as text.
 std::string text_of(GoldenCase const& one) { return formats::to_line(formats::write_flat(one)); }
 std::string text_of(GoldenTimeline const& one) { return one.id + one.timeline_json.dump(); }
 std::string text_of(ErrorCase const& one) { return one.id + one.scenario; }
 
+// The positions of the cases that filters and shards select from.
 template <typename Case>
-std::string fingerprint(std::vector<Case> const& corpus) {
+std::vector<std::size_t> eligible_places(std::vector<Case> const& corpus,
+                                         [[maybe_unused]] bool only_transcribed) {
+    std::vector<std::size_t> places(corpus.size());
+    std::iota(places.begin(), places.end(), std::size_t{0});
+    if constexpr (std::is_same_v<Case, GoldenCase>) {
+        if (only_transcribed)
+            std::erase_if(places,
+                          [&](std::size_t place) { return !conformance::is_transcribed(corpus[place]); });
+    }
+    return places;
+}
+
+template <typename Case>
+std::string fingerprint(std::vector<Case> const& corpus, std::vector<std::size_t> const& places) {
     std::string text;
-    for (auto const& one : corpus) text += text_of(one) + "\n";
+    for (auto const place : places) text += text_of(corpus[place]) + "\n";
     return conformance::fingerprint_of(text);
 }
 
@@ -141,10 +165,12 @@ Conform::Conform(CLI::App& program)
     command_
         ->add_option("--filter", globs_,
                      "Run only this group, or the cases whose id matches; * also matches /. "
-                     "'examples/*' skips the derived cases, even with --derived; '*examples/*' includes them")
+                     "'rules/*' skips the derived cases, even with --derived; '*rules/*' includes them")
         ->type_name("GLOB")
         ->take_all()
         ->expected(1);
+    command_->add_flag("--transcribed", transcribed_,
+                       "Run only the cases transcribed from Microsoft's examples");
     command_->add_flag_callback(
         "--derived", [this] { derived_ = true; },
         "Include the derived cases (default, except with --cases or --results)");
@@ -200,6 +226,7 @@ Conform::Conform(CLI::App& program)
                      "Judge the output of the `cases --format tsql` script on SQL Server")
         ->type_name("FILE")
         ->excludes("--impl", "--timelines", "--errors", "--exhaustive", "--repeat", "--max-failures");
+    command_->get_option("--transcribed")->excludes("--derived", "--timelines", "--errors", "--exhaustive");
     reports_.add_to(*command_);
 }
 
@@ -240,7 +267,7 @@ ExitStatus Conform::run_suite() const {
         return corpus ? run(*corpus) : stop(corpus.error());
     }
     if (!timelines_ && paths_.empty())
-        return run(conformance::built_in_decisions(derived_.value_or(results_.empty()),
+        return run(conformance::built_in_decisions(derived_.value_or(results_.empty() && !transcribed_),
                                                    conformance::filter_of(globs_)));
     auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
                                         : read_case_sources(paths_);
@@ -283,13 +310,15 @@ std::optional<Error> Conform::contradiction() const {
 }
 
 Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
-    if (ids.empty())
+    if (ids.empty() && !transcribed_)
         return tl::unexpected(Error{"--cases", timelines_
                                                    ? "no timelines found; omit --timelines to run decisions"
                                                    : "no decisions found; add --timelines to run timelines"});
     auto places = conformance::select(ids, globs_, shard());
     if (places.empty())
-        return tl::unexpected(Error{"", "no cases selected; check --cases, --filter and --shard"});
+        return tl::unexpected(
+            Error{"", fmt::format("no cases selected; check {}--cases, --filter and --shard",
+                                  transcribed_ ? "--transcribed, " : "")});
     // Otherwise a mistyped filter would be hidden by the others.
     for (auto const& glob : globs_)
         if (conformance::select(ids, {glob}, {}).empty())
@@ -300,9 +329,10 @@ Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> cons
 template <typename Case>
 ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto const ids = ids_of(corpus);
-    auto const selected = select(ids);
+    auto const eligible = eligible_places(corpus, transcribed_);
+    auto const selected = select(elements_at(ids, eligible));
     if (!selected) return stop(selected.error());
-    auto const& places = *selected;
+    auto const places = elements_at(eligible, *selected);
     if (list_) {
         Output output;
         for (auto const place : places) output.line(ids[place]);
@@ -315,7 +345,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     if (!known) return stop(known.error());
     options->known = known->listed_verdicts();
     // The first shard is enough, because merging keeps its warnings.
-    options->probes_deduplication = repeat_ > 1 || (paths_.empty() && globs_.empty() && shard().number == 1);
+    options->probes_deduplication = repeat_ > 1 || (paths_.empty() && !is_filtered() && shard().number == 1);
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -343,10 +373,10 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     for (auto& report : reports) {
         report.shard = shard();
         // Merging shards compares their selections.
-        if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus)};
+        if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus, eligible)};
         report.is_strict = strict_;
         // The corpus lacks the derived cases that the filters exclude.
-        report.is_partial = places.size() < corpus.size() || !globs_.empty();
+        report.is_partial = places.size() < corpus.size() || is_filtered();
         report.reproduce = reproduce(report.command);
         report.exit_warning = exits_->warning(report.command);
         if (!paths_.empty())

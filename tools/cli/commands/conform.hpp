@@ -33,6 +33,7 @@ private:
     [[nodiscard]] conformance::Report stopped_report(std::string reason) const;
     /// The positions of the ids that --filter and --shard select.
     [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
+    [[nodiscard]] bool is_filtered() const { return transcribed_ || !globs_.empty(); }
     [[nodiscard]] ExitStatus run_exhaustive() const;
     [[nodiscard]] ExitStatus run_deduplication() const;
     template <typename Case>
@@ -57,6 +58,7 @@ private:
     std::vector<std::string> globs_;
     bool list_ = false;
     std::optional<bool> derived_;
+    bool transcribed_ = false;
     bool timelines_ = false;
     bool errors_ = false;
     bool deduplication_ = false;

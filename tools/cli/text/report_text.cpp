@@ -77,25 +77,38 @@ std::string smallest_failure_text(Report const& report, Summary const& summary) 
     return text + "\n" + expected_steps_text(steps, summary);
 }
 
-std::string examples_text(Report const& report) {
+std::string examples_text(Report const& report, Summary const& summary) {
     std::size_t examples = 0;
+    std::size_t passing = 0;
     std::size_t failing = 0;
+    bool contradicts_passage = false;
     for (auto const& one : report.cases) {
-        if (!is_example(one)) continue;
+        if (!transcribes_example(one)) continue;
         ++examples;
-        if (fails(report, one)) ++failing;
+        if (one.verdict <= Verdict::contested) ++passing;
+        if (!fails(report, one)) continue;
+        ++failing;
+        contradicts_passage = contradicts_passage || is_example(one);
     }
-    if (failing == 0) return "";
-    return fmt::format("{} of the {} cases transcribed from Microsoft's examples fail.{}\n", failing,
-                       examples, report.is_partial ? "" : " Start with --filter 'examples/*'.");
+    auto const transcribed = counted(examples, "case") + " transcribed from Microsoft's examples";
+    if (contradicts_passage)
+        return fmt::format("{} of the {} {}.{}\n", failing, transcribed, inflected(failing, "fails", "fail"),
+                           report.is_partial ? "" : " Start with --transcribed.");
+    // A run that ended early may have missed some of them.
+    if (examples == 0 || passing < examples || report.ending != conformance::Ending::complete ||
+        passes(report, summary))
+        return "";
+    return fmt::format(
+        "This run's {} {}.{}\n", transcribed, inflected(examples, "passes", "all pass"),
+        summary.new_failures == 0 ? "" : " Only variations and other cases fail; --transcribed skips them.");
 }
 
 std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
     std::span const reasons = summary.unsupported;
     std::string text;
     for (auto const& reason : reasons.first(std::min(reasons.size(), most_shown)))
-        text += fmt::format("{} {} cases: {}\n    {}{}\n", styled("unsupported", Style::open),
-                            reason.cases.size(), printable(shortened(reason.why)),
+        text += fmt::format("{} {}: {}\n    {}{}\n", styled("unsupported", Style::open),
+                            counted(reason.cases.size(), "case"), printable(shortened(reason.why)),
                             printable(reason.cases.front()), reason.cases.size() > 1 ? " ..." : "");
     if (reasons.size() > most_shown)
         text += fmt::format(
@@ -132,8 +145,8 @@ std::string cases_text(Report const& report, std::size_t most_shown) {
     auto const all =
         static_cast<std::size_t>(std::count_if(report.cases.begin(), report.cases.end(), is_listed));
     if (all > shown)
-        text += fmt::format("{} more cases do not conform; `--report html=report.html` has the details\n",
-                            all - shown);
+        text += fmt::format("{} not conform; `--report html=report.html` has the details\n",
+                            counted(all - shown, "more case does", "more cases do"));
     return text;
 }
 
@@ -163,8 +176,10 @@ std::string not_asked_text(Report const& report) {
     for (auto const& seen : first->seen)
         if (seen.response.contains(verdict) && seen.response[verdict].is_string())
             why = seen.response[verdict].get<std::string>();
-    return fmt::format("{} {} cases: the implementation {}\n", styled(verdict, style_of(first->verdict)),
-                       std::count_if(first, report.cases.end(), was_not_asked), printable(why));
+    return fmt::format(
+        "{} {}: the implementation {}\n", styled(verdict, style_of(first->verdict)),
+        counted(static_cast<std::size_t>(std::count_if(first, report.cases.end(), was_not_asked)), "case"),
+        printable(why));
 }
 
 std::string frequencies_text(Report const& report) {
@@ -296,15 +311,15 @@ std::string readings_text(std::span<conformance::AnyReading const> listed,
 std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
                         std::size_t selected) {
     auto const cases = std::accumulate(counts.begin(), counts.end(), std::size_t{0});
-    auto text = fmt::format("\n{} {}: {} cases", printable(implementation.name),
-                            printable(implementation.version), cases);
+    auto text = fmt::format("\n{} {}: {}", printable(implementation.name), printable(implementation.version),
+                            counted(cases, "case"));
     for (std::size_t i = 0; i < counts.size(); ++i)
         if (counts[i] > 0) text += fmt::format(", {} {}", counts[i], conformance::verdicts[i]);
     if (auto const differing = counts[static_cast<std::size_t>(Verdict::differs)]; differing > 0)
         text += fmt::format(
             "\noptional cases that differ and tolerated replies: {} (--optional makes them failures)",
             differing);
-    if (cases < selected) text += fmt::format("\nended after {} of {} cases", cases, selected);
+    if (cases < selected) text += fmt::format("\nended after {} of {}", cases, counted(selected, "case"));
     return text + "\n";
 }
 
@@ -318,7 +333,8 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
             inconsistent.push_back(reading.id);
     if (!inconsistent.empty())
         text += fmt::format("; inconsistent readings: {}", fmt::join(inconsistent, ", "));
-    if (unsupported > 0) text += fmt::format("; {} of {} cases were not answered", unsupported, cases);
+    if (unsupported > 0)
+        text += fmt::format("; {} of {} not answered", unsupported, counted(cases, "case was", "cases were"));
     return text;
 }
 
@@ -330,7 +346,7 @@ std::string report_text(Report const& report, Summary const& summary) {
         if (check.held == conformance::Held::no)
             text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
                                 printable(check.text));
-    text += examples_text(report) + cases_text(report, most_shown) + not_asked_text(report) +
+    text += examples_text(report, summary) + cases_text(report, most_shown) + not_asked_text(report) +
             (is_brief && !passes(report, summary) ? "" : contested_text(report, summary)) +
             unsupported_text(summary, most_shown) + frequencies_text(report) + warnings_text(report);
     text += is_brief ? other_answers_text(summary.profile) : inferred_readings_text(report, summary.profile);
@@ -346,7 +362,9 @@ std::string report_text(Report const& report, Summary const& summary) {
                         report.cases.size(), summary.count(Verdict::differs));
     text += failed_checks_text(report);
     if (auto const known = count_known_failures(report); known > 0)
-        text += fmt::format("; {} of {} cases are known failures", known, report.cases.size());
+        text +=
+            fmt::format("; {} of {}", known,
+                        counted(report.cases.size(), "case is a known failure", "cases are known failures"));
     bool const has_server_outcomes =
         report.command.empty() && summary.count(Verdict::unsupported) < report.cases.size();
     return text + "\n" + (has_server_outcomes ? server_answers_text(summary.profile) : "");
