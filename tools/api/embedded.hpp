@@ -9,5 +9,9 @@ namespace ssbroute::embedded {
 std::string routing();
 /// spec/readings.md
 std::string readings();
+/// The files in spec/profiles.
+std::string literal_profile();
+std::string preferred_profile();
+std::string reported_profile();
 
 }  // namespace ssbroute::embedded

@@ -5,6 +5,9 @@ specification = custom_target(
     input: [
         meson.project_source_root() / 'spec' / 'routing.md',
         meson.project_source_root() / 'spec' / 'readings.md',
+        meson.project_source_root() / 'spec' / 'profiles' / 'literal.json',
+        meson.project_source_root() / 'spec' / 'profiles' / 'preferred.json',
+        meson.project_source_root() / 'spec' / 'profiles' / 'reported.json',
     ],
     depend_files: embed,
     command: [
@@ -14,6 +17,9 @@ specification = custom_target(
         '@OUTPUT@',
         'routing=@INPUT0@',
         'readings=@INPUT1@',
+        'literal_profile=@INPUT2@',
+        'preferred_profile=@INPUT3@',
+        'reported_profile=@INPUT4@',
     ],
 )
 

@@ -481,7 +481,7 @@ Expected<conformance::RunOptions> Conform::options() const {
     options.repeat = repeat_;
     if (most_failures_ > 0) options.most_failures = most_failures_;
     if (profile_.empty()) return options;
-    auto const declared = conformance::read_profile_file(profile_);
+    auto const declared = load_profile(profile_);
     if (!declared) return tl::unexpected(declared.error());
     options.declared = *declared;
     return options;

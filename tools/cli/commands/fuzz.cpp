@@ -124,7 +124,7 @@ ExitStatus Fuzz::run() const {
     if (time_ && command_->count("--cases") == 0) options.cases = SIZE_MAX;
     if (first_) options.after_disagreement = conformance::FuzzOptions::AfterDisagreement::stop;
     if (!profile_.empty()) {
-        auto const declared = conformance::read_profile_file(profile_);
+        auto const declared = load_profile(profile_);
         if (!declared) return complain(declared.error());
         options.declared = *declared;
     }

@@ -1,9 +1,12 @@
 #include "cli/options/profile_options.hpp"
 
+#include <filesystem>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <system_error>
 #include <utility>
 
+#include "api/embedded.hpp"
 #include "conformance/verdicts/profile.hpp"
 
 namespace ssbroute::cli {
@@ -31,10 +34,29 @@ Expected<conformance::PartialProfile> parse_reading_options(std::vector<std::str
     return all;
 }
 
+std::optional<std::string> built_in_profile(std::string const& name) {
+    if (name == "preferred") return embedded::preferred_profile();
+    if (name == "literal") return embedded::literal_profile();
+    if (name == "reported") return embedded::reported_profile();
+    return std::nullopt;
+}
+
 }  // namespace
 
+Expected<conformance::PartialProfile> load_profile(std::string const& name) {
+    auto from_file = conformance::read_profile_file(name);
+    std::error_code ignored;
+    auto const status = std::filesystem::symlink_status(name, ignored);
+    bool const is_file = name == "-" || (exists(status) && !is_directory(status));
+    if (from_file || is_file) return from_file;
+    if (auto const text = built_in_profile(name))
+        return formats::parse_json(*text).and_then(conformance::read_profile);
+    from_file.error().message += "; the built-in profiles are preferred, literal and reported";
+    return from_file;
+}
+
 std::string profile_help(std::string const& effect) {
-    return "JSON file of answers to readings (open questions); " + effect;
+    return "Answers to readings (open questions): a JSON file, preferred, literal or reported; " + effect;
 }
 
 void ProfileOptions::add_to(CLI::App& command) {
@@ -55,8 +77,7 @@ void ProfileOptions::add_to(CLI::App& command) {
 Expected<delivery::ProfileOverTime> ProfileOptions::profile() const {
     auto const overrides = parse_reading_options(fixed_readings);
     if (!overrides) return tl::unexpected(overrides.error());
-    auto const base =
-        profile_file ? conformance::read_profile_file(*profile_file) : conformance::PartialProfile();
+    auto const base = profile_file ? load_profile(*profile_file) : conformance::PartialProfile();
     if (!base) return tl::unexpected(base.error());
     return conformance::profile_over_time((base->answers & ~overrides->fixed) | overrides->answers);
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/verdicts/readings.hpp"
 #include "delivery/rules/reading_over_time.hpp"
 #include "model/error.hpp"
 
@@ -13,6 +14,9 @@ namespace ssbroute::cli {
 
 /// The help of `--profile`: the definition that all commands share, and then its effect in one command.
 std::string profile_help(std::string const& effect);
+
+/// Reads the argument of `--profile`: a file, or else the name of a built-in profile.
+Expected<conformance::PartialProfile> load_profile(std::string const& name);
 
 /// `--profile` and `--reading`. Every command accepts every reading, even one that cannot affect it.
 struct ProfileOptions {

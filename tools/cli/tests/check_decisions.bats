@@ -167,3 +167,22 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
         done
     done
 }
+
+@test "--profile selects a built-in profile by name, unless a file has that name" {
+    local name
+    for name in preferred literal reported; do
+        run ssbroute conform --cases group.json --impl "${SSBROUTE@Q} serve --profile $name" --profile "$name" --report json=report.json
+        [ "$status" -eq 0 ]
+        python3 -c 'import json, sys; assert json.load(open("report.json"))["declared"] == json.load(sys.stdin)["readings"]' \
+            <"$BATS_TEST_DIRNAME/../../../spec/profiles/$name.json"
+    done
+    mkdir reported
+    run -0 ssbroute fuzz --seed 1 --cases 1 --impl "${SSBROUTE@Q} serve --profile reported" --profile reported
+    echo '{"readings": {"absent-service-incoming": "delay"}}' >preferred
+    run -0 ssbroute decide --json --profile preferred absent.json
+    contains '"permitted":[{"outcome":"delay"}]'
+    echo damaged >literal
+    refused 'literal: ' ssbroute decide --profile literal absent.json
+    run -2 ssbroute decide --profile literl absent.json
+    contains 'preferred, literal and reported'
+}
