@@ -13,6 +13,7 @@
 #include "diagnosis/cli/text/where_text.hpp"
 #include "diagnosis/map/map_formats.hpp"
 #include "formats/picture/format.hpp"
+#include "io/output/output_file.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -119,6 +120,11 @@ ExitStatus Where::print(diagnosis::Diagnosis const& found,
 }
 
 ExitStatus Where::run() const {
+    // Standard output can take both in turn.
+    if (fix_file_ && *fix_file_ != "-") {
+        auto const distinct = formats::check_distinct_outputs({*fix_file_, diagram_.name()});
+        if (!distinct) return complain(distinct.error());
+    }
     auto input = options_.read();
     if (!input) return complain(input.error());
     // The dialogs of the input do not affect the answer about another message.

@@ -28,6 +28,12 @@ protects_input() {
     for name in ./sales.sql "$PWD/sales.sql" symbolic.sql hard.sql; do protects_input "$name" sales.sql; done
 }
 
+@test "the diagram cannot replace the fix" {
+    run fix out.svg --diagram ./out.svg sales.sql
+    [ "$status" -eq 2 ]
+    [ ! -e out.svg ]
+}
+
 @test "an input is protected however it was read" {
     protects_input sales.sql --instance sales=sales.sql
     echo ':r sales.sql' >main.sql
