@@ -27,7 +27,7 @@ formats::ImportOptions with_aliases(formats::ImportOptions options,
     options.accepts_aliases = true;
     for (auto const& alias : aliases) {
         auto const address = diagnosis::host_and_port(alias.host);
-        if (formats::has_client_port(alias.host))
+        if (has_client_port(alias.host))
             options.aliases.push_back({alias.host, alias.server});
         else
             options.aliases.push_back({address.host, alias.server, address.port.has_value()});
@@ -76,9 +76,14 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
     for (auto& alias : resolved)
         if (auto const found = names.find(ServerIdentity::parse(alias.server)); found.size() == 1)
             alias.server = found.front();
-    // An alias for HOST,PORT only binds scripts. If its server is unknown, it stays so that it is rejected.
+    // If a script connects to an alias's HOST,PORT, no route can use that port. An alias for an unknown
+    // server stays, so that it is rejected.
+    ServerNames used;
+    for (auto const& name : import.used_names)
+        if (has_client_port(name)) used.add(ServerIdentity::parse(name), name);
     std::erase_if(resolved, [&](diagnosis::Alias const& alias) {
-        return formats::has_client_port(alias.host) && ids.contains(ascii::lower(alias.server));
+        return !used.find(ServerIdentity::parse(alias.host)).empty() &&
+               ids.contains(ascii::lower(alias.server));
     });
     return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
                                      import.scenario_time.value_or(now));

@@ -30,7 +30,7 @@ Expected<HostNames> HostNames::create(std::vector<Server> const& servers, std::v
             return tl::unexpected(Error{where, fmt::format("no given server is named '{}'", alias.server)});
         auto const parsed = host_and_port(alias.host);
         if (parsed.host.empty()) return tl::unexpected(Error{where, "an alias must be HOST or HOST:PORT"});
-        targets.push_back({parsed, server->second});
+        targets.push_back({parsed, server->second, !has_client_port(alias.host)});
         by_host[ascii::lower(parsed.host)].push_back(targets.back());
     }
     for (auto const& target : targets)
@@ -53,8 +53,8 @@ void HostNames::add_alias(std::vector<Server> const& servers, AliasTarget const&
     if (!is_shared && is_listener && role != ListenerRole::secondary) role = ListenerRole::primary;
     auto& names = names_[alias.server];
     if ((is_shared || is_listener) && names.shared_alias.empty()) names.shared_alias = host;
-    names.hosts.push_back(alias.address);
-    add(host, {alias.server, port ? port : names.port, true, role, port.has_value()});
+    if (alias.is_declared) names.hosts.push_back(alias.address);
+    add(host, {alias.server, port ? port : names.port, true, role, port.has_value(), alias.is_declared});
 }
 
 void HostNames::add(Server const& server) {

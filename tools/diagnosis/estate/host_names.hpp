@@ -75,6 +75,7 @@ private:
     struct AliasTarget {
         HostAndPort address;
         ServerId server = 0;
+        bool is_declared = true;
     };
     using Entries = std::unordered_map<std::string, std::vector<Entry>>;
 

@@ -135,6 +135,7 @@ NextAddress address_of(Estate const& estate, ServerId from, Site const& site) {
             bool const is_used_alias = match.is_alias && !users.empty();
             bool const selects_domain = is_used_alias && hosts.is_computer_name(site.server, name.host);
             bool const knows_port = name.port || server.port() || !ports.empty();
+            // The preferences, with the strongest first.
             std::array const rank = {kind == NameKind::own_listener,
                                      !check_address(estate, from, address),
                                      selects_domain,
@@ -149,8 +150,7 @@ NextAddress address_of(Estate const& estate, ServerId from, Site const& site) {
                 is_known_to_be(server.facts(site.database).role, ReplicaRole::primary))
                 next.notes.emplace_back(
                     "The database is in an availability group whose listener is not known. This address "
-                    "works "
-                    "until the next failover; use the listener's name instead if there is one.");
+                    "works until the next failover; use the listener's name instead if there is one.");
             if (!knows_port)
                 next.notes.push_back(fmt::format("The endpoint's port on {} was not given; this assumes {}.",
                                                  server.name, port));

@@ -55,6 +55,12 @@ TEST_F(NewAddress, KeepsThePortOfAnAliasAndPrefersTheNameThatThisServerUses) {
     EXPECT_THAT(fixes(), EndsWith("'TCP://shop:4022';"));
 }
 
+TEST_F(NewAddress, NeverComesFromAnAliasWithAComma) {
+    aliases = {{"gate,14022", "shop"}};
+    add_neighbor("gate:14022");
+    EXPECT_THAT(fixes(), EndsWith("'TCP://shop:4022';"));
+}
+
 TEST_F(NewAddress, IgnoresALoopbackNameOfAnotherComputer) {
     aliases = {{"localhost:14022", "shop"}};
     add_neighbor("localhost:14022");

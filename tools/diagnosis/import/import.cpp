@@ -568,6 +568,7 @@ Expected<Import> Importer::take() {
     }
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
     record_assumed_names(servers_, assignment_.complete, options_, result_);
+    result_.used_names.assign(binding().seen().used.begin(), binding().seen().used.end());
     mark_later_queues(result_);
     leave_out_lost_messages();
     return std::move(result_);

@@ -75,6 +75,8 @@ struct Import {
     std::vector<ImportedSource> sources = {};
     /// The time that replaced ImportOptions::now. The JSON of an import does not keep it.
     std::optional<UtcTime> scenario_time = {};
+    /// The server names under which files were applied. The JSON of an import does not keep them.
+    std::vector<std::string> used_names = {};
 };
 
 /// Where there are no files: the Error of each.

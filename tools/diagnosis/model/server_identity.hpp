@@ -13,6 +13,9 @@ namespace ssbroute {
 /// `sql01` of `sql01.example.com`. An IP address is returned whole.
 std::string_view first_label(std::string_view host);
 
+/// Whether a name has the form `HOST,PORT`. Clients connect to that port, and routes do not.
+inline bool has_client_port(std::string_view name) { return name.find(',') != std::string_view::npos; }
+
 struct ServerIdentity {
     /// The whole name as it was written.
     std::string spelling;

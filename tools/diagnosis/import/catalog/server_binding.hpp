@@ -27,9 +27,6 @@ struct HostAlias {
     bool has_port = false;
 };
 
-/// Whether a name has the form `HOST,PORT`. Clients connect to that port, and routes do not.
-inline bool has_client_port(std::string_view name) { return name.find(',') != std::string_view::npos; }
-
 /// A server whose export lists an availability group listener.
 struct ListenerReplica {
     std::string listener;

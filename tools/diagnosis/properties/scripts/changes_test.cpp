@@ -128,9 +128,12 @@ TEST(ClientPorts, MeanAnotherInstanceOnlyWithANewEndpointOnAnotherPort) {
     EXPECT_EQ(verdicts_after(change("depot,1500").text), "+++");
 }
 
-TEST(ClientPorts, AreNotRouteAddresses) {
-    EXPECT_EQ(check_groups({{"", {replica()}}}, {{"east,1500", "EAST"}}, "east:1500").verdict,
-              Verdict::blocked);
+TEST(ClientPorts, AreNotRouteAddressesIfAScriptConnectsToThem) {
+    auto const verdict_with = [](std::vector<Source> const& files) {
+        return check_groups({{"", files}}, {{"east,1500", "EAST"}}, "east:1500").verdict;
+    };
+    EXPECT_EQ(verdict_with({replica(), change("tcp:EAST,1500", "CREATE QUEUE Spare")}), Verdict::blocked);
+    EXPECT_EQ(verdict_with({replica()}), Verdict::arrives);
 }
 
 TEST(AliasAdvice, IsOmittedIfTheCallerAcceptsNoAliases) {
