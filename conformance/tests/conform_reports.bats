@@ -143,8 +143,9 @@ HTML
 }
 
 @test "merge joins shards to what the whole run says" {
-    run conform --impl "$router" --cases "$golden" --filter 'r*' --report json=whole.json
-    for k in 1 2 3; do conform --impl "$router" --cases "$golden" --filter 'r*' --shard $k/3 --report json=part$k.json; done
+    local cases=(--cases "$golden/readings" --cases "$golden/rules" --filter 'r*')
+    run conform --impl "$router" "${cases[@]}" --report json=whole.json
+    for k in 1 2 3; do conform --impl "$router" "${cases[@]}" --shard $k/3 --report json=part$k.json; done
     run "$SSBROUTE" report merge part3.json part1.json part2.json --report json=merged.json --report html=merged.html
     echo "$output"
     [ "$status" -eq 0 ]
