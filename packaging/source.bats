@@ -67,13 +67,13 @@ setup_file() {
 }
 
 @test "the library can be used with CMake" {
-    documented 'find_package(ssbroute 0.9 REQUIRED)'
+    documented 'find_package(ssbroute 0.10 REQUIRED)'
     documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
-find_package(ssbroute 0.9 REQUIRED)
+find_package(ssbroute 0.10 REQUIRED)
 find_package(ssbroute 0.8 REQUIRED)
 find_package(ssbroute 0.7 REQUIRED)
 find_package(ssbroute 0.6 REQUIRED)
