@@ -80,7 +80,8 @@ bool has_more_values_than(std::size_t limit, std::string_view text) {
         follows_bracket = c == '[' || c == '{';
         if (follows_bracket) ++depth;
         if (c == '"') at = end_of_string(text, at);
-        if (depth <= 0) break;
+        // The parser stops at the limit of nesting, and reports that.
+        if (depth <= 0 || depth > static_cast<int>(deepest_nesting)) break;
     }
     return values > limit;
 }
