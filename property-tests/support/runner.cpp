@@ -16,11 +16,11 @@ CaseResult run_once(void (*check)(Interest&), Interest& interest) {
     current_run() = {};
     try {
         check(interest);
-        return CaseResult(CaseResult::Type::Success);
+        return {CaseResult::Type::Success};
     } catch (CaseResult const& result) {
         return result;
     } catch (std::exception const& error) {
-        return CaseResult(CaseResult::Type::Failure, std::string("Exception: ") + error.what());
+        return {CaseResult::Type::Failure, std::string("Exception: ") + error.what()};
     }
 }
 

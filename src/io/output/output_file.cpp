@@ -154,16 +154,16 @@ Expected<void> check_distinct_outputs(std::vector<std::string> const& paths) {
 Expected<void> with_lock(std::string const& path, std::function<Expected<void>()> const& update,
                          std::chrono::milliseconds timeout) {
     if (!is_written_by_renaming(path)) return update();
-    auto const lock = link_target(path).string() + ".ssbroute.lock";
+    auto const lock_path = link_target(path).string() + ".ssbroute.lock";
     auto const deadline = std::chrono::steady_clock::now() + timeout;
-    while (auto const error = system::create_file(lock, "", path)) {
+    while (auto const error = system::create_file(lock_path, "", path)) {
         if (error != std::errc::file_exists) return write_error(path, error.message());
         if (std::chrono::steady_clock::now() >= deadline)
-            return write_error(path, "it is locked; if no other run is updating it, delete " + lock);
+            return write_error(path, "it is locked; if no other run is updating it, delete " + lock_path);
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
     auto const unlock = [](char const* name) { std::remove(name); };
-    std::unique_ptr<char const, decltype(unlock)> const held(lock.c_str(), unlock);
+    std::unique_ptr<char const, decltype(unlock)> const held(lock_path.c_str(), unlock);
     return update();
 }
 
