@@ -151,15 +151,15 @@ Expected<void> check_distinct_outputs(std::vector<std::string> const& paths) {
     return {};
 }
 
-Expected<void> with_lock(std::string const& path, std::function<Expected<void>()> const& update,
+Expected<void> with_lock(std::string const& file, std::function<Expected<void>()> const& update,
                          std::chrono::milliseconds timeout) {
-    if (!is_written_by_renaming(path)) return update();
-    auto const lock_path = link_target(path).string() + ".ssbroute.lock";
+    if (!is_written_by_renaming(file)) return update();
+    auto const lock_path = link_target(file).string() + ".ssbroute.lock";
     auto const deadline = std::chrono::steady_clock::now() + timeout;
-    while (auto const error = system::create_file(lock_path, "", path)) {
-        if (error != std::errc::file_exists) return write_error(path, error.message());
+    while (auto const error = system::create_file(lock_path, "", file)) {
+        if (error != std::errc::file_exists) return write_error(file, error.message());
         if (std::chrono::steady_clock::now() >= deadline)
-            return write_error(path, "it is locked; if no other run is updating it, delete " + lock_path);
+            return write_error(file, "it is locked; if no other run is updating it, delete " + lock_path);
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
     auto const unlock = [](char const* name) { std::remove(name); };

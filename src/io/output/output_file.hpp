@@ -26,9 +26,9 @@ Expected<void> check_output(std::string const& path, Overwrite overwrite = Overw
 Expected<void> check_distinct_outputs(std::vector<std::string> const& paths);
 
 /// Runs `update`, which reads and replaces the file, while no other process does. The lock is the file
-/// `PATH.ssbroute.lock`, so it outlasts the replacement. Fails if the lock is not released within `timeout`.
+/// `FILE.ssbroute.lock`, so it outlasts the replacement. Fails if the lock is not released within `timeout`.
 /// A device or an empty path needs no lock.
-Expected<void> with_lock(std::string const& path, std::function<Expected<void>()> const& update,
+Expected<void> with_lock(std::string const& file, std::function<Expected<void>()> const& update,
                          std::chrono::milliseconds timeout = std::chrono::seconds(30));
 
 /// Replaces a regular file atomically, keeping its permissions and any symbolic links to it. Devices and
