@@ -6,6 +6,7 @@
 
 #include "diagnosis/diff/estate_comparison.hpp"
 #include "diagnosis/fixes/grading_testing.hpp"
+#include "diagnosis/model/built_in_services.hpp"
 
 namespace ssbroute::test::outages {
 namespace {

@@ -126,7 +126,7 @@ TEST(TraceRouteTest, InARingTheFirstReturnIsToBlame) {
 
 TEST(TraceRouteTest, AMissingServiceDoesNotReply) {
     auto parts = chain();
-    parts.instances = {instance("here", {shop({auto_created_local()}), target(guid_1)})};
+    parts.instances = {instance("here", {shop({route("AutoCreatedLocal")}), target(guid_1)})};
     parts.conversations.front().to_broker_instance.emplace(guid_3);
     ProfileOverTime profile;
     profile.decision.prefer(Reading::identified_database_without_service,
