@@ -271,8 +271,8 @@ def described(mutant: mutants.Mutant) -> str:
     return f"{mutant.file}:{mutant.line}: {mutant.operator}: {mutant.original} -> {mutant.text}"
 
 
-def check_own_properties(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]]) -> tuple[bool, str]:
-    """Lists the mutants that a rule's own properties must kill but miss. Returns whether there are none, and the counts."""
+def check_own_properties(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]]) -> bool:
+    """Prints the mutants that a rule's own properties must kill but miss, and the counts. Returns whether none is missed."""
     skipping = [mutant for mutant in chosen if mutant.operator in SKIPS]
     changing = [mutant for mutant in chosen if "required" in verdicts[mutant.number]]
     missed = [mutant for mutant in chosen if mutant in skipping + changing and "properties" not in verdicts[mutant.number]]
@@ -280,10 +280,11 @@ def check_own_properties(chosen: list[mutants.Mutant], verdicts: dict[int, set[s
         print(f"missed by the properties of {', '.join(mutant.rules)}: {described(mutant)}")
 
     def share(group: list[mutants.Mutant]) -> str:
-        return f"{sum(mutant in missed for mutant in group)} of the {len(group)}"
+        return f"{sum(mutant not in missed for mutant in group)} of the {len(group)}"
 
-    return not missed, (f"A rule's own properties miss {share(skipping)} that skip a rule or a filter, "
-                        f"and {share(changing)} that change the outcomes of a required golden decision")
+    print(f"A rule's own properties catch {share(skipping)} mutants that skip a rule or a filter, "
+          f"and {share(changing)} that change the outcomes of a required golden decision")
+    return not missed
 
 
 def totals(chosen: list[mutants.Mutant], verdicts: dict[int, set[str]], unexplained: int) -> str:
@@ -311,7 +312,7 @@ def main() -> int:
     print("\n".join(table(chosen, verdicts)))
     never_skipped = set(mutants.rule_ids(ROOT)) - {rule for mutant in built if mutant.operator in SKIPS for rule in mutant.rules}
     print(f"rules without a `skipped` or `skipped filter` mutant: {', '.join(sorted(never_skipped, key=in_order)) or 'none'}")
-    properties_suffice, property_counts = check_own_properties(chosen, verdicts)
+    properties_suffice = check_own_properties(chosen, verdicts)
 
     fields = ("file", "function", "operator", "original", "text")
     explained = collections.Counter(tuple(entry[field] for field in fields) for entry in json.loads(EQUIVALENT.read_text()))
@@ -327,7 +328,7 @@ def main() -> int:
     if arguments.survivors:
         entries = [dict(zip(fields, mutant.key()), why="") for mutant in unexplained]
         arguments.survivors.write_text(json.dumps(entries, indent=2) + "\n")
-    print(f"{totals(chosen, verdicts, len(unexplained))}. {property_counts}")
+    print(totals(chosen, verdicts, len(unexplained)))
     return 1 if unexplained or noticed or not properties_suffice or not chosen else 0
 
 
