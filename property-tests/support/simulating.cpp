@@ -29,6 +29,7 @@ std::vector<History>& record_timeline(Timeline const& timeline, std::string cons
         }
         return text;
     });
+    // cppcheck-suppress returnReference ; the recorded input shares ownership until the run ends
     return *histories;
 }
 
