@@ -43,7 +43,8 @@ compile() {
     cmake -G Ninja -S example -B build -Dssbroute_DIR="$libraries/cmake/ssbroute"
     cmake --build build
     RC_PARAMS='seed=1 max_success=2000' run -0 ctest --test-dir build --verbose
-    [[ $output == *'0 tests failed out of 3'* && $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
+    tail -n 20 <<<"$output"
+    [[ $output == *'100% tests passed'*' out of 3'* && $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
     [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Deduplication.'* ]]
 
     grep -A1 -xF 'include(GoogleTest)' "$BATS_TEST_DIRNAME/../../docs/library.md" >>example/CMakeLists.txt
