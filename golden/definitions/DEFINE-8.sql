@@ -1,5 +1,5 @@
--- DEFINE-8. A lifetime must be a positive number of seconds within the server's range. The bounds are not published;
--- the message prints them as 32-bit integers. Source: CREATE ROUTE, argument LIFETIME; message 9746.
+-- DEFINE-8. A lifetime must be a positive number of seconds within the server's range. The bounds are not published, and the
+-- lower bound of 1 is inferred. Source: CREATE ROUTE, argument LIFETIME; message 9746, which prints the bounds as 32-bit integers.
 
 USE ssbroute_definitions;
 -- taken

@@ -23,6 +23,7 @@ test(
 )
 test('excerpts', python, args: files('check_excerpts.py', '../../README.md', '../../docs/library.md'), protocol: 'tap', suite: 'docs')
 test('evidence results', python, args: files('test_write_evidence.py'), suite: 'docs')
+test('cases linked under the rules', python, args: [files('test_rule_links.py'), program], suite: ['docs', 'golden'], timeout: 120)
 test('tiers', python, args: files('check_tiers.py'), protocol: 'tap', suite: ['docs', 'src', 'conformance', 'tools'])
 test('setup of dev', bats, args: files('../../.ci/setup.bats'), protocol: 'tap', suite: '.ci')
 test('test runs of dev', bats, args: files('../../.ci/test_runs.bats'), protocol: 'tap', suite: '.ci', timeout: 120)

@@ -3,7 +3,6 @@ import json
 import re
 import sys
 from pathlib import Path
-from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "packaging/compiler"))
@@ -15,7 +14,56 @@ LABEL = "- **Code and tests:** "
 ENTRY = re.compile(r"^### ([A-Z]+-\d+)\n(?:(?!- \*\*|#).*\n)*(?:.+\n)+", re.M)
 # The first line of a class or a function.
 DEFINITION = re.compile(r" *(?:(?:class|struct) (\w+)|(?!return )\w[\w:<>&*, ]*[\w>&*] ([\w:]+)\()")
-Group = dict[str, Any]
+# Each case is required, and a router without the rule fails it under every reading. test_rule_links.py checks that.
+CASES = {
+    "SCOPE-1": "examples/6-message-forwarding-for-a-specific-service/outgoing-elsewhere-service-absent",
+    "SCOPE-2": "rules/scope/incoming",
+    "SCOPE-3": "rules/matching/incoming-step-6",
+    "EXPIRY-1": "rules/expiry/incoming-a-second-after",
+    "NAME-1": "rules/names-and-nulls/outgoing-name-in-another-case",
+    "NULL-1": "examples/1-default-configuration/outgoing-service-here",
+    "ENABLED-1": "rules/enabled/outgoing-service-in-a-disabled-database",
+    "ENABLED-2": "rules/enabled/outgoing-sender-disabled",
+    "ENABLED-3": "rules/enabled/incoming-msdb-disabled",
+    "REPLY-1": "rules/reply/incoming-by-a-target",
+    "REPLY-2": "rules/reply/incoming-by-a-target-without-identifier",
+    "MATCH-1": "examples/5-network-routes-to-different-instances-of-a-service/outgoing-first-identifier",
+    "MATCH-2": "examples/2-network-route-to-a-specific-service/outgoing-order-parts",
+    "MATCH-3": "examples/5-network-routes-to-different-instances-of-a-service/outgoing-balanced-service",
+    "MATCH-4": "rules/dynamic-routing/outgoing-no-other-route-identifier-given",
+    "MATCH-5": "examples/1-default-configuration/outgoing-service-here",
+    "MATCH-6": "rules/matching/outgoing-step-6",
+    "MATCH-7": "rules/matching/outgoing-step-6-no-identifier",
+    # This rule changes only the odds of an outcome, so no single case can fail.
+    "CHOOSE-0": "choices/identical-routes/outgoing-names-differ",
+    "CHOOSE-1": "rules/choosing-valid-routes/outgoing-mirrored-before-local",
+    "CHOOSE-2": "examples/4-network-route-to-all-external-services/outgoing-service-here",
+    "CHOOSE-3": "rules/choosing-valid-routes/outgoing-network-among-several",
+    "CHOOSE-4": "rules/choosing-valid-routes/outgoing-transport-last",
+    "CHOOSE-5": "examples/1-default-configuration/incoming-service-absent",
+    "TRANSPORT-1": "rules/transport/outgoing-address-and-path",
+    "TRANSPORT-2": "rules/transport/outgoing-other-scheme",
+    "SEND-1": "examples/3-network-route-to-a-mirrored-database/outgoing-order-parts",
+    "FORWARD-1": "examples/6-message-forwarding-for-a-specific-service/incoming-elsewhere-service-forwarding-off",
+    "FORWARD-2": "examples/6-message-forwarding-for-a-specific-service/incoming-elsewhere-service-here",
+    "LOOP-1": "rules/routing-loops/outgoing-delivered-here",
+    # A broker without a forward limit follows a reading, so this case tests the lifetime.
+    "LOOP-2": "timelines/example-6-forwarding-a-service/over-its-lifetime",
+    "LOCATE-1": "rules/locating/outgoing-identifier-of-the-conversation",
+    "LOCATE-2": "examples/1-default-configuration/outgoing-service-here-and-in-another-database",
+    "LOCATE-3": "examples/1-default-configuration/outgoing-service-in-two-other-databases",
+    "LOCATE-4": "choices/going-back/outgoing-unknown-identifier",
+    "ORDER-1": "timelines/order/early-message-is-held-back",
+    "DELAY-1": "timelines/delayed-conversation/rescued-by-a-new-route",
+    "ACK-1": "timelines/pinning/every-later-message",
+    "DYNAMIC-1": "timelines/dynamic-routing/two-conversations-wait-for-one-service",
+    "MIRROR-1": "rules/matching/outgoing-step-1-mirrored-route-without-identifier",
+    "MIRROR-2": "timelines/example-3-mirroring/principal-is-found-and-used",
+    "MIRROR-3": "timelines/mirror-retries/mirror-address-is-the-principal",
+    "MIRROR-4": "timelines/example-3-mirroring/principal-lost-and-partner-claims",
+    "MIRROR-5": "timelines/example-3-mirroring/principal-lost-and-partner-does-not-claim",
+    "MIRROR-6": "timelines/example-3-mirroring/partner-claims-in-the-end",
+}
 
 
 def code_link(place: str) -> str:
@@ -28,28 +76,15 @@ def code_link(place: str) -> str:
     return f"[`{definition[1] or definition[2]}`](../{path})"
 
 
-def cited_cases(rule: str) -> list[str]:
-    """The cases and groups that the cross-reference gives for the rule. Passages with an erratum come last."""
-    rows = [row for row in (ROOT / "spec/cross-reference.md").read_text(encoding="utf-8").splitlines() if f"[{rule}](" in row]
-    rows.sort(key=lambda row: "errata.md" in row)
-    return [link for row in rows for link in row.split("|")[-2].strip().split(", ")]
-
-
-def case_link(rule: str, groups: list[Group]) -> str:
-    """Prefers a transcribed case, and then follows the cross-reference."""
+def case_link(rule: str) -> str:
     if rule.startswith("DEFINE-"):
         return f"golden script [{rule}.sql](../golden/definitions/{rule}.sql)"
-    candidates = [(group, case) for group in groups for case in group["cases"] if rule in case["rules"]]
-    cited = cited_cases(rule)
-
-    def rank(candidate: tuple[Group, dict[str, Any]]) -> tuple[bool, int]:
-        group, case = candidate
-        links = {f"[{name}](../golden/{group['group']}.json)" for name in (case["id"], group["group"])}
-        return "transcribes" not in case, next((index for index, link in enumerate(cited) if link in links), len(cited))
-
-    group, case = min(candidates, key=rank)
+    if rule not in CASES:
+        sys.exit(f"tools/docs/rule_links.py: {rule} needs a golden case in CASES")
+    group, _, name = CASES[rule].rpartition("/")
+    case = {one["id"]: one for one in json.loads((ROOT / f"golden/{group}.json").read_bytes())["cases"]}[name]
     passage = f" ({case['transcribes']})" if "transcribes" in case else ""
-    return f"golden case [{case['id']}](../golden/{group['group']}.json){passage}"
+    return f"golden case [{name}](../golden/{group}.json){passage}"
 
 
 def without_links(page: str) -> str:
@@ -58,13 +93,12 @@ def without_links(page: str) -> str:
 
 def with_links(page: str) -> str:
     places, properties = places_of_rules(ROOT), properties_of_rules(ROOT)
-    groups = [json.loads(path.read_bytes()) for path in sorted((ROOT / "golden").rglob("*.json"))]
 
     def linked(entry: re.Match[str]) -> str:
         rule = entry[1]
         if rule not in places or rule not in properties:
             sys.exit(f"spec/routing.md: {rule} needs code with its id in the comment, and a property that names it")
         first = properties[rule][0]
-        return f"{entry[0]}{LABEL}{code_link(places[rule][0])}; property [{first.name}](../{first.path}); {case_link(rule, groups)}.\n"
+        return f"{entry[0]}{LABEL}{code_link(places[rule][0])}; property [{first.name}](../{first.path}); {case_link(rule)}.\n"
 
     return ENTRY.sub(linked, without_links(page))
