@@ -26,7 +26,7 @@ def cited_transcriptions() -> set[tuple[str, str]]:
         passage = f"{example} {row['passage']}" if row["passage"].startswith("¶") else row["passage"]
         heading = re.match(r"Example \d", passage)
         example = heading[0] if heading else ""
-        pairs |= {(link, passage) for link in row["golden cases"].split(", ") if example and "/timelines/" not in link}
+        pairs |= {(link, passage) for link in row["golden cases"].split(", ") if example and link and "/timelines/" not in link}
     return pairs
 
 
