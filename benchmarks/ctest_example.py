@@ -1,4 +1,4 @@
-"""The testing library's example project in one process, under ctest, and with a process for each golden decision."""
+"""The testing library's example project under ctest, with a process for each macro or for each golden decision."""
 import json
 import os
 import resource
@@ -38,6 +38,5 @@ def lines(build: Path) -> list[results.Result]:
         run("cmake", "-G", "Ninja", "-S", source, "-B", example, "-DCMAKE_BUILD_TYPE=Release", f"-Dssbroute_DIR={config}")
         run("cmake", "--build", example)
         ctest = ("ctest", "--test-dir", str(example), "--no-tests=error", "--parallel", str(len(os.sched_getaffinity(0))))
-        return [("CPU seconds of the example project, in one process", run(example / "router-test"), None),
-                ("CPU seconds of the example project, under ctest", run(*ctest, "--label-exclude", "discovered"), None),
+        return [("CPU seconds of the example project, under ctest", run(*ctest, "--label-exclude", "discovered"), None),
                 ("CPU seconds of the example project, with gtest_discover_tests", run(*ctest, "--label-regex", "discovered"), None)]
