@@ -1,4 +1,5 @@
-// Measures the playground's response to an edit: node benchmarks/playground.mjs [SERVERS]. Needs `./dev site`.
+// Measures the playground's response to an edit: node benchmarks/playground.mjs [SERVERS].
+// Run `./dev test --all` first, which builds the site and installs the browser driver.
 // The estate is a hub with spokes. Each spoke has one conversation, and every tenth has no return route.
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
