@@ -46,3 +46,38 @@ SH
     shows ' 0 answers wrong'
     shows 'interrupted'
 }
+
+# Starts an update of known.txt while the process $holder has its lock.
+start_waiting_update() {
+    absent
+    echo '# mine' >known.txt
+    (flock 4 && touch locked && exec sleep 100) 4>known.txt.ssbroute.lock >/dev/null 2>&1 3>&- &
+    holder=$!
+    until [ -e locked ]; do sleep 0.1; done
+    "$SSBROUTE" conform --cases corpus --impl "$(always '{"error": "no"}'); touch answered" --update-known known.txt --report json=r.json >out 2>&1 3>&- &
+    runner=$!
+    until [ -e answered ]; do sleep 0.1; done
+    sleep 2
+    [ "$(<known.txt)" = '# mine' ]
+}
+
+@test "an update of the known failures continues when the holder of the lock is killed" {
+    start_waiting_update
+    kill -KILL "$holder"
+    wait "$runner"
+    grep -qx 'error one/absent' known.txt
+    [ ! -e known.txt.ssbroute.lock ]
+}
+
+@test "SIGTERM ends the wait for the lock, and the report keeps its cases" {
+    start_waiting_update
+    kill -TERM "$runner"
+    status=0
+    wait "$runner" || status=$?
+    kill "$holder"
+    [ "$status" -eq 1 ]
+    grep -q 'known.txt was not updated' out
+    grep -q '"one/absent"' r.json
+    grep -q '"ending": "interrupted"' r.json
+    [ "$(<known.txt)" = '# mine' ]
+}

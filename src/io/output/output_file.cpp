@@ -151,20 +151,22 @@ Expected<void> check_distinct_outputs(std::vector<std::string> const& paths) {
     return {};
 }
 
-Expected<void> with_lock(std::string const& file, std::function<Expected<void>()> const& update,
-                         std::chrono::milliseconds timeout) {
-    if (!is_written_by_renaming(file)) return update();
+Expected<std::unique_ptr<system::FileLock>> lock_output(std::string const& file,
+                                                        std::function<bool()> const& is_cancelled,
+                                                        std::chrono::milliseconds timeout) {
+    if (!is_written_by_renaming(file)) return nullptr;
     auto const lock_path = link_target(file).string() + ".ssbroute.lock";
+    auto lock = std::make_unique<system::FileLock>(lock_path);
     auto const deadline = std::chrono::steady_clock::now() + timeout;
-    while (auto const error = system::create_file(lock_path, "", file)) {
-        if (error != std::errc::file_exists) return write_error(file, error.message());
-        if (std::chrono::steady_clock::now() >= deadline)
-            return write_error(file, "it is locked; if no other run is updating it, delete " + lock_path);
+    while (auto const error = lock->try_lock()) {
+        if (error != std::errc::operation_would_block)
+            return write_error(file, fmt::format("cannot lock {}: {}", lock_path, error.message()));
+        if (is_cancelled() || std::chrono::steady_clock::now() >= deadline)
+            return write_error(
+                file, fmt::format("another process has locked {}; wait for it, or end it", lock_path));
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
-    auto const unlock = [](char const* name) { std::remove(name); };
-    std::unique_ptr<char const, decltype(unlock)> const held(lock_path.c_str(), unlock);
-    return update();
+    return lock;
 }
 
 Expected<void> write_output(std::string const& path, std::string_view text, Overwrite overwrite) {

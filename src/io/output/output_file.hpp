@@ -4,10 +4,12 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "io/system/file.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::formats {
@@ -25,11 +27,12 @@ Expected<void> check_output(std::string const& path, Overwrite overwrite = Overw
 /// exempt.
 Expected<void> check_distinct_outputs(std::vector<std::string> const& paths);
 
-/// Runs `update`, which reads and replaces the file, while no other process does. The lock is the file
-/// `FILE.ssbroute.lock`, so it outlasts the replacement. Fails if the lock is not released within `timeout`.
-/// A device or an empty path needs no lock.
-Expected<void> with_lock(std::string const& file, std::function<Expected<void>()> const& update,
-                         std::chrono::milliseconds timeout = std::chrono::seconds(30));
+/// Waits until no other process is updating the file, and keeps the others waiting while the result lives. It
+/// locks `FILE.ssbroute.lock`, because an update replaces the file itself. Fails after `timeout`, or as soon
+/// as `is_cancelled` returns true. A device or an empty path needs no lock, so the result is null.
+Expected<std::unique_ptr<system::FileLock>> lock_output(
+    std::string const& file, std::function<bool()> const& is_cancelled,
+    std::chrono::milliseconds timeout = std::chrono::seconds(30));
 
 /// Replaces a regular file atomically, keeping its permissions and any symbolic links to it. Devices and
 /// pipes are written in place, and `-` is standard output.

@@ -8,7 +8,9 @@
 #include <iterator>
 #include <string>
 #include <sys/resource.h>
+#include <thread>
 #include <tuple>
+#include <vector>
 
 #include "io/files.hpp"
 #include "test_support/temporary_directory.hpp"
@@ -108,18 +110,41 @@ TEST_F(OutputFile, BacksUpEveryEditOfAGeneratedScript) {
     EXPECT_EQ(content_of(path + ".2.bak"), changed);
 }
 
+bool never_cancelled() { return false; }
+
 TEST_F(OutputFile, StaysLockedUnderEveryNameWhileItIsReplaced) {
     auto const link = directory.path() + "/link";
     fs::create_symlink(path, link);
-    auto const write_second = [&] {
-        return with_lock(link, [&] { return write_output(link, "second"); }, {});
-    };
-    auto const nested = with_lock(path, [&] { return write_output(path, "first").and_then(write_second); });
-    ASSERT_FALSE(nested);
-    EXPECT_THAT(nested.error().message, ::testing::EndsWith("delete " + path + ".ssbroute.lock"));
-    EXPECT_EQ(content(), "first");
-    EXPECT_TRUE(write_second());
-    EXPECT_EQ(content(), "second");
+    auto held = lock_output(path, never_cancelled).value();
+    ASSERT_TRUE(write_output(path, "first"));
+    // A failed attempt must not release the lock.
+    EXPECT_FALSE(lock_output(path, never_cancelled, {}));
+    auto const second = lock_output(link, never_cancelled, {});
+    ASSERT_FALSE(second);
+    EXPECT_THAT(second.error().message, ::testing::HasSubstr("has locked " + path + ".ssbroute.lock"));
+    held.reset();
+    EXPECT_TRUE(lock_output(link, never_cancelled, {}));
+}
+
+TEST_F(OutputFile, LockLosesNoConcurrentUpdate) {
+    constexpr std::size_t count = 8;
+    std::vector<std::thread> writers;
+    for (std::size_t i = 0; i < count; ++i)
+        writers.emplace_back([&] {
+            auto const lock = lock_output(path, never_cancelled);
+            EXPECT_TRUE(lock && write_output(path, content() + "x"));
+        });
+    for (auto& writer : writers) writer.join();
+    EXPECT_EQ(content(), std::string(count, 'x'));
+}
+
+TEST_F(OutputFile, LockTakesOverALeftoverFileAndDeletesItOnlyIfEmpty) {
+    auto const lock_path = directory.write("fix.sql.ssbroute.lock", "");
+    EXPECT_TRUE(lock_output(path, never_cancelled, {}));
+    EXPECT_FALSE(fs::exists(lock_path));
+    directory.write("fix.sql.ssbroute.lock", "mine");
+    EXPECT_TRUE(lock_output(path, never_cancelled, {}));
+    EXPECT_EQ(content_of(lock_path), "mine");
 }
 
 }  // namespace

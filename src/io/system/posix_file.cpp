@@ -1,6 +1,7 @@
 #include <cerrno>
 #include <csignal>
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <tuple>
 #include <unistd.h>
@@ -34,6 +35,11 @@ bool write_to_disk(int descriptor, std::string_view text) {
     return fsync(descriptor) == 0 || errno == EINVAL;
 }
 
+bool has_name(FileStatus const& opened, std::string const& path) {
+    FileStatus named{};
+    return stat(path.c_str(), &named) == 0 && opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
+}
+
 // Blocks or unblocks a signal, and returns whether it was blocked before.
 bool change_mask([[maybe_unused]] int how, [[maybe_unused]] int number) {
 #ifdef __EMSCRIPTEN__
@@ -57,13 +63,12 @@ std::filesystem::file_status status_of(std::filesystem::path const& path) {
 
 bool is_open_as(std::FILE* stream, std::string const& path) {
     FileStatus opened{};
-    FileStatus named{};
     int const descriptor = fileno(stream);
     // Under Node.js, fstat fails on the standard streams.
     if (fstat(descriptor, &opened) != 0 &&
         stat(("/dev/fd/" + std::to_string(descriptor)).c_str(), &opened) != 0)
         return false;
-    return stat(path.c_str(), &named) == 0 && opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
+    return has_name(opened, path);
 }
 
 std::error_code create_file(std::string const& path, std::string_view text, std::string const& original) {
@@ -77,6 +82,31 @@ std::error_code create_file(std::string const& path, std::string_view text, std:
     if (close(descriptor) != 0 && error == 0) error = errno;
     if (error != 0) unlink(path.c_str());
     return {error, std::generic_category()};
+}
+
+std::error_code FileLock::try_lock() {
+    constexpr int flags = O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC;
+    // NFS locks only a file that is open for writing, but another user's file may be read-only.
+    int descriptor = open(path_.c_str(), O_RDWR | flags, 0666);
+    if (descriptor < 0 && errno == EACCES) descriptor = open(path_.c_str(), O_RDONLY | flags, 0666);
+    if (descriptor < 0) return {errno, std::generic_category()};
+    bool const is_busy = flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    // The previous holder may have deleted the file since it was opened.
+    if (FileStatus opened{}; is_busy || fstat(descriptor, &opened) != 0 || !has_name(opened, path_)) {
+        close(descriptor);
+        return std::make_error_code(std::errc::operation_would_block);
+    }
+    descriptor_ = descriptor;
+    return {};
+}
+
+// Deleting the file after releasing the lock could delete it from under the next holder.
+FileLock::~FileLock() {
+    if (descriptor_ < 0) return;
+    if (FileStatus opened{};
+        fstat(descriptor_, &opened) == 0 && S_ISREG(opened.st_mode) && opened.st_size == 0)
+        unlink(path_.c_str());
+    close(descriptor_);
 }
 
 std::vector<int> DeferredInterrupts::block() {

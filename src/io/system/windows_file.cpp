@@ -18,6 +18,8 @@ std::optional<std::tuple<DWORD, DWORD, DWORD>> file_identity(HANDLE file) {
     return std::tuple(info.dwVolumeSerialNumber, info.nFileIndexHigh, info.nFileIndexLow);
 }
 
+HANDLE handle_of(int descriptor) { return reinterpret_cast<HANDLE>(_get_osfhandle(descriptor)); }
+
 bool write_to_disk(int descriptor, std::string_view text) {
     while (!text.empty()) {
         auto const chunk = text.substr(0, 1U << 20U);
@@ -38,7 +40,7 @@ std::filesystem::file_status status_of(std::filesystem::path const& path) {
 }
 
 bool is_open_as(std::FILE* stream, std::string const& path) {
-    auto const opened = file_identity(reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(stream))));
+    auto const opened = file_identity(handle_of(_fileno(stream)));
     if (!opened) return false;
     auto* const named = CreateFileA(path.c_str(), 0, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
                                     nullptr, OPEN_EXISTING, 0, nullptr);
@@ -57,6 +59,37 @@ std::error_code create_file(std::string const& path, std::string_view text, std:
     if (_close(descriptor) != 0 && error == 0) error = errno;
     if (error != 0) _unlink(path.c_str());
     return {error, std::generic_category()};
+}
+
+std::error_code FileLock::try_lock() {
+    int descriptor = -1;
+    // While the previous holder deletes the file, opening it fails with "access denied".
+    for (int retries = 50;; --retries) {
+        descriptor =
+            _open(path_.c_str(), _O_RDWR | _O_CREAT | _O_NOINHERIT | _O_BINARY, _S_IREAD | _S_IWRITE);
+        if (descriptor >= 0) break;
+        if (errno != EACCES || retries == 0) return {errno, std::generic_category()};
+        Sleep(20);
+    }
+    OVERLAPPED start{};
+    if (LockFileEx(handle_of(descriptor), LOCKFILE_EXCLUSIVE_LOCK | LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0,
+                   &start) == 0 &&
+        GetLastError() == ERROR_LOCK_VIOLATION) {
+        _close(descriptor);
+        return std::make_error_code(std::errc::operation_would_block);
+    }
+    descriptor_ = descriptor;
+    return {};
+}
+
+// Windows does not delete the file while the next holder has it open.
+FileLock::~FileLock() {
+    if (descriptor_ < 0) return;
+    bool const is_empty = _filelength(descriptor_) == 0;
+    OVERLAPPED start{};
+    UnlockFileEx(handle_of(descriptor_), 0, 1, 0, &start);
+    _close(descriptor_);
+    if (is_empty) _unlink(path_.c_str());
 }
 
 std::vector<int> DeferredInterrupts::block() { return {}; }

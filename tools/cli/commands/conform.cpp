@@ -385,11 +385,8 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     }
     if (reports.size() > 1) return compare(reports);
     auto& report = reports.front();
-    // Other shards may update the same list.
-    auto const applied = formats::with_lock(known_to_update_, [&] {
-        return apply_known(report, {ids.begin(), ids.end()});
-    });
-    if (!applied) return stop(applied.error());
+    if (auto const applied = apply_known(report, {ids.begin(), ids.end()}); !applied)
+        return stop(applied.error());
     auto summary = diagnose(report, *options);
     // The diagnosis starts more processes.
     report.exit_warning = exits_->warning(report.command);
@@ -419,6 +416,10 @@ Expected<conformance::KnownFailures> Conform::known_failures() const {
 
 Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existing) const {
     if (known_.empty() && known_to_update_.empty()) return {};
+    // Other shards may update the same list. An interrupted run only reads it.
+    auto const is_interrupted = [] { return stop_on_interrupt().requested(); };
+    auto const lock = formats::lock_output(known_to_update_, is_interrupted);
+    if (!lock && !is_interrupted()) return tl::unexpected(lock.error());
     auto known = known_failures();
     if (!known) return tl::unexpected(known.error());
     bool const has_derived = (globs_.empty() || !paths_.empty()) &&
@@ -431,9 +432,10 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
     auto const edition = [&](std::string const& id) -> std::size_t {
         return built_in.contains(id) || conformance::is_derived(id) ? conformance::edition_of(id) : 1;
     };
-    if (!known_to_update_.empty() && stop_on_interrupt().requested()) {
+    if (!known_to_update_.empty() && is_interrupted()) {
         // A listed case may not have been repeated often enough to fail.
         report.notes.push_back(known_to_update_ + " was not updated, because the run was interrupted");
+        report.ending = conformance::Ending::interrupted;
     } else if (!known_to_update_.empty()) {
         report.is_strict = true;
         auto const text = conformance::updated(*known, existing, report);
