@@ -21,7 +21,7 @@ std::string_view next_line(std::string_view& text) {
 
 bool starts(std::string_view line, std::string_view with) { return line.substr(0, with.size()) == with; }
 
-// [text](target) becomes text; marks of emphasis go.
+// [text](target) becomes text; marks of emphasis go. An asterisk in a code span stays.
 std::string plain(std::string_view line) {
     std::string result;
     while (!line.empty()) {
@@ -37,8 +37,13 @@ std::string plain(std::string_view line) {
     }
     result += line;
 
-    for (auto at = result.find('*'); at != std::string::npos; at = result.find('*', at)) result.erase(at, 1);
-    return result;
+    std::string text;
+    bool is_code = false;
+    for (char const c : result) {
+        if (c == '`') is_code = !is_code;
+        if (c != '*' || is_code) text += c;
+    }
+    return text;
 }
 
 CatalogueEntry entry_from(std::string id, std::string const& body) {

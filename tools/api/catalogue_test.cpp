@@ -64,6 +64,11 @@ TEST(ParseCatalogue, KeepsTheTextOfLinks) {
     EXPECT_EQ(entries[0].text, "As B-1 and the reading say (both).");
 }
 
+TEST(ParseCatalogue, KeepsAsterisksOnlyInCodeSpans) {
+    auto const entries = parse_catalogue("<a id=\"A-1\"></a>\n### A-1\n*See* `4-*/a` **and** [`*`](b.md).\n");
+    EXPECT_EQ(entries[0].text, "See `4-*/a` and `*`.");
+}
+
 TEST(ParseCatalogue, IsEmptyWithoutAnchors) {
     EXPECT_THAT(parse_catalogue(""), IsEmpty());
     EXPECT_THAT(parse_catalogue("### A-1\nThe rule.\n"), IsEmpty());
