@@ -1,7 +1,11 @@
 // Probes that try real values, sizes, JSON forms and sequences on the rule paths that read them.
 //
-// A probe's transformations are valid only on its paths, which are their side condition. Their ids have the
-// form TOPIC.VARIANT.
+// A probe lists rule paths and transformations. It applies the transformations to base cases on those paths,
+// and they are valid only there. Their ids have the form TOPIC.VARIANT.
+//
+// For example, one size probe has the path `named_hop`: a single route names the service, and the message is
+// sent or forwarded by it. The transformation `size-routes.1100-0` puts 1,100 unrelated routes before that
+// route. The permitted outcome stays the same, so a router that reads only the start of a table fails.
 #pragma once
 
 #include <cstdint>
