@@ -9,9 +9,9 @@ namespace ssbroute::conformance {
 std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report const& report,
                                                                         ReadingProfile const& profile) {
     auto const followed = profile.followed(report.declared).answers;
-    auto const undeclared = ~report.declared.fixed;
     auto const cost = [&](Answers answers) {
-        return std::pair(std::popcount(answers & ~followed), std::popcount(answers & undeclared));
+        return std::pair(std::popcount(answers & ~followed),
+                         std::popcount(report.declared.open_among(answers)));
     };
     std::map<Answers, std::vector<CaseReport const*>> groups;
     for (auto const& one : report.cases) {
@@ -20,7 +20,7 @@ std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report c
         for (auto const& evidence : one.evidence)
             needed |= *std::min_element(evidence.allowed.begin(), evidence.allowed.end(),
                                         [&](Answers a, Answers b) { return cost(a) < cost(b); });
-        needed &= undeclared;
+        needed = report.declared.open_among(needed);
         if (needed == 0) groups[0].push_back(&one);
         for (auto const& reading : all_readings)
             if ((needed & reading.mask) != 0) groups[reading.mask].push_back(&one);

@@ -61,7 +61,6 @@ private:
 };
 
 void search_readings(JudgedHistory const& judged, Reruns& reruns, HistoryHints& hints) {
-    auto const changing = [&](Answers changed) { return PartialProfile{changed, ~judged.answers & changed}; };
     ProfileSearch search(judged.answers);
     search.advance(judged.consulted);
     while (!search.is_finished()) {
@@ -72,12 +71,12 @@ void search_readings(JudgedHistory const& judged, Reruns& reruns, HistoryHints& 
         auto const result = reruns.run(profile, judged.options.timing);
         if (result == Reruns::Result::untried) break;
         if (result == Reruns::Result::permitted) {
-            hints.permitted_under = changing(answers ^ judged.answers);
+            hints.permitted_under = PartialProfile::reversing(answers ^ judged.answers, judged.answers);
             return;
         }
         search.advance(consulted);
     }
-    hints.untried_readings = changing(search.untried_changes());
+    hints.untried_readings = PartialProfile::reversing(search.untried_changes(), judged.answers);
 }
 
 // Raises each time alone, and both only if neither is enough.

@@ -34,7 +34,7 @@ std::string convention_remark(std::string_view convention) {
 std::string as_reading_options(PartialProfile const& needed) {
     std::vector<std::string> options;
     for (auto const& reading : all_readings)
-        if ((needed.fixed & reading.mask) != 0)
+        if (needed.fixes(reading))
             options.push_back(fmt::format("--reading {}={}", reading.id, reading.answer_in(needed.answers)));
     return fmt::format("{}", fmt::join(options, " "));
 }
@@ -61,11 +61,10 @@ Expected<OutcomeVerdict> OutcomeJudge::verdict(Scenario const& scenario, Outcome
     // Only a failure pays for exploring the other answers.
     auto const all = answer_within(limits, process, profile);
     if (!all) return tl::unexpected(all.error());
-    for (auto const& other : all->contested) {
-        auto const changed = answers_in(other.readings);
+    for (auto const& other : all->contested)
         if (other.outcome == outcome)
-            return OutcomeVerdict{Kind::contested, {}, {changed, changed & ~answers}};
-    }
+            return OutcomeVerdict{
+                Kind::contested, {}, PartialProfile::reversing(answers_in(other.readings), answers)};
     return OutcomeVerdict{Kind::not_permitted};
 }
 

@@ -29,7 +29,7 @@ public:
             fixed |= reading.mask;
             add(answers ^ reading.mask, fixed);
         }
-        return {fixed, answers & fixed};
+        return PartialProfile::keeping(fixed, answers);
     }
 
     /// The readings that some untried profile changes.

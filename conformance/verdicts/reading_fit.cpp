@@ -77,7 +77,7 @@ std::vector<PartialProfile> ReadingFit::minimal_changes(Fit least, PartialProfil
     for (auto const changed : sufficient) {
         auto const is_subset = [&](PartialProfile const& one) { return (one.fixed & ~changed) == 0; };
         if (std::none_of(minimal.begin(), minimal.end(), is_subset))
-            minimal.push_back({changed, changed & ~preferred});
+            minimal.push_back(PartialProfile::reversing(changed, preferred));
     }
     return minimal;
 }

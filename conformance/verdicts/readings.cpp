@@ -51,7 +51,7 @@ PartialProfile fully_declared(Profile const& profile) {
 std::string text(PartialProfile const& profile) {
     std::vector<std::string> parts;
     for (auto const& reading : all_readings)
-        if ((profile.fixed & reading.mask) != 0)
+        if (profile.fixes(reading))
             parts.push_back(fmt::format("{}={}", reading.id, reading.answer_in(profile.answers)));
     return fmt::format("{}", fmt::join(parts, ", "));
 }

@@ -51,6 +51,14 @@ struct PartialProfile {
     Answers fixed = 0;    // which readings
     Answers answers = 0;  // 0 where not fixed
 
+    /// Fixes the `chosen` readings to their answers in `all`.
+    static PartialProfile keeping(Answers chosen, Answers all) { return {chosen, chosen & all}; }
+    /// Fixes the `chosen` readings to the opposite of their answers in `all`.
+    static PartialProfile reversing(Answers chosen, Answers all) { return keeping(chosen, ~all); }
+
+    [[nodiscard]] bool fixes(AnyReading const& reading) const { return (fixed & reading.mask) != 0; }
+    /// The `chosen` readings that are not fixed.
+    [[nodiscard]] Answers open_among(Answers chosen) const { return chosen & ~fixed; }
     /// Whether `all` has the same answer to every fixed reading.
     [[nodiscard]] bool agrees_with(Answers all) const { return (all & fixed) == answers; }
     /// The readings that both profiles fix, to different answers.

@@ -79,7 +79,7 @@ Expected<delivery::ProfileOverTime> ProfileOptions::profile() const {
     if (!overrides) return tl::unexpected(overrides.error());
     auto const base = profile_file ? load_profile(*profile_file) : conformance::PartialProfile();
     if (!base) return tl::unexpected(base.error());
-    return conformance::profile_over_time((base->answers & ~overrides->fixed) | overrides->answers);
+    return conformance::profile_over_time(overrides->open_among(base->answers) | overrides->answers);
 }
 
 }  // namespace ssbroute::cli

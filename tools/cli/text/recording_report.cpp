@@ -57,7 +57,7 @@ std::vector<std::string> untried_options(conformance::HistoryHints const& hints,
     std::vector<std::string> options;
     for (auto const timing : hints.untried_timings) options.push_back(timing_arguments(timing, given));
     for (auto const& reading : conformance::all_readings)
-        if ((hints.untried_readings.fixed & reading.mask) != 0)
+        if (hints.untried_readings.fixes(reading))
             options.push_back(fmt::format("--reading {}={}", reading.id,
                                           reading.answer_in(hints.untried_readings.answers)));
     return options;
@@ -102,7 +102,7 @@ OrderedJson recording_json(JudgedRecording const& judged, conformance::HistoryHi
     if (judged.later_cause) value["hint"] = merge_hint(*judged.later_cause);
     for (auto const timing : hints.permitted_with) value["permitted_with"].push_back(timing_json(timing));
     for (auto const& reading : conformance::all_readings)
-        if ((hints.permitted_under.fixed & reading.mask) != 0)
+        if (hints.permitted_under.fixes(reading))
             value["permitted_under"][std::string(reading.id)] =
                 reading.answer_in(hints.permitted_under.answers);
     for (auto const& option : untried_options(hints, options.timing)) value["not_tried"].push_back(option);
