@@ -198,7 +198,7 @@ OrFault<FuzzResult> fuzz(FuzzOptions const& options, Stop const& stop, FuzzWatch
         return FuzzedTimeline::draw(seed, identity.parameters, options.timing);
     };
     auto const scenario = [&](std::uint64_t seed) {
-        return FuzzedScenario::draw(seed, options.with_optional);
+        return FuzzedScenario::draw(seed, conventions_required_if(options.with_optional));
     };
     auto result = options.subject == Subject::timeline
                       ? search_with<FuzzedTimeline>(timeline, implementation, options, stop, watcher)

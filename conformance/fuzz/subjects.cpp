@@ -22,19 +22,19 @@ OrderedJson found_case(Judgement const& judgement) {
 
 }  // namespace
 
-FuzzedScenario FuzzedScenario::draw(std::uint64_t seed, bool with_optional) {
-    return {seed, generation::PaddedScenario::draw(seed, with_optional), with_optional};
+FuzzedScenario FuzzedScenario::draw(std::uint64_t seed, Conventions conventions) {
+    return {seed, generation::PaddedScenario::draw(seed, conventions), conventions};
 }
 
 std::string FuzzedScenario::question() const { return formats::to_line(request_json(parts())); }
 
 Assessment FuzzedScenario::assess(PartialProfile const& declared, OrFault<Response> const& answer) const {
-    return conformance::assess(parts().built(), declared, answer, conventions_required_if(with_optional));
+    return conformance::assess(parts().built(), declared, answer, conventions);
 }
 
 std::vector<FuzzedScenario> FuzzedScenario::simpler() const {
     std::vector<FuzzedScenario> all;
-    for (auto& one : drawn.simpler()) all.push_back({seed, std::move(one), with_optional});
+    for (auto& one : drawn.simpler()) all.push_back({seed, std::move(one), conventions});
     return all;
 }
 
@@ -59,8 +59,8 @@ OrderedJson FuzzedScenario::group(Judgement const& judgement) const {
     auto flat = formats::write_flat(generated_case(parts().built()));
     for (auto const* name : {"rules", "permitted", "contested"}) one[name] = flat[name];
     return {{"group", fmt::format("found/{}", seed)},
-            {"source",
-             fmt::format("ssbroute fuzz {}--seed {} --cases 1", with_optional ? "--optional " : "", seed)},
+            {"source", fmt::format("ssbroute fuzz {}--seed {} --cases 1",
+                                   conventions == Conventions::required ? "--optional " : "", seed)},
             {"instance", scenario["instance"]},
             {"cases", OrderedJson::array({std::move(one)})}};
 }

@@ -17,9 +17,9 @@ namespace ssbroute::conformance {
 struct FuzzedScenario {
     std::uint64_t seed;
     generation::PaddedScenario drawn;
-    bool with_optional = false;
+    Conventions conventions;
 
-    static FuzzedScenario draw(std::uint64_t seed, bool with_optional);
+    static FuzzedScenario draw(std::uint64_t seed, Conventions conventions);
     [[nodiscard]] generation::ScenarioParts parts() const { return drawn.parts(); }
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;

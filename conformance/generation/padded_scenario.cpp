@@ -9,7 +9,7 @@
 
 namespace ssbroute::generation {
 
-PaddedScenario PaddedScenario::draw(std::uint64_t seed, bool with_optional) {
+PaddedScenario PaddedScenario::draw(std::uint64_t seed, Conventions conventions) {
     using enum ScenarioList;
     constexpr std::array lists = {routes, routes, databases, services, pending_requests, own_addresses};
     SeededDice dice(seed);
@@ -17,9 +17,9 @@ PaddedScenario PaddedScenario::draw(std::uint64_t seed, bool with_optional) {
     do {
         drawn.unpadded = draw_scenario(dice);
         if (dice.percent(70)) use_real_values(dice, drawn.unpadded);
-        if (!with_optional) avoid_conventions(drawn.unpadded);
+        if (conventions == Conventions::optional) avoid_conventions(drawn.unpadded);
         drawn.padding = dice.percent(5) ? draw_padding(dice, lists.at(dice.below(lists.size()))) : Padding();
-    } while (!with_optional && !convention_of(drawn.parts()).empty());
+    } while (conventions == Conventions::optional && !convention_of(drawn.parts()).empty());
     return drawn;
 }
 

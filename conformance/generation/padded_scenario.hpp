@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "conformance/generation/conventions_mode.hpp"
 #include "conformance/generation/padding.hpp"
 #include "conformance/generation/scenario_parts.hpp"
 
@@ -14,7 +15,8 @@ struct PaddedScenario {
     /// Kept apart, so that it shrinks by bisection.
     Padding padding = {};
 
-    static PaddedScenario draw(std::uint64_t seed, bool with_optional);
+    /// Draws optional scenarios only if the conventions are required.
+    static PaddedScenario draw(std::uint64_t seed, Conventions conventions);
     [[nodiscard]] ScenarioParts parts() const;
     /// A required scenario stays required.
     [[nodiscard]] std::vector<PaddedScenario> simpler() const;

@@ -32,18 +32,18 @@ Expected<std::optional<Outcomes>> permitted_set_in(Response const& reply) {
 
 class LawTester {
 public:
-    LawTester(Law const& law, Profile const& profile, AskForReply const& ask, bool with_optional)
-        : law_(law), profile_(profile), ask_(ask), with_optional_(with_optional) {}
+    LawTester(Law const& law, Profile const& profile, AskForReply const& ask, Conventions conventions)
+        : law_(law), profile_(profile), ask_(ask), conventions_(conventions) {}
 
     // Adds the result to `tally`, unless the law says nothing about the scenario.
     Expected<void> test(generation::ScenarioParts parts, LawResult& tally) const {
-        if (!with_optional_) avoid_conventions(parts);
+        if (conventions_ == Conventions::optional) avoid_conventions(parts);
         avoid_exceptions(parts, profile_);
         auto prediction = law_.predict(parts, profile_);
         if (prediction.scenarios.size() == 1 &&
             question_of(prediction.scenarios.front()) == question_of(parts))
             return {};
-        if (!with_optional_ &&
+        if (conventions_ == Conventions::optional &&
             (is_optional_scenario(parts) || std::ranges::any_of(prediction.scenarios, is_optional_scenario)))
             return {};
         std::size_t* skip_count = nullptr;
@@ -91,7 +91,7 @@ public:
 
 private:
     [[nodiscard]] bool is_tolerated(generation::ScenarioParts const& parts, Response const& reply) const {
-        if (with_optional_) return false;
+        if (conventions_ == Conventions::required) return false;
         // Every tolerated set has a drop, so most replies do not need the oracle.
         auto const* set = std::get_if<WholeSet>(&reply);
         if (set != nullptr && !outcomes_of(set->outcomes).contains(Drop{})) return false;
@@ -103,7 +103,7 @@ private:
     Law law_;
     Profile profile_;
     std::reference_wrapper<AskForReply const> ask_;
-    bool with_optional_;
+    Conventions conventions_;
 };
 
 // The database Parts has the target service, and the searched table has one route.
@@ -215,10 +215,10 @@ Expected<std::vector<Control>> failed_controls(AskForReply const& ask) {
     return failed;
 }
 
-Expected<Profile> probe_readings(AskForReply const& ask, bool with_optional) {
+Expected<Profile> probe_readings(AskForReply const& ask, Conventions conventions) {
     Profile profile;
     for (auto const& probe : reading_probes()) {
-        if (!with_optional && is_optional_scenario(probe.scenario)) continue;
+        if (conventions == Conventions::optional && is_optional_scenario(probe.scenario)) continue;
         auto const outcomes = ask(probe.scenario).and_then(permitted_set_in);
         if (!outcomes) return tl::unexpected(outcomes.error());
         if (*outcomes && (*outcomes)->contains(probe.outcome)) profile.prefer(probe.reading, 1);
@@ -227,8 +227,8 @@ Expected<Profile> probe_readings(AskForReply const& ask, bool with_optional) {
 }
 
 Expected<LawResult> check_law(Law const& law, Profile const& profile, AskForReply const& ask,
-                              bool with_optional) {
-    LawTester const tester(law, profile, ask, with_optional);
+                              Conventions conventions) {
+    LawTester const tester(law, profile, ask, conventions);
     LawResult result{law};
     // Each law gets its own scenarios.
     generation::SeededDice dice(std::accumulate(law.name.begin(), law.name.end(), std::uint64_t{0}));

@@ -8,6 +8,7 @@
 
 #include "conformance/laws/laws.hpp"
 #include "conformance/protocol/implementation.hpp"
+#include "conformance/verdicts/tolerance.hpp"
 
 namespace ssbroute::conformance {
 
@@ -26,7 +27,7 @@ struct Control {
 Expected<std::vector<Control>> failed_controls(AskForReply const& ask);
 
 /// Finds the implementation's answers to the readings that the laws depend on.
-Expected<Profile> probe_readings(AskForReply const& ask, bool with_optional = true);
+Expected<Profile> probe_readings(AskForReply const& ask, Conventions conventions);
 
 struct Counterexample {
     generation::ScenarioParts scenario;
@@ -47,8 +48,8 @@ struct LawResult {
     std::optional<Counterexample> counterexample = std::nullopt;
 };
 
-/// The scenarios are the same in every run. `with_optional` adds optional ones and tolerates no reply.
+/// The scenarios are the same in every run. They include optional ones only if the conventions are required.
 Expected<LawResult> check_law(Law const& law, Profile const& profile, AskForReply const& ask,
-                              bool with_optional = true);
+                              Conventions conventions);
 
 }  // namespace ssbroute::conformance

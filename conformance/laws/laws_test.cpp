@@ -30,7 +30,9 @@ AskForReply router(
 }
 
 bool breaks(std::string_view name, Distortion const& distort) {
-    return check_law(law_named(name), {}, router({}, distort)).value().counterexample.has_value();
+    return check_law(law_named(name), {}, router({}, distort), Conventions::required)
+        .value()
+        .counterexample.has_value();
 }
 
 Profile all_other_answers() {
@@ -42,10 +44,10 @@ Profile all_other_answers() {
 TEST(Laws, HoldUnderPreferredAndOtherReadings) {
     for (auto const& followed : {Profile(), all_other_answers()}) {
         auto const ask = router(followed);
-        auto const probed = probe_readings(ask).value();
+        auto const probed = probe_readings(ask, Conventions::required).value();
         for (auto one : laws()) {
             one.scenarios = 20;
-            auto const result = check_law(one, probed, ask).value();
+            auto const result = check_law(one, probed, ask, Conventions::required).value();
             EXPECT_FALSE(result.counterexample) << one.name;
             EXPECT_GE(result.held, 8U) << one.name;
         }
@@ -56,7 +58,7 @@ TEST(Laws, AProbeIsNotMisledByAnotherReading) {
     for (auto const& changed : readings) {
         Profile followed;
         followed.prefer(changed.reading, 1);
-        auto const probed = probe_readings(router(followed)).value();
+        auto const probed = probe_readings(router(followed), Conventions::required).value();
         EXPECT_TRUE(probed == followed || probed == Profile()) << changed.id;
     }
 }
@@ -120,7 +122,8 @@ Distortion overlooking(Test test) {
 TEST(Laws, CarriedCatchesAnIdentifierThatIsLostInTheLoop) {
     Profile loses_it;
     loses_it.prefer(Reading::route_identifier, static_cast<AnswerNumber>(RouteIdentifier::not_carried));
-    EXPECT_TRUE(check_law(law_named("CARRIED"), {}, router(loses_it)).value().counterexample);
+    EXPECT_TRUE(
+        check_law(law_named("CARRIED"), {}, router(loses_it), Conventions::required).value().counterexample);
 }
 
 TEST(Laws, ArrivalCatchesAnIgnoredSecondOwnAddress) {

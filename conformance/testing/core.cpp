@@ -101,7 +101,7 @@ std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnder
 
 testing_detail::ShrinkableScenario testing_detail::random_scenario(std::uint64_t seed,
                                                                    OptionalCases optional) {
-    return shrinkable(generation::PaddedScenario::draw(seed, optional == OptionalCases::included));
+    return shrinkable(generation::PaddedScenario::draw(seed, conventions(optional)));
 }
 
 CaseVerdict testing_detail::run_random_scenario(Scenario const& scenario, TestSubject const& subject) {

@@ -2,20 +2,18 @@
 // "Tolerated replies").
 #pragma once
 
-#include <cstdint>
 #include <span>
 #include <string_view>
 #include <vector>
 
+#include "conformance/generation/conventions_mode.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/verdicts/readings.hpp"
 #include "model/scenario.hpp"
 
 namespace ssbroute::conformance {
 
-/// Whether an implementation must follow ssbroute's conventions, as with `--optional`. If so, optional cases
-/// can fail and no reply is tolerated.
-enum class Conventions : std::uint8_t { optional, required };
+using generation::Conventions;
 
 constexpr Conventions conventions_required_if(bool is_required) {
     return is_required ? Conventions::required : Conventions::optional;

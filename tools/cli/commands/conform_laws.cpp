@@ -35,14 +35,14 @@ void print_counterexample(conformance::Law const& law, conformance::Counterexamp
 
 // The run fails if no law could be tested.
 Expected<bool> obeys_laws(conformance::AskForReply const& ask, Profile const& profile, bool is_strict,
-                          bool with_optional, Output& output) {
+                          conformance::Conventions conventions, Output& output) {
     std::size_t passed = 0;
     std::size_t failed = 0;
     std::size_t held = 0;
     std::size_t skipped = 0;
     std::size_t tolerated = 0;
     for (auto const& law : conformance::laws()) {
-        auto const result = conformance::check_law(law, profile, ask, with_optional);
+        auto const result = conformance::check_law(law, profile, ask, conventions);
         if (!result) return tl::unexpected(result.error());
         held += result->held;
         skipped += result->skipped;
@@ -66,14 +66,14 @@ Expected<bool> obeys_laws(conformance::AskForReply const& ask, Profile const& pr
     return failed == 0 && passed > 0 && (!is_strict || skipped == 0);
 }
 
-Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_strict, bool with_optional,
-                           Output& output) {
+Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_strict,
+                           conformance::Conventions conventions, Output& output) {
     auto const ask = conformance::asking(implementation);
     auto const failed = conformance::failed_controls(ask);
     if (!failed) return tl::unexpected(failed.error());
     if (failed->empty())
-        return conformance::probe_readings(ask, with_optional).and_then([&](Profile const& profile) {
-            return obeys_laws(ask, profile, is_strict, with_optional, output);
+        return conformance::probe_readings(ask, conventions).and_then([&](Profile const& profile) {
+            return obeys_laws(ask, profile, is_strict, conventions, output);
         });
     for (auto const& control : *failed)
         output.line(
@@ -92,7 +92,7 @@ ExitStatus check_laws(std::vector<std::string> const& implementations, conforman
     Output output;
     for (auto const& command : implementations) {
         conformance::Implementation implementation(command, options.limits, stop);
-        auto const passed = passes_laws(implementation, is_strict, options.requires_optional, output);
+        auto const passed = passes_laws(implementation, is_strict, options.conventions(), output);
         if (!passed) return complain({command, passed.error().message});
         if (!*passed) status = ExitStatus::failure;
     }
