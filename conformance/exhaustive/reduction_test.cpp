@@ -4,7 +4,7 @@
 
 #include "conformance/exhaustive/scope_index.hpp"
 #include "conformance/laws/law_scenarios.hpp"
-#include "conformance/laws/laws.hpp"
+#include "conformance/laws/law_testing.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "oracle/answer.hpp"
 

@@ -30,54 +30,53 @@ Expected<std::optional<Outcomes>> permitted_set_in(Response const& reply) {
                                         formats::to_line(write_response(reply))});
 }
 
+enum class CheckResult : std::uint8_t { not_applicable, held, skipped, tolerated, broken };
+
+struct LawCheck {
+    CheckResult result;
+    /// Set if the result is `broken`.
+    std::optional<Counterexample> counterexample = std::nullopt;
+};
+
 class LawTester {
 public:
     LawTester(Law const& law, Profile const& profile, AskForReply const& ask, Conventions conventions)
         : law_(law), profile_(profile), ask_(ask), conventions_(conventions) {}
 
-    // Adds the result to `tally`, unless the law says nothing about the scenario.
-    Expected<void> test(generation::ScenarioParts parts, LawResult& tally) const {
+    [[nodiscard]] Expected<LawCheck> check(generation::ScenarioParts parts) const {
         if (conventions_ == Conventions::optional) avoid_conventions(parts);
         avoid_exceptions(parts, profile_);
         auto prediction = law_.predict(parts, profile_);
         if (prediction.scenarios.size() == 1 &&
             question_of(prediction.scenarios.front()) == question_of(parts))
-            return {};
+            return LawCheck{CheckResult::not_applicable};
         if (conventions_ == Conventions::optional &&
             (is_optional_scenario(parts) || std::ranges::any_of(prediction.scenarios, is_optional_scenario)))
-            return {};
-        std::size_t* skip_count = nullptr;
-        auto const skip = [&](std::size_t& count) {
-            skip_count = &count;
-            return tl::unexpected(Error{"", "skipped"});
-        };
-        auto const ask = [&](generation::ScenarioParts const& scenario) -> Expected<Outcomes> {
+            return LawCheck{CheckResult::not_applicable};
+        // The scenario itself comes first, and then the related ones.
+        std::vector<Outcomes> answers;
+        for (std::size_t i = 0; i <= prediction.scenarios.size(); ++i) {
+            auto const& scenario = i == 0 ? parts : prediction.scenarios[i - 1];
             auto const reply = ask_(scenario);
-            if (reply && is_tolerated(scenario, *reply)) return skip(tally.tolerated);
+            if (reply && is_tolerated(scenario, *reply)) return LawCheck{CheckResult::tolerated};
             auto outcomes = reply.and_then(permitted_set_in);
             if (!outcomes) return tl::unexpected(outcomes.error());
-            if (!*outcomes) return skip(tally.skipped);
-            return std::move(**outcomes);
-        };
-        auto const answer = ask(parts);
-        auto const predicted = answer ? evaluate(prediction, ask) : answer;
-        if (skip_count != nullptr)
-            ++*skip_count;
-        else if (!predicted)
-            return tl::unexpected(predicted.error());
-        else if (*predicted == *answer)
-            ++tally.held;
-        else
-            tally.counterexample = {std::move(parts), *answer, std::move(prediction.scenarios), *predicted};
-        return {};
+            if (!*outcomes) return LawCheck{CheckResult::skipped};
+            answers.push_back(std::move(**outcomes));
+        }
+        auto const predicted = prediction.conclude({answers.begin() + 1, answers.end()});
+        if (predicted == answers.front()) return LawCheck{CheckResult::held};
+        return LawCheck{CheckResult::broken, Counterexample{std::move(parts), answers.front(),
+                                                            std::move(prediction.scenarios), predicted}};
     }
 
     void shrink(Counterexample& smallest) const {
         auto parts = smallest.scenario;
         auto const is_broken = [&] {
-            LawResult result{law_};
-            if (!parts.build() || !test(parts, result) || !result.counterexample) return false;
-            smallest = std::move(*result.counterexample);
+            if (!parts.build()) return false;
+            auto checked = check(parts);
+            if (!checked || !checked->counterexample) return false;
+            smallest = std::move(*checked->counterexample);
             return true;
         };
         for (auto& database : parts.databases) {
@@ -237,8 +236,15 @@ Expected<LawResult> check_law(Law const& law, Profile const& profile, AskForRepl
         law.provoke(dice, parts);
         if (auto const lists = law.shortened_lists; !lists.empty() && dice.percent(15))
             generation::draw_padding(dice, lists[dice.below(lists.size())]).apply(parts);
-        if (auto const tested = tester.test(std::move(parts), result); !tested)
-            return tl::unexpected(tested.error());
+        auto checked = tester.check(std::move(parts));
+        if (!checked) return tl::unexpected(checked.error());
+        switch (checked->result) {
+            case CheckResult::not_applicable: break;
+            case CheckResult::held: ++result.held; break;
+            case CheckResult::skipped: ++result.skipped; break;
+            case CheckResult::tolerated: ++result.tolerated; break;
+            case CheckResult::broken: result.counterexample = std::move(checked->counterexample); break;
+        }
     }
     if (result.counterexample) tester.shrink(*result.counterexample);
     return result;

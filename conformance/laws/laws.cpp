@@ -426,16 +426,6 @@ Outcomes outcomes_of(std::vector<Outcome> const& permitted) { return {permitted.
 
 std::span<Law const> laws() { return law::all; }
 
-Expected<Outcomes> evaluate(Prediction const& prediction, Ask const& ask) {
-    std::vector<Outcomes> answers;
-    for (auto const& scenario : prediction.scenarios) {
-        auto answer = ask(scenario);
-        if (!answer) return answer;
-        answers.push_back(*std::move(answer));
-    }
-    return prediction.conclude(answers);
-}
-
 void avoid_exceptions(generation::ScenarioParts& parts, Profile const& profile) {
     using law::answer_in;
     auto const& target = parts.message.to_service_name;

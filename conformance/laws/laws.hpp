@@ -12,7 +12,6 @@
 #include "conformance/generation/drawing.hpp"
 #include "conformance/generation/padding.hpp"
 #include "conformance/generation/scenario_parts.hpp"
-#include "model/error.hpp"
 #include "model/outcome.hpp"
 #include "oracle/profile.hpp"
 
@@ -48,12 +47,6 @@ struct Law {
 
 /// Applied in this order, the laws reduce any scenario to scenarios of the exhaustive scope.
 std::span<Law const> laws();
-
-/// Returns the outcomes that an implementation permits.
-using Ask = std::function<Expected<Outcomes>(generation::ScenarioParts const&)>;
-
-/// Asks the related scenarios and combines the answers.
-Expected<Outcomes> evaluate(Prediction const& prediction, Ask const& ask);
 
 /// Changes the scenario so that PAIR and ARRIVAL hold even under the profile's non-preferred readings.
 void avoid_exceptions(generation::ScenarioParts& parts, Profile const& profile);
