@@ -2,7 +2,6 @@
 
 #include <string>
 
-#include "conformance/generation/conventions.hpp"
 #include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
@@ -30,12 +29,16 @@ void spell_times(formats::OrderedJson& scenario, generation::ScenarioParts const
     });
 }
 
-std::string_view convention_of(formats::GoldenCase const& golden) {
+generation::ConventionUse first_convention_use(formats::GoldenCase const& golden) {
     auto parts = generation::ScenarioParts::of(golden.scenario);
     for_each_time(golden.scenario_json, [&](formats::OrderedJson const& text, UtcTime time) {
         if (text != time.text()) parts.time_spellings[time] = text.get<std::string>();
     });
-    return generation::convention_of(parts);
+    return generation::first_convention_use(parts);
+}
+
+std::string_view convention_of(formats::GoldenCase const& golden) {
+    return first_convention_use(golden).convention;
 }
 
 formats::OrderedJson request_json(generation::ScenarioParts const& parts) {

@@ -1,6 +1,7 @@
 // The JSON of a generated scenario, as it is sent to an implementation.
 #pragma once
 
+#include "conformance/generation/conventions.hpp"
 #include "conformance/generation/scenario_parts.hpp"
 #include "formats/json/golden_json.hpp"
 
@@ -14,5 +15,6 @@ formats::OrderedJson request_json(generation::ScenarioParts const& parts);
 
 /// The convention that makes a case optional, given how its request spells times. Empty if it is required.
 std::string_view convention_of(formats::GoldenCase const& golden);
+generation::ConventionUse first_convention_use(formats::GoldenCase const& golden);
 
 }  // namespace ssbroute::conformance

@@ -65,7 +65,7 @@ public:
         totals.has_unsupported_required_case = has_unsupported_required_case_;
         for (auto const verdict : verdicts_)
             if (verdict) ++totals.by_verdict[static_cast<std::size_t>(*verdict)];
-        for (auto const& [index, example] : examples_) totals.examples.push_back(example);
+        for (auto const& [key, example] : examples_) totals.examples.push_back(example);
         std::vector<EvidenceOfCase> evidence;
         evidence.reserve(evidence_.size());
         for (auto const& [shown, index] : evidence_) evidence.push_back({scope_.id(numbers_[index]), shown});
@@ -80,7 +80,9 @@ private:
 
     void keep_example(std::size_t index, Judgement judgement, std::string error_tail) {
         constexpr std::size_t max_examples = 5;
-        auto& example = examples_[index];
+        // A second reply replaces the first.
+        examples_.erase({!judgement.some_reading_permits, index});
+        auto& example = examples_[{judgement.some_reading_permits, index}];
         example.id = scope_.id(numbers_[index]);
         example.question = formats::write_scenario(scenario(index));
         example.verdict = judgement.verdict;
@@ -94,7 +96,8 @@ private:
     RunOptions const& options_;
     std::mutex mutex_;
     std::vector<std::optional<Verdict>> verdicts_;
-    std::map<std::size_t, CaseReport> examples_;
+    // Failures that some reading permits come last.
+    std::map<std::pair<bool, std::size_t>, CaseReport> examples_;
     std::map<Evidence, std::size_t> evidence_;  // maps to the first question that produced it
     std::size_t next_ = 0;
     std::size_t done_ = 0;

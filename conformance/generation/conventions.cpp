@@ -1,14 +1,18 @@
 #include "conformance/generation/conventions.hpp"
 
 #include <algorithm>
+#include <array>
+#include <fmt/format.h>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "conformance/generation/padding.hpp"
 #include "conformance/generation/substitution.hpp"
 #include "model/ascii.hpp"
 #include "routing/route_definition.hpp"
+#include "text/phrases.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::generation {
@@ -22,9 +26,9 @@ bool has_any(Values const& values, Test const& test) {
     return std::any_of(values.begin(), values.end(), test);
 }
 
-template <typename Test>
-bool has_any_route(ScenarioParts const& parts, Test const& test) {
-    return has_any(parts.databases, [&](DatabaseParts const& one) { return has_any(one.routes, test); });
+// Each `find_` function describes the first value that needs its convention, or returns an empty string.
+std::string described(std::string_view noun, std::string_view value) {
+    return fmt::format("the {} {}", noun, in_quotes(value));
 }
 
 bool consists_of(std::string_view text, std::string_view characters) {
@@ -44,10 +48,22 @@ std::vector<std::string_view> split_at(std::string_view text, char separator) {
 // ---- invalid-route
 
 // Example 3 has a mirrored route with a service name and no identifier.
-bool is_invalid_route(Route const& route) {
-    return has_any(refusals(definition_of(route)), [&](Refusal const& refusal) {
-        return refusal.rule != DefinitionRule::define_3 || !route.remote_service_name;
-    });
+std::vector<Refusal> refusals_beyond_example_3(Route const& route) {
+    auto all = refusals(definition_of(route));
+    if (route.remote_service_name)
+        std::erase_if(all, [](Refusal const& one) { return one.rule == DefinitionRule::define_3; });
+    return all;
+}
+
+bool is_invalid_route(Route const& route) { return !refusals_beyond_example_3(route).empty(); }
+
+std::string find_invalid_route(ScenarioParts const& parts) {
+    for (auto const& database : parts.databases)
+        for (auto const& route : database.routes)
+            if (auto const broken = refusals_beyond_example_3(route); !broken.empty())
+                return fmt::format("{} in {}, which breaks {}: {}", described("route", route.name),
+                                   in_quotes(database.name), id(broken.front().rule), broken.front().message);
+    return {};
 }
 
 // ---- identifier-notation
@@ -56,11 +72,15 @@ bool is_unusual_identifier(std::optional<BrokerIdentifier> const& identifier) {
     return identifier && (!identifier->is_guid() || identifier->text().starts_with('{'));
 }
 
-bool has_unusual_identifier(ScenarioParts const& parts) {
-    return is_unusual_identifier(parts.message.to_broker_instance) ||
-           has_any(parts.databases,
-                   [](DatabaseParts const& one) { return is_unusual_identifier(one.service_broker_guid); }) ||
-           has_any_route(parts, [](Route const& one) { return is_unusual_identifier(one.broker_instance); });
+std::string find_unusual_identifier(ScenarioParts const& parts) {
+    std::vector identifiers = {&parts.message.to_broker_instance};
+    for (auto const& database : parts.databases) {
+        identifiers.push_back(&database.service_broker_guid);
+        for (auto const& route : database.routes) identifiers.push_back(&route.broker_instance);
+    }
+    for (auto const* one : identifiers)
+        if (is_unusual_identifier(*one)) return described("identifier", (*one)->text());
+    return {};
 }
 
 // ---- address-notation
@@ -136,20 +156,18 @@ bool is_nearly_an_address(std::string const& service) {
 }
 
 // Whether a loopback address could be another name for the instance, or for another next hop.
-bool has_loopback_alias(std::vector<Address> const& hops, std::vector<Address> const& own) {
-    return has_any(hops, [&](Address const& hop) {
-        Authority const authority(hop);
-        auto const shares_port = [&](Address const& other) {
-            return other != hop && Authority(other).port == authority.port;
-        };
-        return authority.is_loopback() &&
-               (has_any(own, shares_port) || has_any(hops, [&](Address const& other) {
-                    return shares_port(other) && Authority(other).is_loopback();
-                }));
-    });
+bool is_loopback_alias(Address const& hop, std::vector<Address> const& hops,
+                       std::vector<Address> const& own) {
+    Authority const authority(hop);
+    auto const shares_port = [&](Address const& other) {
+        return other != hop && Authority(other).port == authority.port;
+    };
+    return authority.is_loopback() && (has_any(own, shares_port) || has_any(hops, [&](Address const& other) {
+                                           return shares_port(other) && Authority(other).is_loopback();
+                                       }));
 }
 
-bool has_unusual_address(ScenarioParts const& parts) {
+std::string find_unusual_address(ScenarioParts const& parts) {
     std::vector<Address> hops;
     for (auto const& database : parts.databases)
         for (auto const& route : database.routes) {
@@ -158,11 +176,15 @@ bool has_unusual_address(ScenarioParts const& parts) {
         }
     if (has_any(hops, [](Address const& hop) { return hop.is_transport(); })) {
         auto const& service = parts.message.to_service_name.text();
-        if (is_nearly_an_address(service)) return true;
+        if (is_nearly_an_address(service)) return described("service name", service);
         if (auto const named = Address::that_begins(service)) hops.push_back(*named);
     }
-    return has_any(hops, is_unusual_address) || has_any(parts.addresses, is_unusual_network_address) ||
-           has_loopback_alias(hops, parts.addresses);
+    for (auto const& hop : hops)
+        if (is_unusual_address(hop) || is_loopback_alias(hop, hops, parts.addresses))
+            return described("address", hop.text());
+    for (auto const& own : parts.addresses)
+        if (is_unusual_network_address(own)) return described("address", own.text());
+    return {};
 }
 
 // ---- time-precision and time-notation
@@ -180,48 +202,66 @@ bool exceeds_datetime(UtcTime time) {
     return text < "1753" || (fraction.size() > 2 && fraction.substr(2) != "3" && fraction.substr(2) != "7");
 }
 
+// `is_unusual` gets each time, and its spelling in the request.
 template <typename Test>
-bool has_any_time(ScenarioParts const& parts, Test const& test) {
-    auto const passes = [&](std::optional<UtcTime> const& time) { return time && test(*time); };
-    return passes(parts.now) || passes(parts.message.conversation_begun_at) ||
-           has_any_route(parts, [&](Route const& route) { return passes(route.lifetime); });
+std::string find_time(ScenarioParts const& parts, Test const& is_unusual) {
+    std::vector times = {parts.now, parts.message.conversation_begun_at};
+    for (auto const& database : parts.databases)
+        for (auto const& route : database.routes) times.push_back(route.lifetime);
+    for (auto const& time : times) {
+        if (!time) continue;
+        auto const found = parts.time_spellings.find(*time);
+        auto const spelling = found == parts.time_spellings.end() ? time->text() : found->second;
+        if (is_unusual(*time, spelling)) return described("time", spelling);
+    }
+    return {};
 }
 
-bool has_unusual_time_notation(ScenarioParts const& parts) {
-    return has_any_time(parts, [&](UtcTime time) {
-        auto const spelling = parts.time_spellings.find(time);
-        return spelling != parts.time_spellings.end() &&
-               (spelling->second.find_first_of("tz") != std::string::npos ||
-                fraction_of(spelling->second).size() > 7);
+std::string find_time_beyond_datetime(ScenarioParts const& parts) {
+    return find_time(parts, [](UtcTime time, std::string const&) { return exceeds_datetime(time); });
+}
+
+std::string find_unusual_time_notation(ScenarioParts const& parts) {
+    return find_time(parts, [&](UtcTime time, std::string const& spelling) {
+        return parts.time_spellings.contains(time) &&
+               (spelling.find_first_of("tz") != std::string::npos || fraction_of(spelling).size() > 7);
     });
 }
 
 // ---- name-length
 
-bool has_name_of_invalid_length(ScenarioParts const& parts) {
-    auto const fits = [](std::string const& name, std::size_t limit = 128) {
-        return !name.empty() && utf_16_length(name) <= limit;
+std::string find_name_of_invalid_length(ScenarioParts const& parts) {
+    std::string found;
+    auto const check = [&](std::string_view noun, std::string const& name, std::size_t limit = 128) {
+        if (found.empty() && (name.empty() || utf_16_length(name) > limit)) found = described(noun, name);
     };
-    auto const is_invalid_target = [&](ServiceName const& name) { return !fits(name.text(), 256); };
-    return is_invalid_target(parts.message.to_service_name) ||
-           has_any(parts.pending_route_requests, is_invalid_target) ||
-           has_any(parts.databases, [&](DatabaseParts const& database) {
-               return !fits(database.name) ||
-                      has_any(database.services, [&](ServiceName const& one) { return !fits(one.text()); }) ||
-                      has_any(database.routes, [&](Route const& one) { return !fits(one.name); });
-           });
+    check("service name", parts.message.to_service_name.text(), 256);
+    for (auto const& service : parts.pending_route_requests) check("service name", service.text(), 256);
+    for (auto const& database : parts.databases) {
+        check("database name", database.name);
+        for (auto const& service : database.services) check("service name", service.text());
+        for (auto const& route : database.routes) check("route name", route.name);
+    }
+    return found;
 }
 
 // ---- name-collation
 
 template <typename Named>
-bool depends_on_collation(std::vector<Named> const& objects) {
+std::string find_collated_name_in(std::vector<Named> const& objects, std::string_view noun) {
+    auto const is_combining_accent = [](char32_t letter) { return letter >= 0x300 && letter <= 0x36F; };
     std::set<std::string> folded;
-    return has_any(objects, [&](Named const& one) {
-        auto const is_combining_accent = [](char32_t letter) { return letter >= 0x300 && letter <= 0x36F; };
-        return one.name.ends_with(' ') || has_any(letters_of(one.name), is_combining_accent) ||
-               !folded.insert(ascii::lower(one.name)).second;
-    });
+    for (auto const& one : objects)
+        if (one.name.ends_with(' ') || has_any(letters_of(one.name), is_combining_accent) ||
+            !folded.insert(ascii::lower(one.name)).second)
+            return described(noun, one.name);
+    return {};
+}
+
+std::string find_collated_name(ScenarioParts const& parts) {
+    for (auto const& database : parts.databases)
+        if (auto found = find_collated_name_in(database.routes, "route name"); !found.empty()) return found;
+    return find_collated_name_in(parts.databases, "database name");
 }
 
 // ---- Avoiding the conventions
@@ -249,27 +289,36 @@ void make_plain(Route& route) {
 
 }  // namespace
 
-std::string_view convention_of(ScenarioParts const& parts) {
-    if (has_any_route(parts, is_invalid_route)) return "invalid-route";
-    if (has_unusual_identifier(parts)) return "identifier-notation";
-    if (has_unusual_address(parts)) return "address-notation";
-    if (has_any_time(parts, exceeds_datetime)) return "time-precision";
-    if (has_unusual_time_notation(parts)) return "time-notation";
-    if (has_name_of_invalid_length(parts)) return "name-length";
-    if (depends_on_collation(parts.databases) ||
-        has_any(parts.databases, [](DatabaseParts const& one) { return depends_on_collation(one.routes); }))
-        return "name-collation";
+ConventionUse first_convention_use(ScenarioParts const& parts) {
+    using Finder = std::string (*)(ScenarioParts const&);
+    constexpr std::array<std::pair<std::string_view, Finder>, 7> finders = {
+        {{"invalid-route", find_invalid_route},
+         {"identifier-notation", find_unusual_identifier},
+         {"address-notation", find_unusual_address},
+         {"time-precision", find_time_beyond_datetime},
+         {"time-notation", find_unusual_time_notation},
+         {"name-length", find_name_of_invalid_length},
+         {"name-collation", find_collated_name}}};
+    for (auto const& [convention, find] : finders)
+        if (auto value = find(parts); !value.empty()) return {convention, std::move(value)};
     return {};
 }
 
-std::string_view convention_of(delivery::Timeline const& timeline) {
+ConventionUse first_convention_use(delivery::Timeline const& timeline) {
     for (auto const& setup : timeline.instances()) {
         auto const scenario =
             Scenario::create(setup.instance, {.to_service_name = ServiceName("Any")}, noon());
-        if (auto const convention = convention_of(ScenarioParts::of(scenario.value())); !convention.empty())
-            return convention;
+        if (auto const use = first_convention_use(ScenarioParts::of(scenario.value()));
+            !use.convention.empty())
+            return {use.convention, fmt::format("an instance {} with {}", in_quotes(setup.name), use.value)};
     }
     return {};
+}
+
+std::string_view convention_of(ScenarioParts const& parts) { return first_convention_use(parts).convention; }
+
+std::string_view convention_of(delivery::Timeline const& timeline) {
+    return first_convention_use(timeline).convention;
 }
 
 void avoid_conventions(ScenarioParts& parts) {

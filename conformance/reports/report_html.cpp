@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <map>
 #include <set>
 #include <utility>
 #include <vector>
@@ -14,7 +15,6 @@
 #include "conformance/reports/question_html.hpp"
 #include "conformance/reports/scenario_text.hpp"
 #include "conformance/results/json_members.hpp"
-#include "conformance/results/likely_cause.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "text/phrases.hpp"
 
@@ -211,11 +211,21 @@ std::vector<CaseReport const*> cases_to_show(Report const& report, Summary const
     std::vector<CaseReport const*> shown;
     for (auto const& one : report.cases)
         if (ids.contains(one.id)) shown.push_back(&one);
-    std::stable_partition(shown.begin(), shown.end(), [](CaseReport const* one) { return is_example(*one); });
+    sort_by_rank(shown);
     return shown;
 }
 
-// One collapsed section for each verdict, the worst first. A short list of failures starts open.
+// In the order of their highest rank, and then the worst first. `shown` is sorted by rank.
+std::vector<Verdict> verdicts_to_show(std::vector<CaseReport const*> const& shown) {
+    std::map<Verdict, Rank> ranks;
+    for (auto const* one : shown) ranks.emplace(one->verdict, rank_of(*one));
+    std::vector<Verdict> order;
+    for (auto const& entry : ranks) order.insert(order.begin(), entry.first);
+    std::stable_sort(order.begin(), order.end(), [&](Verdict a, Verdict b) { return ranks[a] < ranks[b]; });
+    return order;
+}
+
+// One collapsed section for each verdict. A short list of failures starts open.
 std::string cases_section(Report const& report, Summary const& summary) {
     constexpr std::size_t max_open = 20;
     auto const shown = cases_to_show(report, summary);
@@ -224,8 +234,7 @@ std::string cases_section(Report const& report, Summary const& summary) {
         text += fmt::format("<p>{} derived cases are not shown. The JSON report has every case.</p>\n",
                             report.cases.size() - shown.size());
     text += rule_filter(summary);
-    for (auto number = verdicts.size(); number-- > 0;) {
-        auto const verdict = static_cast<Verdict>(number);
+    for (auto const verdict : verdicts_to_show(shown)) {
         std::string cases;
         std::size_t count = 0;
         for (auto const* one : shown) {
@@ -233,7 +242,6 @@ std::string cases_section(Report const& report, Summary const& summary) {
             cases += case_section(*one, report);
             ++count;
         }
-        if (count == 0) continue;
         text += fmt::format(
             "<details class=\"verdict\"{}><summary>{} <span class=\"unfiltered\">{}</span></summary>\n{}"
             "</details>\n",

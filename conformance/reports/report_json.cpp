@@ -46,6 +46,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
                          {"title", one.title},         {"source", one.source},
                          {"verdict", id(one.verdict)}, {"explanation", printable(one.explanation)}};
     if (one.known == Known::yes) value["known"] = true;
+    if (is_failure(one.verdict) && one.some_reading_permits) value["some_reading_permits"] = true;
     if (!one.convention.empty()) value["optional"] = one.convention;
     if (!one.transcribes.empty()) value["transcribes"] = one.transcribes;
     if (!one.departure.empty()) value["departure"] = one.departure;
@@ -239,11 +240,27 @@ Expected<Selection> read_selection(Json const& value) {
 // As CaseReport has it.
 Expected<CaseReport> read_case(Json const& value, Suite suite) {
     auto const question = question_member(suite);
-    ObjectReader reader(
-        value,
-        {"position",       "id",    "title",         "source",    "verdict",     "explanation", "known",
-         "standard_error", "rules", question,        "permitted", "contested",   "answers",     "evidence",
-         "seconds",        "asked", "violated_rule", "optional",  "transcribes", "departure"});
+    ObjectReader reader(value, {"position",
+                                "id",
+                                "title",
+                                "source",
+                                "verdict",
+                                "explanation",
+                                "some_reading_permits",
+                                "known",
+                                "standard_error",
+                                "rules",
+                                question,
+                                "permitted",
+                                "contested",
+                                "answers",
+                                "evidence",
+                                "seconds",
+                                "asked",
+                                "violated_rule",
+                                "optional",
+                                "transcribes",
+                                "departure"});
     CaseReport one{reader.made("position", reader.require("position"), read_count).value_or(0),
                    reader.required_text("id"),
                    reader.required_text("title"),
@@ -260,6 +277,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.flag("known", false) ? Known::yes : Known::no,
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
+    one.some_reading_permits = reader.flag("some_reading_permits", false);
     one.transcribes = reader.text("transcribes").value_or("");
     one.departure = reader.text("departure").value_or("");
     one.convention = reader.text("optional").value_or("");

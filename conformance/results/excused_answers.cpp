@@ -1,11 +1,13 @@
 #include "conformance/results/excused_answers.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <set>
 #include <string_view>
 
+#include "text/escape.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::conformance {
@@ -21,9 +23,13 @@ void report_excused_answers(Report& report, bool needs_right_answer) {
         convention_ids.insert(one.convention);
     }
     if (excused_count == 0) return;
-    report.notes.push_back(fmt::format(
-        "{} excused, because a convention makes the case optional ({}); --optional makes such cases required",
-        counted(excused_count, "wrong answer was", "wrong answers were"), fmt::join(convention_ids, ", ")));
+    auto const& first = *std::find_if(report.cases.begin(), report.cases.end(),
+                                      [](CaseReport const& one) { return one.is_excused; });
+    report.notes.push_back(
+        fmt::format("{} excused, because a convention makes the case optional ({}); --optional makes such "
+                    "cases required. For example, {} has {}",
+                    counted(excused_count, "wrong answer was", "wrong answers were"),
+                    fmt::join(convention_ids, ", "), visible(first.id), visible(first.optional_value)));
     if (needs_right_answer && excused_count == answer_count)
         report.checks.push_back(
             {"answered", Held::no, "every answer was wrong, and was excused as optional"});

@@ -5,8 +5,8 @@
 
 namespace ssbroute::conformance {
 
-/// Adds a note that counts the wrong answers to optional cases. If `needs_right_answer` and there was no
-/// other answer, it also fails the run.
+/// Adds a note that counts the wrong answers to optional cases, and says why the first is optional. If
+/// `needs_right_answer` and there was no other answer, it also fails the run.
 void report_excused_answers(Report& report, bool needs_right_answer);
 
 }  // namespace ssbroute::conformance

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -27,13 +28,14 @@ CaseList routing_failures(Report const& report) {
     return failing;
 }
 
-// Prefers Microsoft's examples, then the other golden cases. Contested outcomes would be a distraction.
+// Within the first rank, prefers Microsoft's examples, then the other golden cases. Contested outcomes would
+// be a distraction.
 CaseReport const& simplest(CaseList const& cases) {
-    std::vector<std::tuple<bool, bool, bool, std::size_t>> ranks;
+    std::vector<std::tuple<Rank, bool, bool, bool, std::size_t>> keys;
     for (auto const* one : cases)
-        ranks.emplace_back(!is_example(*one), is_derived(one->id), !one->contested.empty(),
-                           formats::to_line(one->question).size());
-    return *cases[static_cast<std::size_t>(std::min_element(ranks.begin(), ranks.end()) - ranks.begin())];
+        keys.emplace_back(rank_of(*one), !is_example(*one), is_derived(one->id), !one->contested.empty(),
+                          formats::to_line(one->question).size());
+    return *cases[static_cast<std::size_t>(std::min_element(keys.begin(), keys.end()) - keys.begin())];
 }
 
 std::vector<Outcome> outcomes_in_reply(formats::OrderedJson const& reply) {
@@ -91,16 +93,20 @@ std::size_t count_exercising(std::string_view rule, CaseList const& cases) {
 std::vector<Cause> violated_rules(CaseList const& failing) {
     constexpr std::size_t max_causes = 3;
     std::vector<Cause> causes;
+    std::map<std::string_view, Rank> ranks;
     for (auto const rule : rule_ids()) {
         auto cases = failing;
         std::erase_if(cases, [&](CaseReport const* one) { return one->violated_rule != rule; });
         if (cases.empty()) continue;
+        auto const& example = simplest(cases);
+        ranks[rule] = rank_of(example);
         causes.push_back(
             {rule, fmt::format("{} of {} failing cases break this rule.", cases.size(), failing.size()),
-             simplest(cases).id, cases.size(), cases.size()});
+             example.id, cases.size(), cases.size()});
     }
-    std::stable_sort(causes.begin(), causes.end(),
-                     [](Cause const& a, Cause const& b) { return a.failing > b.failing; });
+    std::stable_sort(causes.begin(), causes.end(), [&](Cause const& a, Cause const& b) {
+        return ranks[a.rule] != ranks[b.rule] ? ranks[a.rule] < ranks[b.rule] : a.failing > b.failing;
+    });
     causes.resize(std::min(causes.size(), max_causes));
     return causes;
 }

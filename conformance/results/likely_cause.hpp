@@ -11,7 +11,8 @@ namespace ssbroute::conformance {
 /// For decisions, the rule of a known mistake that explains every new failure and that no required case
 /// refutes. Empty if mistakes in different rules qualify. `followed` has the implementation's readings.
 ///
-/// For timelines, the three rules that the histories break most often.
+/// For timelines, three rules that the histories break, ordered by the rank of their failures and then by
+/// their number.
 std::vector<Cause> likely_causes(Report const& report, PartialProfile const& followed);
 
 std::optional<SmallestFailure> smallest_failure(Report const& report);

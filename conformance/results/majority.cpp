@@ -66,6 +66,7 @@ void overrule(CaseReport& one, Answers profile, Answers declared) {
             one.departure =
                 fmt::format("the answer agrees with {}, but not with the other answers", one.transcribes);
         one.verdict = Verdict::violates;
+        one.some_reading_permits = true;
         one.explanation += fmt::format("; this contradicts {}, which other answers show",
                                        text(PartialProfile{disputed, profile & disputed}));
     }

@@ -196,20 +196,36 @@ bool fails(Report const& report, CaseReport const& one) {
            one.known == Known::no;
 }
 
+Rank rank_of(CaseReport const& one) {
+    if (!is_failure(one.verdict)) return Rank::no_failure;
+    if (one.known == Known::yes)
+        return one.some_reading_permits ? Rank::known_wrong_reading : Rank::known_always_wrong;
+    return one.some_reading_permits ? Rank::wrong_reading : Rank::always_wrong;
+}
+
+void sort_by_rank(std::vector<CaseReport const*>& cases) {
+    std::stable_sort(cases.begin(), cases.end(), [](CaseReport const* a, CaseReport const* b) {
+        return std::pair(rank_of(*a), !is_example(*a)) < std::pair(rank_of(*b), !is_example(*b));
+    });
+}
+
 std::vector<CaseReport const*> informative_cases(Report const& report) {
-    std::map<std::string_view, Verdict> golden;
+    std::map<std::string_view, CaseReport const*> golden;
+    auto const repeats_original = [&](CaseReport const& one) {
+        auto const original = golden.find(original_of(one.id));
+        return original != golden.end() && original->second->verdict == one.verdict &&
+               rank_of(*original->second) <= rank_of(one);
+    };
     std::vector<CaseReport const*> result;
     // Derived cases come after all golden cases.
     for (auto const& one : report.cases) {
-        if (is_derived(one.id)) {
-            auto const original = golden.find(original_of(one.id));
-            if (!is_failure(one.verdict) || (original != golden.end() && original->second == one.verdict))
-                continue;
-        } else {
-            golden.emplace(one.id, one.verdict);
-        }
+        if (!is_derived(one.id))
+            golden.emplace(one.id, &one);
+        else if (!is_failure(one.verdict) || repeats_original(one))
+            continue;
         result.push_back(&one);
     }
+    sort_by_rank(result);
     return result;
 }
 

@@ -67,6 +67,10 @@ struct CaseReport {
     std::string departure = {};
     /// Whether the verdict is `differs` only because the case is optional. Reports do not store this.
     bool is_excused = false;
+    /// Describes the route or value that makes a failing case optional. Reports do not store this.
+    std::string optional_value = {};
+    /// Whether the failure in `explanation` would pass under other readings.
+    bool some_reading_permits = false;
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -229,8 +233,23 @@ void excuse_optional_failures(Report& report);
 /// Whether the case fails the run.
 bool fails(Report const& report, CaseReport const& one);
 
-/// The cases worth listing for a reader: all golden cases, and the derived cases that fail in a way that
-/// their original does not.
+/// How well a case shows a bug. Every choice of cases for a reader starts with the lowest value.
+enum class Rank : std::uint8_t {
+    /// A new failure that no reading permits.
+    always_wrong,
+    /// A new failure that only contradicts the profile or the other answers.
+    wrong_reading,
+    known_always_wrong,
+    known_wrong_reading,
+    no_failure,
+};
+Rank rank_of(CaseReport const& one);
+
+/// Sorts by rank. Within a rank, Microsoft's examples come first, and the order is otherwise kept.
+void sort_by_rank(std::vector<CaseReport const*>& cases);
+
+/// The cases worth listing for a reader, sorted by rank: all golden cases, and the derived cases that fail
+/// with another verdict than their original, or outrank it.
 std::vector<CaseReport const*> informative_cases(Report const& report);
 
 /// The readings that the report's cases can show.

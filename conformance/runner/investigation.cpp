@@ -32,10 +32,6 @@ struct Observed {
     bool is_wrong = false;
     std::vector<Rule> rules;
     OrderedJson answer;
-
-    [[nodiscard]] bool fails_like(Observed const& other) const {
-        return is_wrong && judgement.verdict == other.judgement.verdict;
-    }
 };
 
 class Experiments {
@@ -66,6 +62,7 @@ public:
         if (is_failure(seen.judgement.verdict)) return seen;
         seen.is_wrong = is_failure(judge(expected, expectation, followed_, **answer).verdict);
         if (seen.is_wrong) seen.judgement.explanation += "; this contradicts the inferred readings";
+        seen.judgement.some_reading_permits = true;
         return seen;
     }
 
@@ -92,18 +89,23 @@ std::ptrdiff_t count_wrong(std::vector<Observed> const& results) {
     return std::count_if(results.begin(), results.end(), [](Observed const& one) { return one.is_wrong; });
 }
 
-void reduce(SmallestFailure& example, Observed const& failure, Experiments& experiments) {
+// The result keeps the verdict, and does not rank below the case.
+void reduce(SmallestFailure& example, CaseReport const& original, Verdict verdict, Experiments& experiments) {
     experiments.use_new_process();
     auto const deadline = steady_clock::now() + time_per_search;
+    auto const fails_alike = [&](Observed const& seen) {
+        return seen.is_wrong && seen.judgement.verdict == verdict &&
+               (original.some_reading_permits || !seen.judgement.some_reading_permits);
+    };
     auto const still_fails = [&](OrderedJson const& candidate) {
         auto const seen = experiments.ask(candidate);
-        return seen && seen->fails_like(failure);
+        return seen && fails_alike(*seen);
     };
     auto smallest = reduced(example.scenario, still_fails, deadline);
     if (smallest == example.scenario) return;
     // The candidates shared a process, so the result could depend on the earlier ones.
     auto const alone = experiments.repeat(smallest);
-    if (count_wrong(alone) < confirmations) return;
+    if (std::count_if(alone.begin(), alone.end(), fails_alike) < confirmations) return;
     example.scenario = std::move(smallest);
     example.explanation = alone.front().judgement.explanation;
     example.replied = alone.front().judgement.replied;
@@ -160,7 +162,7 @@ void investigate(Summary& summary, Report const& report, RunOptions const& optio
 
     auto const wrong = count_wrong(alone);
     if (wrong == confirmations) {
-        reduce(example, alone.front(), experiments);
+        reduce(example, *failing, alone.front().judgement.verdict, experiments);
         if (!note_long_lists(example)) note_values(example, experiments);
         return;
     }

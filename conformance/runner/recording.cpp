@@ -25,7 +25,10 @@ bool count_repeated_reply(CaseReport& report, OrFault<Response> const& reply) {
 
 void add_reply(CaseReport& report, SuiteCase const& asked, OrFault<Response> const& reply,
                Judgement const& judgement) {
-    if (report.seen.empty() || judgement.verdict > report.verdict) {
+    bool const ranks_higher =
+        judgement.verdict == report.verdict && report.some_reading_permits && !judgement.some_reading_permits;
+    if (report.seen.empty() || judgement.verdict > report.verdict || ranks_higher) {
+        report.some_reading_permits = judgement.some_reading_permits;
         report.verdict = judgement.verdict;
         report.explanation = judgement.explanation;
         report.violated_rule = judgement.violated_rule;

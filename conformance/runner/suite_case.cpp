@@ -96,6 +96,7 @@ CaseReport DecisionCase::report() const {
 
 void DecisionCase::explain_failure(CaseReport& report) const {
     if (traces_ == Traces::on_failure) report.permitted = permitted_with_traces();
+    if (!report.convention.empty()) report.optional_value = first_convention_use(golden_).value;
 }
 
 OrderedJson DecisionCase::permitted_with_traces() const {
@@ -150,6 +151,10 @@ CaseReport TimelineCase::report() const {
     report.permitted = write_histories(golden_.permitted);
     report.contested = std::move(contested);
     return report;
+}
+
+void TimelineCase::explain_failure(CaseReport& report) const {
+    report.optional_value = generation::first_convention_use(golden_.timeline).value;
 }
 
 // ---- errors

@@ -91,6 +91,7 @@ public:
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
     [[nodiscard]] CaseReport report() const override;
+    void explain_failure(CaseReport& report) const override;
 
 private:
     formats::GoldenTimeline const& original_;

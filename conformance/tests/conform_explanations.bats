@@ -19,6 +19,12 @@ delay='{"outcome": "delay"}'
 
 smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<"$output" | sed '1d;$d'; }
 
+# The scenarios of `case_line` are at the instant when this route expires, so the reading expiry-instant decides.
+expiring() { route a Stock 2026-01-01T00:00:00Z; }
+expired() { route "$1" Stock 2025-01-01T00:00:00Z; }
+listed() { sed -nE 's/^(violates|incomplete) (\(known\) )?([^ ]+).*/\3/p' <<<"$output" | paste -sd ' '; }
+listed_in_html() { grep -oE '<div id="[^"]+' "$1" | cut -d '"' -f 2 | paste -sd ' '; }
+
 @test "a mistake is named only until a passing case refutes it" {
     case_line mine/upper "$(route a STOCK)" "$delay" >cases.jsonl
     run -1 conform --impl "$(distorting upper-case-names)" --cases cases.jsonl
@@ -134,4 +140,93 @@ smallest_scenario() { sed -n '/^Smallest failing scenario/,/^    expected/p' <<<
     shows 'examples fail. Start with --transcribed'
     run -1 conform --filter 'examples/2-*' --impl "$router --deviate match-2-left-out"
     shows 'examples fails?.$'
+}
+
+@test "a failure that no reading permits comes first, also in HTML, after a merge and among known failures" {
+    { case_line mine/instant "$(expiring)" "$delay" && case_line mine/past "$(route b Other), $(expired a)" "$delay"; } >cases.jsonl
+    local arguments=(--cases cases.jsonl --profile preferred --impl "$router --deviate expiry-ignored")
+    run -1 conform "${arguments[@]}" --report html=report.html
+    shows '^Smallest failing scenario, reduced from mine/past:$'
+    [ "$(listed)" = 'mine/past mine/instant' ]
+    [ "$(listed_in_html report.html)" = 'mine/past mine/instant' ]
+
+    run -1 conform "${arguments[@]}" --shard 1/2 --report json=1.json
+    run -1 conform "${arguments[@]}" --shard 2/2 --report json=2.json
+    run -1 "$SSBROUTE" report merge 1.json 2.json
+    shows '^Smallest failing scenario, from mine/past:$'
+    [ "$(listed)" = 'mine/past mine/instant' ]
+
+    run -0 conform "${arguments[@]}" --update-known known.txt
+    [ "$(listed)" = 'mine/past mine/instant' ]
+    echo 'violates mine/past' >known.txt
+    run -1 conform "${arguments[@]}" --known known.txt --report html=report.html
+    [ "$(listed)" = 'mine/instant mine/past' ]
+    [ "$(listed_in_html report.html)" = 'mine/instant mine/past' ]
+    check_report report 1.json
+}
+
+@test "a failure that no reading permits comes before one that contradicts the other answers" {
+    {
+        case_line mine/minority "$(expiring)" "$delay"
+        case_line mine/past "$(route b Other), $(expired a)" "$delay"
+        case_line mine/majority "$(route c Stock 2026-01-01T00:00:00Z)" "$delay"
+    } >cases.jsonl
+    # It ignores the lifetime of the route `a`, and is otherwise right.
+    local forgetful="sed -u 's|\(TCP://a:4022\",\) *\"lifetime\": *\"[^\"]*\"|\1\"lifetime\":null|' | $router"
+    run -1 conform --cases cases.jsonl --impl "$forgetful"
+    shows 'this contradicts expiry-instant=expired'
+    [ "$(listed)" = 'mine/past mine/minority' ]
+}
+
+@test "a derived case is listed if it outranks its original" {
+    { case_line mine/case "$(expiring)" "$delay" && case_line derived/mine/case/later "$(expired a)" "$delay"; } >cases.jsonl
+    run -1 conform --cases cases.jsonl --profile preferred --impl "$router --deviate expiry-ignored"
+    [ "$(listed)" = 'derived/mine/case/later mine/case' ]
+}
+
+@test "an incomplete set comes before a violation that a reading permits" {
+    {
+        case_line mine/instant "$(expiring)" "$delay"
+        case_line mine/two "$(route a Stock), $(route b Stock)" "$(sent_to a), $(sent_to b)"
+    } >cases.jsonl
+    run -1 conform --cases cases.jsonl --profile preferred --impl "$(always "{\"permitted\": [$(sent_to a)]}")" --report html=report.html
+    [ "$(listed)" = 'mine/two mine/instant' ]
+    [ "$(listed_in_html report.html)" = 'mine/two mine/instant' ]
+}
+
+@test "of several replies to a case, the one that no reading permits is shown" {
+    case_line mine/instant "$(expiring)" "$delay" >cases.jsonl
+    local first second
+    for first in a b; do
+        second=$(tr ab ba <<<"$first")
+        run -1 conform --cases cases.jsonl --profile preferred --repeat 2 --report tap=- \
+            --impl "$(alternating 2 "$(always "{\"outcome\": $(sent_to "$first")}")" "$(always "{\"outcome\": $(sent_to "$second")}")")"
+        shows 'got send to TCP://b:4022.*no reading'
+    done
+}
+
+@test "reduction keeps a failure that no reading permits" {
+    local pick
+    # The router picks the route that expired long ago. Without it, the failure is a matter of a reading.
+    case_line mine/both "$(expired A0), $(expiring)" "$delay" >first.jsonl
+    case_line mine/both "$(expiring), $(expired b)" "$delay" >last.jsonl
+    for pick in first last; do
+        run -1 conform --cases "$pick.jsonl" --profile preferred --impl "$router --deviate expiry-ignored --pick $pick"
+        shows '^Smallest failing scenario, reduced from'
+        shows_not 'permitted only under'
+    done
+}
+
+@test "a timeline that no reading permits comes first, and so does its rule" {
+    local broker="python3 ${root@Q}/conformance/implementations/python/broker.py"
+    run -1 conform --timelines --profile preferred --filter 'timelines/both-claim*' --filter '*/restarts/delayed-messages-survive' \
+        --impl "$broker --reading both-claim=neither --deviate queue-lost-at-restart"
+    shows 'permitted only under both-claim=neither'
+    [[ $(listed) == timelines/restarts/* ]]
+    [[ $(grep -m 1 'Simplest case' <<<"$output") == *timelines/restarts/* ]]
+}
+
+@test "--exhaustive lists a failure that no reading permits first" {
+    run -1 conform --exhaustive --every 1000 --profile preferred --impl "$router --reading forwarding-inactive=delay --deviate choose-1-left-out"
+    [[ ${lines[1]} == *'no reading of the documentation permits it'* ]]
 }

@@ -29,6 +29,7 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
     grep -q '"optional":"invalid-route"' cases.jsonl
     local rejecting=(--timelines --cases cases.jsonl --impl "$(always '{"error": "invalid route"}')")
     run -0 conform "${rejecting[@]}"
+    shows 'picked-at-the-last-resort has an instance .* which breaks DEFINE-4'
     run -1 conform "${rejecting[@]}" --optional
 }
 
@@ -106,9 +107,19 @@ precise_case() {
     run -1 "$SSBROUTE" report merge report.json
     run -0 conform --cases cases.jsonl --impl "$drops"
     shows '1 wrong answer was excused.*time-precision.*--optional'
+    shows "local has the time '2026-03-01T08:00:00.000001Z'"
     run -0 conform --strict --cases cases.jsonl --impl "$router"
     shows_not excused
     precise_case remote '{"name": "R", "address": "TCP://a:4022"}' '{"outcome": "drop"}' >>cases.jsonl
     run -0 conform --strict --cases cases.jsonl --impl "$drops"
     shows '1 wrong answer was excused'
+}
+
+@test "the first excused case names its invalid route and the rule, as text" {
+    local valid='{"name": "Valid", "address": "LOCAL"}' deliver='{"outcome": "deliver", "database": "msdb"}'
+    precise_case first "$valid"', {"name": "<b>", "address": "host:4022", "remote_service_name": "T"}' "$deliver" >cases.jsonl
+    precise_case second "$valid" "$deliver" >>cases.jsonl
+    run -0 conform --cases cases.jsonl --impl "$drops" --report html=report.html
+    shows "first has the route '<b>' in 'msdb', which breaks DEFINE-6: .*host:4022"
+    grep -q 'the route .*&lt;b&gt;.*DEFINE-6' report.html
 }

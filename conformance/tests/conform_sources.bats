@@ -8,7 +8,7 @@ load conform
     shows "of the $(cat "$examples"/*.json | grep -c '"transcribes"') cases transcribed from Microsoft's examples fail"
     [ "$(grep -c '^violates ' <<<"$output")" -eq "$(grep -c "^violates .*(Microsoft's Example " <<<"$output")" ]
     run -1 conform --cases "$examples" --impl "$router --deviate disabled-services-seen"
-    shows "36 cases transcribed from Microsoft's examples all pass"
+    shows "36 cases transcribed from Microsoft's examples all pass.$"
     shows_not '^violates .*Microsoft'
     run -1 conform --cases "$examples" --impl "$misbehaving string-ids-as-numbers" --update-known known.txt
     shows_not 'all pass'

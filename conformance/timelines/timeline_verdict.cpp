@@ -175,13 +175,18 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
                                    explanation);
     auto by_readings = judge_by_readings(fits, declared, explanation);
     if (by_readings && by_readings->verdict == Verdict::contested) return *by_readings;
-    if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
-    if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
-    auto violation = permitted.violation(given);
-    if (by_readings && !violation.wrong_step) return *by_readings;
-    // Only a reading that the profile excludes permits it.
-    if (by_readings) violation.explanation = by_readings->explanation + "; " + violation.explanation;
-    return violation;
+    auto const failure = [&]() -> Judgement {
+        if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
+        if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
+        auto violation = permitted.violation(given);
+        if (by_readings && !violation.wrong_step) return *by_readings;
+        // Only a reading that the profile excludes permits it.
+        if (by_readings) violation.explanation = by_readings->explanation + "; " + violation.explanation;
+        return violation;
+    };
+    auto judgement = failure();
+    judgement.some_reading_permits = fits.can_be_right();
+    return judgement;
 }
 
 }  // namespace

@@ -25,8 +25,7 @@ std::vector<Response> tolerated_replies(formats::GoldenCase const& golden) {
 bool has_tolerated_drop(Scenario const& scenario) {
     Expectation const expectation(scenario);
     Response const drop = OneOutcome{Drop{}};
-    return !expectation.tolerance(drop, {}).empty() &&
-           expectation.fit(drop).nearest(Fit::right, {}, 0).has_value();
+    return !expectation.tolerance(drop, {}).empty() && expectation.fit(drop).can_be_right();
 }
 
 }  // namespace ssbroute::conformance

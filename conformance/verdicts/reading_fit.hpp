@@ -44,6 +44,8 @@ public:
     /// Every set of such changes that has no sufficient subset, the smallest first.
     [[nodiscard]] std::vector<PartialProfile> minimal_changes(Fit least, PartialProfile const& declared,
                                                               Answers preferred) const;
+    /// Whether the response is right under some combination of answers.
+    [[nodiscard]] bool can_be_right() const { return nearest(Fit::right, {}, 0).has_value(); }
     /// Returns nullopt if the response is right under all readings, or under none.
     [[nodiscard]] std::optional<Evidence> evidence() const;
 

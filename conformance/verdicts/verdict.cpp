@@ -121,6 +121,8 @@ Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectati
     auto const reason = expectation.tolerance(response, profile);
     if (!reason.empty()) return tolerated_because(reason, explanation);
     if (judgement.verdict != Verdict::unsupported) judgement.explanation += inferred_rules_text(golden);
+    judgement.some_reading_permits =
+        expectation.fit(response).can_be_right() || !expectation.tolerance(response, {}).empty();
     if (auto const* one = std::get_if<OneOutcome>(&response)) judgement.replied = {one->outcome};
     if (auto const* set = std::get_if<WholeSet>(&response)) judgement.replied = set->outcomes;
     return judgement;

@@ -64,6 +64,8 @@ struct Judgement {
     std::optional<WrongStep> wrong_step = std::nullopt;
     /// The outcomes in a reply to a scenario, unless it conforms or is tolerated.
     std::vector<Outcome> replied = {};
+    /// Whether a failure would pass under other readings. If so, it ranks below one that no reading permits.
+    bool some_reading_permits = false;
 };
 
 /// Turns a failure into `differs` if a convention makes the case optional.

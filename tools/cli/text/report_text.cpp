@@ -98,9 +98,7 @@ std::string examples_text(Report const& report, Summary const& summary) {
     if (examples == 0 || passing < examples || report.ending != conformance::Ending::complete ||
         passes(report, summary))
         return "";
-    return fmt::format(
-        "This run's {} {}.{}\n", transcribed, inflected(examples, "passes", "all pass"),
-        summary.new_failures == 0 ? "" : " Only variations and other cases fail; --transcribed skips them.");
+    return fmt::format("This run's {} {}.\n", transcribed, inflected(examples, "passes", "all pass"));
 }
 
 std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
@@ -117,7 +115,7 @@ std::string unsupported_text(Summary const& summary, std::size_t most_shown) {
     return text;
 }
 
-// Lists the failing cases, starting with those that fail the run. Each failing verdict gets a case,
+// Lists the failing cases by rank. Each failing verdict gets a case,
 // even beyond `most_shown`. Crashes, timeouts, protocol mistakes and transformations get only one, because
 // they repeat.
 std::string cases_text(Report const& report, std::size_t most_shown) {
@@ -126,9 +124,6 @@ std::string cases_text(Report const& report, std::size_t most_shown) {
     };
     auto cases = informative_cases(report);
     std::erase_if(cases, [&](CaseReport const* one) { return !is_listed(*one); });
-    std::stable_partition(cases.begin(), cases.end(), [](CaseReport const* one) { return is_example(*one); });
-    std::stable_partition(cases.begin(), cases.end(),
-                          [&](CaseReport const* one) { return fails(report, *one); });
     std::string text;
     std::size_t shown = 0;
     std::set<Verdict> verdicts;
