@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <functional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "conformance/fuzz/subjects.hpp"
@@ -80,13 +81,15 @@ public:
     }
 
 private:
-    using Kind = std::pair<Verdict, std::vector<std::string_view>>;
+    using Kind = std::tuple<Verdict, bool, std::vector<std::string_view>>;
     struct Failure {
         Case asked;
         Judgement judgement;
         std::string error_tail;
 
-        [[nodiscard]] Kind kind() const { return {judgement.verdict, asked.rules(judgement)}; }
+        [[nodiscard]] Kind kind() const {
+            return {judgement.verdict, judgement.some_reading_permits, asked.rules(judgement)};
+        }
     };
 
     std::uint64_t seed_of(Number number) const { return seeds_.at(number % seeds_.size()); }
@@ -153,7 +156,8 @@ private:
         auto const response = answer.map([](std::optional<Response> const& given) { return *given; });
         auto judgement = candidate.assess(options_.declared, response).judgement;
         if (judgement.verdict != failure.judgement.verdict ||
-            judgement.violated_rule != failure.judgement.violated_rule)
+            judgement.violated_rule != failure.judgement.violated_rule ||
+            (judgement.some_reading_permits && !failure.judgement.some_reading_permits))
             return false;
         failure = {std::move(candidate), std::move(judgement), answer ? "" : answer.error().error_tail};
         return true;
