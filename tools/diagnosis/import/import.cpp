@@ -92,6 +92,8 @@ private:
     Servers servers_;
     std::vector<ImportedInstance> given_;  // in JSON, and not touched since
     std::unordered_set<std::string> given_names_;
+    // When the configuration of each server in a saved import was exported.
+    std::map<std::string, std::optional<UtcTime>> saved_times_;
     std::size_t projects_ = 0;
     std::size_t unread_exports_ = 0;
     UndoneScripts undone_;
@@ -334,10 +336,20 @@ void Importer::report(std::vector<Reported> reported) {
     std::move(reported.begin(), reported.end(), std::back_inserter(result_.reported));
 }
 
+bool has_databases_routes_and_services(ServerFacts const& facts) {
+    return std::any_of(facts.databases.begin(), facts.databases.end(), [](auto const& one) {
+        return one.second.broker && !one.second.routes.empty() && one.second.has_service_list;
+    });
+}
+
 void Importer::load_given_instances() {
-    for (auto const& [name, instance, background] : given_)
-        for (auto& complaint : servers_.named(name).load(instance, background))
+    for (auto const& [name, instance, background] : given_) {
+        auto& server = servers_.named(name);
+        for (auto& complaint : server.load(instance, background))
             result_.reported.push_back({{name}, complaint.severity, std::move(complaint.message)});
+        if (has_databases_routes_and_services(background.facts))
+            saved_times_[server.name()] = background.facts.exported_at;
+    }
     given_.clear();
 }
 
@@ -354,7 +366,7 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (servers[i].empty()) continue;
         auto& server = servers_.named(servers[i]);
-        if (auto warning = outdated_export(current().file, rows.servers[i], server.facts().exported_at,
+        if (auto warning = outdated_export(current().file, rows.servers[i], saved_times_[server.name()],
                                            "an earlier file")) {
             report({std::move(*warning)});
             continue;

@@ -93,7 +93,9 @@ std::vector<ListenerReplica> ServerBinding::replicas_behind(std::string_view nam
 std::set<std::string> ServerBinding::portless_neighbors(std::string_view name) const {
     auto wanted = ServerIdentity::parse(name);
     auto const found = entries_.find(wanted.key());
-    if (!has_client_port(wanted.instance.value_or("")) || found == entries_.end()) return {};
+    // Port 1433 parses as the default instance, but a named instance can listen on it too.
+    bool const selects_by_port = has_client_port(name) && !wanted.instance.value_or("").starts_with('\\');
+    if (!selects_by_port || found == entries_.end()) return {};
     std::set<std::string> servers;
     for (auto const& [identity, bound] : found->second) {
         wanted.instance = identity.instance;

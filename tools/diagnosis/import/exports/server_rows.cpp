@@ -76,7 +76,7 @@ private:
         update(facts.version, rows_.properties.version);
         update(facts.is_managed_instance, rows_.properties.is_managed_instance);
         update(facts.login_sees_everything, rows_.properties.is_sysadmin);
-        if (rows_.properties.utc_time) facts.exported_at = rows_.properties.utc_time;
+        facts.exported_at = std::max(facts.exported_at, rows_.properties.utc_time);
         for (auto const& name : {rows_.name(), rows_.machine_name.value_or("")})
             if (auto const host = ServerIdentity::parse(name).host; !diagnosis::is_loopback_host(host))
                 server_.add_host(host);

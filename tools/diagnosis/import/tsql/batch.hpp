@@ -52,8 +52,9 @@ public:
     std::size_t times = 1;
     /// Why the client may not send it as it is. Consecutive batches with the same doubt run together.
     std::optional<Doubt> doubt;
-    /// The client may split it further, so a procedure in it may end before the batch does.
-    bool may_be_split = false;
+    /// Where the client may split it further, so that a procedure in it ends before the batch does.
+    enum class Split : std::uint8_t { nowhere, at_semicolons, anywhere };
+    Split split = Split::nowhere;
 
 private:
     struct Origin {

@@ -168,6 +168,7 @@ private:
     void run_dynamic(std::string const& text, ExecuteString const& statement);
     void run_text(std::string const& text, ExecuteString const& statement, std::string const& database);
     void run_procedure(std::shared_ptr<Procedure const> const& procedure, ProcedureCall const& call);
+    void run_split_off(Module const& module);
     void run_until_stable(While const& loop, Doubt const& cause);
     void run_round(While const& loop);
     // A dialog in a called procedure was added with its definition.
@@ -365,7 +366,7 @@ void Interpreter::doubt_batch(Batch const& batch) {
     }
     if (!paths_.is_reachable()) return;
     auto const& text = batch.text();
-    if (batch.doubt && batch.may_be_split)
+    if (batch.doubt && batch.split == Batch::Split::anywhere)
         session_.doubt(changes_of({batch.doubt->place, Unsimulated{"", text, {}}}, scope().database),
                        *batch.doubt);
     if (has_unknown_text(text))
@@ -581,6 +582,25 @@ void Interpreter::operator()(Module const& one) {
         for (auto const& service : services_created_by(*one.procedure))
             if (session_.server().has_database(scope().database))
                 session_.server().facts(scope().database).procedure_services[service] = place();
+    run_split_off(one);
+}
+
+// Only changes count here. The dialogs of these statements were added as those of the module.
+void Interpreter::run_split_off(Module const& module) {
+    auto const matters = [](Statement const& one) {
+        return may_change_facts(one) || std::holds_alternative<UseDatabase>(one.what) ||
+               std::holds_alternative<ProcedureCall>(one.what) ||
+               std::holds_alternative<ExecuteString>(one.what);
+    };
+    ++calls_;
+    for (auto const& [text, start] : module.split_off) {
+        auto const parsed = parse(Batch::of_string(text, start));
+        if (!charge_parsing(parsed, work_)) break;
+        if (!any_statement(parsed.statements, matters)) continue;
+        perhaps(outermost({start, "a statement that Liquibase may split from a procedure or view"}),
+                [&] { run(parsed.statements); });
+    }
+    --calls_;
 }
 
 void Interpreter::look_up_identifiers(std::vector<Operand> const& operands) {

@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/trim.hpp"
 #include "text/whole_number.hpp"
@@ -35,9 +36,15 @@ std::string take_word(std::string_view& text) {
 }
 
 // A delimiter is a regular expression, and is often anchored to the start of a line.
-bool is_standard_delimiter(std::string_view delimiter) {
-    if (delimiter.starts_with("\\n")) delimiter.remove_prefix(2);
-    return delimiter == ";" || ascii::equal_without_case(delimiter, "GO");
+bool is_delimiter(std::string_view pattern, std::string_view delimiter) {
+    if (pattern.starts_with("\\n")) pattern.remove_prefix(2);
+    return ascii::equal_without_case(pattern, delimiter);
+}
+
+bool opens_block(tsql::Tokens const& tokens, std::size_t at) {
+    return tokens.is(at, {"CASE"}) ||
+           (tokens.is(at, {"BEGIN"}) &&
+            !tokens.is(at + 1, {"CONVERSATION", "DIALOG", "DISTRIBUTED", "TRAN", "TRANSACTION"}));
 }
 
 }  // namespace
@@ -52,10 +59,27 @@ std::string_view property_reference(std::string_view text) {
     return end != std::string_view::npos && text[end] == '}' ? text.substr(0, end + 1) : std::string_view();
 }
 
+std::vector<std::string_view> statements_after_first(std::string_view text) {
+    tsql::Tokens const tokens(text);
+    std::vector<std::string_view> statements;
+    std::size_t depth = 0;
+    std::size_t first = 0;
+    for (std::size_t at = 0; at <= tokens.size(); ++at) {
+        if (opens_block(tokens, at)) ++depth;
+        if (depth > 0 && tokens.is(at, {"END"}) && !tokens.is(at + 1, {"CONVERSATION"})) --depth;
+        if (at < tokens.size() && (depth > 0 || tokens[at] != ";")) continue;
+        if (first > 0 && first < at)
+            statements.emplace_back(tokens[first].data(), tokens[at - 1].data() + tokens[at - 1].size());
+        first = at + 1;
+    }
+    return statements;
+}
+
 void Changelog::read(std::string_view line, Place const& place) {
     if (starts_changeset(line)) {
         doubt_.reset();
         delimiter_.clear();
+        splits_at_semicolons_ = true;
         read_attributes(after_directive(line, "changeset").value_or(""), place);
     }
     if (is_directive(line, "preconditions") || after_directive(line, "precondition-"))
@@ -80,7 +104,10 @@ void Changelog::read_attributes(std::string_view text, Place const& place) {
         if (colon == std::string::npos) continue;
         auto const name = ascii::lower(word.substr(0, colon));
         auto const value = colon + 1 < word.size() ? word.substr(colon + 1) : take_word(text);
-        bool const is_custom_delimiter = name == "enddelimiter" && !is_standard_delimiter(value);
+        bool const replaces_semicolon = name == "enddelimiter" && !is_delimiter(value, ";");
+        if (replaces_semicolon || (name == "splitstatements" && ascii::equal_without_case(value, "false")))
+            splits_at_semicolons_ = false;
+        bool const is_custom_delimiter = replaces_semicolon && !is_delimiter(value, "GO");
         if (is_custom_delimiter) delimiter_ = value;
         if (is_custom_delimiter || name.starts_with("context") || name == "labels" ||
             (name == "ignore" && !ascii::equal_without_case(value, "false")))

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "diagnosis/model/fact.hpp"
 #include "diagnosis/model/place.hpp"
@@ -17,6 +18,10 @@ bool starts_changeset(std::string_view line);
 /// The `${name}` at the start of the text. Empty if there is none.
 std::string_view property_reference(std::string_view text);
 
+/// The statements that follow the first one if the text is split at semicolons. A semicolon inside
+/// BEGIN ... END does not count, because a part of a block cannot run.
+std::vector<std::string_view> statements_after_first(std::string_view text);
+
 /// Follows a changelog line by line, and describes the current changeset.
 class Changelog {
 public:
@@ -26,6 +31,8 @@ public:
     [[nodiscard]] std::optional<Doubt> const& doubt() const { return doubt_; }
     /// Empty for `GO` and `;`.
     [[nodiscard]] std::string const& custom_delimiter() const { return delimiter_; }
+    /// Whether Liquibase splits the changeset at `;` and at a line that has only `/`.
+    [[nodiscard]] bool splits_at_semicolons() const { return splits_at_semicolons_; }
     /// Whether `ignoreLines` covers the next line, which then need not be T-SQL.
     [[nodiscard]] bool ignores_next_line() const { return ignored_lines_ > 0; }
 
@@ -35,6 +42,7 @@ private:
 
     std::optional<Doubt> doubt_;
     std::string delimiter_;
+    bool splits_at_semicolons_ = false;
     std::size_t ignored_lines_ = 0;
 };
 

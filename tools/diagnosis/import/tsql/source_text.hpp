@@ -20,6 +20,7 @@ public:
     [[nodiscard]] std::string_view text() const { return text_; }
     [[nodiscard]] std::string_view text(Node const& node) const;
     [[nodiscard]] Place place(Node const& node) const { return batch_->place_of(node.begin); }
+    [[nodiscard]] Batch const& batch() const { return *batch_; }
     /// Whether something in it was refused before it was parsed.
     [[nodiscard]] bool is_refused(Node const& node) const { return batch_->is_refused(node.begin, node.end); }
     /// Without brackets and quotes.

@@ -134,7 +134,11 @@ private:
         bool const is_delimited = !delimiter.empty() && within_ == Within::code &&
                                   text.ends_with(delimiter) && !text.ends_with("*/") &&
                                   text.find("--") == std::string_view::npos;
-        batch_.may_be_split = !delimiter.empty() && !is_delimited;
+        batch_.split = !delimiter.empty() && !is_delimited ? Batch::Split::anywhere : Batch::Split::nowhere;
+        if (file().changelog.splits_at_semicolons()) {
+            batch_.split = Batch::Split::at_semicolons;
+            if (within_ == Within::code && trim_start(text) == "/") line = ";\n";
+        }
         read_line(is_delimited ? text.substr(0, text.size() - delimiter.size()) : line);
         // A stray quote in an ignored line must not hide the lines after it.
         if (within_ == Within::code ? is_delimited : is_ignored) {

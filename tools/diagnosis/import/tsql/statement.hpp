@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -322,6 +323,8 @@ struct Module {
     std::optional<Procedure> procedure = std::nullopt;
     std::string schema = {};
     std::string name = {};
+    /// The parts of its text that the client may send as statements of their own.
+    std::vector<std::pair<std::string, Place>> split_off = {};
 };
 
 /// IF ... ELSE IF ... ELSE ...

@@ -13,6 +13,7 @@
 #include "diagnosis/import/tsql/condition_builder.hpp"
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/expression_builder.hpp"
+#include "diagnosis/import/tsql/liquibase.hpp"
 #include "diagnosis/import/tsql/parse.hpp"
 #include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
@@ -762,13 +763,15 @@ private:
     }
 
     void add_module(Node const& node, Statements& statements) {
-        if (auto const* const hidden = children(node).find(Kind::hidden_statement))
+        auto split_off = split_off_from(node);
+        if (auto const* const hidden = children(node).find(Kind::hidden_statement);
+            hidden != nullptr && split_off.empty())
             remark(*hidden, Severity::note,
                    fmt::format(
                        "{} is in the body of the preceding {} and does not run; add GO to end the body",
                        first_words(source_.text(), hidden->begin), first_words(source_.text(), node.begin)));
         report_quoted_dialogs(node);
-        Module module{all(children(node))};
+        Module module{.statements = all(children(node)), .split_off = std::move(split_off)};
         bool const begins_dialogs =
             std::any_of(module.statements.begin(), module.statements.end(),
                         [](Statement const& one) { return std::holds_alternative<BeginDialog>(one.what); });
@@ -784,7 +787,17 @@ private:
                     std::string(source_.text().substr(full_name->end, node.end - full_name->end)),
                     source_.place(node)};
         }
-        if (begins_dialogs || module.procedure) put(node, statements, std::move(module));
+        if (begins_dialogs || module.procedure || !module.split_off.empty())
+            put(node, statements, std::move(module));
+    }
+
+    [[nodiscard]] std::vector<std::pair<std::string, Place>> split_off_from(Node const& module) const {
+        std::vector<std::pair<std::string, Place>> parts;
+        if (source_.batch().split != Batch::Split::at_semicolons) return parts;
+        for (auto const text : liquibase::statements_after_first(source_.text(module)))
+            parts.emplace_back(text, source_.batch().place_of(
+                                         static_cast<std::size_t>(text.data() - source_.text().data())));
+        return parts;
     }
 
     void report_quoted_dialogs(Node const& module) {

@@ -114,6 +114,16 @@ TEST(ClientPorts, RaiseADoubtUntilTheUserDecides) {
     EXPECT_EQ(check({replica("EAST\\\\A"), script}).verdict, Verdict::cannot_tell);
 }
 
+TEST(ClientPorts, IncludeTheDefaultPortBesideANamedInstance) {
+    auto const script = change("east,1433");
+    auto const named = replica("EAST\\\\A");
+    EXPECT_EQ(check({named, script}).verdict, Verdict::cannot_tell);
+    EXPECT_EQ(check({named, script}, {{"east,1433", "EAST\\A"}}).verdict, Verdict::blocked);
+    EXPECT_EQ(check_groups({{"", {script}}, {"east,1500", {named}}}).verdict, Verdict::arrives);
+    EXPECT_EQ(check({replica(), script}).verdict, Verdict::blocked);
+    EXPECT_EQ(check({named, change("east\\B,1433")}).verdict, Verdict::arrives);
+}
+
 TEST(ClientPorts, MeanAnotherInstanceOnlyWithANewEndpointOnAnotherPort) {
     auto const verdict_after = [](std::string const& verb, int port) {
         return check({replica(),
@@ -182,6 +192,18 @@ TEST(LaterExports, AreSkippedIfTheyAreOlder) {
         EXPECT_THAT(result.warnings, HasSubstr("EAST2024.json: this export is skipped"));
     }
     EXPECT_EQ(check({old, change("east"), replica()}).verdict, Verdict::arrives);
+}
+
+TEST(LaterExports, DisplaceNothingIfTheyHaveOnlyTheQueue) {
+    Source const queue = {"queue.json", R"({
+        "server_properties": [{"server_name": "EAST", "utc_time": "2025-12-31T00:05:00"}],
+        "sys": {"transmission_queue": []}})"};
+    for (auto const& files : {std::vector{queue, replica()}, std::vector{replica(), queue},
+                              std::vector{saved({queue, replica("WEST", "SECONDARY")}), replica()}}) {
+        auto const result = check(files);
+        EXPECT_EQ(result.verdict, Verdict::arrives);
+        EXPECT_THAT(result.warnings, IsEmpty());
+    }
 }
 
 TEST(BindingGuards, SeeTheBindingsOfScripts) {

@@ -54,6 +54,39 @@ TEST(Liquibase, AProcedureDoesNotHideStatementsAfterACustomDelimiter) {
                         "endDelimiter");
 }
 
+TEST(Liquibase, AChangeAfterAProcedureOrViewIsInDoubt) {
+    for (std::string const attribute : {"", "endDelimiter:;", "splitStatements:true"})
+        for (std::string const module :
+             {"CREATE PROC P AS BEGIN SELECT CASE WHEN 1 = 1 THEN 1 END; END;",
+              "CREATE VIEW V AS SELECT 1 AS x;", "CREATE PROC P AS SELECT 1\r\n/\r",
+              "CREATE VIEW V AS SELECT 1 x; CREATE PROC P AS BEGIN TRAN;"})
+            expect_verdicts("++?", attribute + "\n" + module + "\nDROP ROUTE Out");
+    expect_verdicts("++?", "\nCREATE PROC P AS BEGIN DROP ROUTE Out; END;\nEXEC P;");
+    expect_verdicts("++?", "\nCREATE VIEW V AS SELECT 1 x;\nEXEC('DROP ROUTE Out');");
+}
+
+TEST(Liquibase, AStatementStaysInItsProcedureWithoutSplitting) {
+    for (std::string const attribute : {"splitStatements:false", "endDelimiter:GO"})
+        expect_verdicts("+++", attribute + "\nCREATE PROC P AS SELECT 1;\nDROP ROUTE Out;", "does not run");
+    expect_verdicts("+++", "\nCREATE PROC P AS BEGIN END CONVERSATION @h; DROP ROUTE Out; END;");
+    expect_verdicts("+++", "\nCREATE PROC P AS SELECT ';' -- ;\nDROP ROUTE Out");
+}
+
+TEST(Liquibase, OtherStatementsAfterAProcedureRaiseNoDoubt) {
+    expect_verdicts("+++",
+                    "\nCREATE PROC P AS SELECT 1;\nGRANT EXECUTE ON P TO Ann;\n"
+                    "ALTER QUEUE TillQueue WITH ACTIVATION (PROCEDURE_NAME = P);");
+    expect_verdicts("++-",
+                    "\nCREATE PROC P AS SELECT 1; BEGIN TRAN; COMMIT;\n--changeset ann:2\nDROP ROUTE Out");
+    expect_verdicts("+++-",
+                    "\nCREATE PROC P AS DECLARE @h uniqueidentifier;\n"
+                    "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Far' WITH ENCRYPTION = OFF;");
+}
+
+TEST(Liquibase, ASlashSeparatesOrdinaryStatements) {
+    expect_verdicts("++-", "\nCREATE QUEUE Spare\n/\nDROP ROUTE Out\n/\n");
+}
+
 TEST(Liquibase, APropertyIsAnUnknownValue) {
     for (std::string const statement :
          {"ALTER ROUTE Out WITH ADDRESS = '${x}'", "ALTER ENDPOINT Gate AS TCP (LISTENER_PORT = ${x})",
