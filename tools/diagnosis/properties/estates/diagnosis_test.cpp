@@ -134,16 +134,36 @@ TEST(Estates, TheWalkAgreesWithTheSimulator) {
     }));
 }
 
+// The deployment after the DBA has accepted every fix.
+Deployment with_all_fixes(Deployment const& deployment, sql::FixPlan plan) {
+    for (auto& step : plan.steps) step.fix.grade = sql::Grade::verified;
+    return updated(deployment, run_script(deployment, plan));
+}
+
+bool has_service_in_several_databases(Deployment const& deployment) {
+    std::set<ServiceName> seen;
+    for (auto const& database : deployment.databases)
+        for (auto const& service : database.services)
+            if (!seen.insert(service).second) return true;
+    return false;
+}
+
+// Rules 1 and 2 of the fix policy. Where several databases have a service, a route may lead to another one.
+bool may_withhold(Deployment const& deployment, sql::Fix const& fix) {
+    using diagnosis::Condition;
+    bool const doubts_link =
+        fix.failed_condition == Condition::established || fix.failed_condition == Condition::unambiguous;
+    return deployment.needs_decision || (doubts_link && has_service_in_several_databases(deployment));
+}
+
 TEST(Estates, TheScriptFixesTheFault) {
     EXPECT_TRUE(rc::check([] {
         auto const before = with_faults(healthy_deployment());
         RC_PRE(!all_messages_arrive(before));
-        auto plan = diagnose_exports(before).plan;
+        auto const plan = diagnose_exports(before).plan;
         RC_PRE(!before.is_ambiguous || claims_to_be_complete(plan));
-        if (before.needs_decision)
-            for (auto& step : plan.steps) step.fix.grade = sql::Grade::verified;
-        auto const after = updated(before, run_script(before, plan));
-        RC_ASSERT(all_messages_arrive(after));
+        RC_ASSERT(all_messages_arrive(with_all_fixes(before, plan)));
+        for (auto const& step : plan.steps) RC_ASSERT(is_executable(step) || may_withhold(before, step.fix));
     }));
 }
 
@@ -168,7 +188,7 @@ TEST(Estates, WhereAndLintOfferTheSameWorkingChangeForOneFault) {
         RC_PRE(!all_messages_arrive(before));
         // A return route without an identifier can reach two tenants. To `lint`, that is a second fault.
         RC_PRE(diagnosis::lint(diagnose_import(import_files(exports_of(healthy))).estate).plan.steps.empty());
-        auto found = diagnose_exports(before);
+        auto const found = diagnose_exports(before);
         auto const report = diagnosis::lint(found.estate);
         // `lint` can add changes for the routes of idle conversations.
         auto of_lint = changes_by_subject(report.plan);
@@ -178,13 +198,20 @@ TEST(Estates, WhereAndLintOfferTheSameWorkingChangeForOneFault) {
             if (finding.fix) RC_ASSERT(finding.server == finding.fix_server);
 
         if (before.is_ambiguous) return;
-        for (auto& step : found.plan.steps) step.fix.grade = sql::Grade::verified;
-        auto const after = updated(before, run_script(before, found.plan));
+        auto after = with_all_fixes(before, found.plan);
+        auto changed = changes_by_subject(found.plan);
         for (auto dialog : before.waiting) {
             for (std::size_t number = 0; number < healthy.databases.size(); ++number)
                 if (dialog.to_broker_instance == healthy.databases[number].guid)
                     dialog.to_broker_instance = after.databases[number].guid;
-            RC_ASSERT(simulate(after, dialog).works);
+            // One fault can spoil several tables on a path, and `where` may find them one run at a time.
+            // It must not need a second attempt at any of them.
+            while (!simulate(after, dialog).works) {
+                auto const next = diagnose_exports(after).plan;
+                RC_ASSERT(!next.steps.empty());
+                for (auto const& change : changes_by_subject(next)) RC_ASSERT(changed.insert(change).second);
+                after = with_all_fixes(after, next);
+            }
         }
     }));
 }
@@ -302,14 +329,27 @@ TEST(Estates, PartialInputGivesNoUnqualifiedWrongVerdict) {
     }));
 }
 
-TEST(Estates, ASecondRunProposesNothingNew) {
+// A repeated CREATE ROUTE has a new name.
+bool is_same_fix(sql::Change const& one, sql::Change const& other) {
+    auto const* a = diagnosis::resulting_route(one);
+    auto const* b = diagnosis::resulting_route(other);
+    if (a == nullptr || b == nullptr) return sql::statement(one, now()) == sql::statement(other, now());
+    return sql::database_of(one) == sql::database_of(other) &&
+           a->remote_service_name == b->remote_service_name && a->broker_instance == b->broker_instance;
+}
+
+// One fix is never evidence for another in the same run, so a second run may verify what the first left open.
+TEST(Estates, ASecondRunRepeatsNoFixAndFindsNothingAfterACompleteScript) {
     EXPECT_TRUE(rc::check([] {
         auto const deployment = with_faults(healthy_deployment());
         auto const first = diagnose_exports(deployment).plan;
         RC_PRE(changes_something(first));
         auto const second = diagnose_import(run_script(deployment, first)).plan;
-        RC_ASSERT(!changes_something(second));
-        RC_ASSERT(claims_to_be_complete(second) == claims_to_be_complete(first));
+        RC_ASSERT(claims_to_be_complete(first) == (second.steps.empty() && second.remaining.empty()));
+        for (auto const& done : first.steps)
+            for (auto const& step : second.steps)
+                RC_ASSERT(!is_executable(done) || done.server != step.server ||
+                          !is_same_fix(done.fix.change, step.fix.change));
     }));
 }
 
