@@ -73,9 +73,15 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
     auto resolved = aliases;
     ServerNames names;
     for (auto const& server : servers) add_names(names, server);
-    for (auto& alias : resolved)
+    for (auto& alias : resolved) {
         if (auto const found = names.find(ServerIdentity::parse(alias.server)); found.size() == 1)
             alias.server = found.front();
+        alias.binds_files = diagnosis::any_of(import.used_names, [&](std::string const& name) {
+            auto const host = ServerIdentity::parse(name).host;
+            return ascii::equal_without_case(alias.host, host) ||
+                   ascii::equal_without_case(alias.host, first_label(host));
+        });
+    }
     // If a script connects to an alias's HOST,PORT, no route can use that port. An alias for an unknown
     // server stays, so that it is rejected.
     ServerNames used;

@@ -136,7 +136,7 @@ MaybeCause route_for_another_identifier(TripHop const& at) {
             continue;
         if (!destinations.sites.empty() && !destinations.is_guess) {
             auto const& site = destinations.sites.front();
-            if (reach_of(at.estate, {at.table(), site, at.service(), true}, route) == Reach::elsewhere)
+            if (reach_of(at.estate, {at.table(), site, at.service(), true}, route).reach == Reach::elsewhere)
                 continue;
             return stale(
                 at, route, site,

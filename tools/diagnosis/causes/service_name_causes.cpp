@@ -67,7 +67,7 @@ std::string self_named_route_advice(TripHop const& at) {
     for (auto const& name : names) {
         auto const route = route_for_unused_name(at, name);
         if (!route || route->name != name || at.estate.index().conversations_to.contains(name)) continue;
-        if (site ? reach_of(at.estate, {at.table(), *site, at.service()}, *route) >= Reach::near_miss
+        if (site ? reach_of(at.estate, {at.table(), *site, at.service()}, *route).reach >= Reach::near_miss
                  : name != at.service().text() && name.find(at.service().text()) != std::string::npos)
             return fmt::format(
                 "Route {} has its own name as its SERVICE_NAME. If it was meant for these messages, change "

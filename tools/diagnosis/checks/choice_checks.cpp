@@ -139,7 +139,8 @@ std::vector<std::string_view> unrouted_neighbors(Estate const& estate, Table con
     Site const from{estate.index().servers.at(table.owner.name), table.database.name};
     auto const targets = destinations_of(estate, {*route.remote_service_name, route.broker_instance});
     for (auto const& site : targets.sites) {
-        if (reach_of(estate, {from, site, *route.remote_service_name}, route) < Reach::destination) continue;
+        if (reach_of(estate, {from, site, *route.remote_service_name}, route).reach < Reach::destination)
+            continue;
         for (auto const* service : user_services(estate.database(site)))
             if (table.live.named(service->text()).empty() && !ships_with_msdb(*service))
                 names.emplace_back(service->text());

@@ -70,8 +70,9 @@ void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
                         continue;
                     unseen.push_back(
                         {id(Kind::server_not_given), estate.server(from).name, database.name,
-                         fmt::format("route {} was not followed to {} (no given server listens there)",
-                                     route->name, address.text())});
+                         fmt::format("route {} was not followed to {} ({})", route->name, address.text(),
+                                     address_ambiguity(estate, from, address)
+                                         .value_or("no given server listens there"))});
                 }
 }
 

@@ -119,9 +119,10 @@ std::set<std::size_t> broken_both_ways(Estate const& estate, std::vector<Probe> 
                  meant_destinations(estate, probes[index], services[probes[index].last_server]))
                 if (to != from) broken[{from, to}].push_back(index);
         for (auto const& to : destinations.sites)
-            if (to != from && (destinations.sites.size() == 1 || any_of(routes, [&](Route const& route) {
-                                   return reach_of(estate, {from, to, service}, route) >= Reach::near_miss;
-                               })))
+            if (to != from &&
+                (destinations.sites.size() == 1 || any_of(routes, [&](Route const& route) {
+                     return reach_of(estate, {from, to, service}, route).reach >= Reach::near_miss;
+                 })))
                 broken[{from, to}].push_back(index);
     }
     std::set<std::size_t> found;

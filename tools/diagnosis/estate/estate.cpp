@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unordered_set>
 #include <utility>
 
@@ -363,6 +364,14 @@ std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const&
         checks.emplace(server.connection_name(), std::move(check));
     }
     return checks;
+}
+
+std::optional<std::string> address_ambiguity(Estate const& estate, ServerId from, Address const& address) {
+    std::set<std::string> names;
+    for (auto const id : estate.index().hosts.ambiguous_servers(from, address))
+        names.insert(estate.server(id).name);
+    if (names.empty()) return std::nullopt;
+    return fmt::format("it could be {}", fmt::join(names, " or "));
 }
 
 std::vector<Address> network_addresses_of(Route const& route) {

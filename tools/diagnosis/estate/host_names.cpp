@@ -30,7 +30,7 @@ Expected<HostNames> HostNames::create(std::vector<Server> const& servers, std::v
             return tl::unexpected(Error{where, fmt::format("no given server is named '{}'", alias.server)});
         auto const parsed = host_and_port(alias.host);
         if (parsed.host.empty()) return tl::unexpected(Error{where, "an alias must be HOST or HOST:PORT"});
-        targets.push_back({parsed, server->second, !has_client_port(alias.host)});
+        targets.push_back({parsed, server->second, !has_client_port(alias.host), alias.binds_files});
         by_host[ascii::lower(parsed.host)].push_back(targets.back());
     }
     for (auto const& target : targets)
@@ -53,14 +53,15 @@ void HostNames::add_alias(std::vector<Server> const& servers, AliasTarget const&
     if (!is_shared && is_listener && role != ListenerRole::secondary) role = ListenerRole::primary;
     auto& names = names_[alias.server];
     if ((is_shared || is_listener) && names.shared_alias.empty()) names.shared_alias = host;
-    if (alias.is_declared) names.hosts.push_back(alias.address);
+    if (alias.is_declared) names.aliases.push_back({alias.address, alias.binds_files && !port});
+    if (names.domain.empty() && is_computer_name(alias.server, host)) names.domain = domain_of(host);
     add(host, {alias.server, port ? port : names.port, true, role, port.has_value(), alias.is_declared});
 }
 
 void HostNames::add(Server const& server) {
     ServerId const id = names_.size();
     auto const& facts = server.background.facts;
-    Names names{server.port(), {{server.host()}}};
+    Names names{server.port()};
     auto const add_own = [&](std::string const& host, std::optional<int> port) {
         add(host, {.server = id,
                    .port = port,
@@ -81,6 +82,8 @@ void HostNames::add(Server const& server) {
         auto const role = role_behind(server, host);
         add(host, {id, names.port, true, role == ListenerRole::none ? ListenerRole::unknown : role});
     }
+    names.domain = domain_of(server.host());
+    if (facts.server_name) names.reported = ascii::lower(facts.server_name->value);
     by_computer_[names.computer].push_back(id);
     names_.push_back(std::move(names));
 }
@@ -105,31 +108,84 @@ std::vector<HostNames::Entry> HostNames::by_other_form(std::string const& host) 
     return entries;
 }
 
-// The exact name wins over the short or qualified form of it, with two exceptions:
-// - A provisional server answers only to provisional servers of its domain, such as the rest of a lab.
-// - Another instance that is known to listen on the port counts, unless an exact one does too.
-std::vector<HostNames::Entry> HostNames::entries_for(ServerId from, std::string const& host,
-                                                     std::optional<int> port) const {
-    auto const is_hidden = [&](Entry const& one) {
+// A provisional server answers only to provisional servers of its domain, such as the rest of a lab.
+HostNames::Candidates HostNames::candidates_for(ServerId from, std::string const& host) const {
+    Candidates found{values_of(by_host_, host), by_other_form(host)};
+    found.erase_if([&](Entry const& one) {
         auto const& domain = names_[one.server].provisional_domain;
         return domain && !one.is_alias &&
                (domain != names_[from].provisional_domain || domain != domain_of(host));
-    };
-    auto exact = values_of(by_host_, host);
-    std::erase_if(exact, is_hidden);
+    });
+    // An alias, a listener or a declared qualified name identifies its computer.
+    auto const decisive = std::find_if(found.exact.begin(), found.exact.end(), [&](Entry const& one) {
+        return one.is_alias || first_label(host) != host;
+    });
+    if (decisive != found.exact.end())
+        found.erase_if([this, server = decisive->server](Entry const& one) {
+            return !one.is_alias && are_on_different_computers(server, one.server);
+        });
+    return found;
+}
+
+// Without both domains, the only sign is that two servers claim to be the same instance.
+bool HostNames::are_on_different_computers(ServerId one, ServerId other) const {
+    auto const& a = names_[one];
+    auto const& b = names_[other];
+    if (!a.domain.empty() && !b.domain.empty()) return a.domain != b.domain;
+    return one != other && !a.reported.empty() && a.reported == b.reported && a.instance == b.instance;
+}
+
+// The servers whose computers have the name, if there are several such computers. A listener or an alias
+// settles where a name leads.
+std::set<ServerId> HostNames::rivals_among(Candidates const& found) const {
+    if (any_of(found.exact, [](Entry const& one) { return one.is_alias; })) return {};
+    std::set<ServerId> servers;
+    for (auto const* entries : {&found.exact, &found.others})
+        for (auto const& one : *entries)
+            if (!one.is_alias) servers.insert(one.server);
+    for (auto const one : servers)
+        if (any_of(servers, [&](ServerId other) { return are_on_different_computers(one, other); }))
+            return servers;
+    return {};
+}
+
+std::optional<ServerId> HostNames::in_own_domain(ServerId from, std::set<ServerId> const& servers) const {
+    if (servers.contains(from)) return from;
+    for (auto const one : servers)
+        if (!names_[from].domain.empty() && names_[one].domain == names_[from].domain) return one;
+    return std::nullopt;
+}
+
+// A name that fits several computers is assumed to mean the one in the sender's domain. On one computer, the
+// exact name wins over its short or qualified form, unless only another instance is known to have the port.
+std::vector<HostNames::Entry> HostNames::entries_for(ServerId from, std::string const& host,
+                                                     std::optional<int> port) const {
+    auto found = candidates_for(from, host);
+    if (auto const rivals = rivals_among(found); !rivals.empty()) {
+        auto const chosen = in_own_domain(from, rivals);
+        if (!chosen) return {};
+        found.erase_if([&](Entry const& one) { return are_on_different_computers(*chosen, one.server); });
+        for (auto& one : found.exact) one.is_by_short_name = true;
+    }
+    auto const& exact = found.exact;
     if (any_of(exact, [&](Entry const& one) { return one.is_alias || one.port == port; })) return exact;
     auto entries = exact;
-    for (auto other : by_other_form(host)) {
+    for (auto other : found.others) {
         auto const is_same_instance = [&](Entry const& one) {
             return names_[one.server].instance == names_[other.server].instance;
         };
-        if (is_hidden(other) ||
-            (!exact.empty() && (other.port != port || other.is_alias || any_of(exact, is_same_instance))))
+        if (!exact.empty() && (other.port != port || other.is_alias || any_of(exact, is_same_instance)))
             continue;
         other.is_by_short_name = true;
         entries.push_back(other);
     }
     return entries;
+}
+
+std::set<ServerId> HostNames::ambiguous_servers(ServerId from, Address const& address) const {
+    auto rivals = rivals_among(candidates_for(from, ascii::lower(host_and_port(address.text()).host)));
+    if (in_own_domain(from, rivals)) rivals.clear();
+    return rivals;
 }
 
 std::vector<HostMatch> HostNames::on_same_computer(ServerId from, int port) const {

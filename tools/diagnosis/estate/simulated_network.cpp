@@ -69,6 +69,9 @@ private:
             return remark(
                 fmt::format("{}: route {} in {} leads to {}, a listener whose primary replica is not known",
                             from.name, route.name, table.database, address.text()));
+        if (auto const ambiguity = address_ambiguity(estate_, table.server, address))
+            return remark(fmt::format("{}: route {} in {} is not followed to {} ({})", from.name, route.name,
+                                      table.database, address.text(), *ambiguity));
         if (!match || !match->has_port || !address.is_well_formed())
             return remark(fmt::format("{}: route {} in {} leads to {}, where no given server listens",
                                       from.name, route.name, table.database, address.text()));

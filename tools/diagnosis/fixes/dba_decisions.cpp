@@ -33,8 +33,9 @@ std::string describe_reach(Estate const& estate, RouteReach const& found, Site c
                            route.address.text());
     auto plain = route;
     plain.broker_instance.reset();
-    bool const has_address = reach_of(estate, {from, to, route.remote_service_name.value_or(ServiceName(""))},
-                                      plain) >= Reach::destination;
+    bool const has_address =
+        reach_of(estate, {from, to, route.remote_service_name.value_or(ServiceName(""))}, plain).reach >=
+        Reach::destination;
     if (found.reach == Reach::near_miss || has_address)
         return fmt::format("{} leads toward {}, but with another {}", subject, object,
                            has_address ? "identifier" : "address");

@@ -33,6 +33,11 @@ void add_note(sql::Fix& fix, std::string_view note) {
     fix.note += note;
 }
 
+sql::Fix with_assumptions(sql::Fix fix, std::vector<Assumed> const& assumptions) {
+    for (auto const& one : assumptions) add_note(fix, "This assumes that " + one.sentence + ".");
+    return fix;
+}
+
 void ask_for_value(sql::Fix& fix, std::string_view how) {
     fix.grade = sql::Grade::needs_value;
     add_note(fix, how);

@@ -6,13 +6,16 @@
 // 2. Changing a route's address or identifier, or enabling a broker, is the DBA's decision. So is a fix
 //    that depends on such a change, or for which two databases qualify.
 // 3. An executable fix must work, harm no other message, and be able to run.
-// 4. A host that an executable fix introduces is a declared name of a given server.
+// 4. A host that an executable fix introduces is a declared name of a given server. An assumed name never
+//    picks one of several targets for a new route.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "diagnosis/diagnostic.hpp"
 #include "diagnosis/model/fix_condition.hpp"
 #include "diagnosis/model/fix_script.hpp"
 
@@ -30,6 +33,9 @@ struct Objection {
 void grade(sql::Fix& fix, std::optional<Objection> const& objection);
 
 void add_note(sql::Fix& fix, std::string_view note);
+
+/// The fix as a script shows it, with a note for each assumption.
+sql::Fix with_assumptions(sql::Fix fix, std::vector<Assumed> const& assumptions);
 
 /// For a statement with a placeholder, which is never executable.
 void ask_for_value(sql::Fix& fix, std::string_view how);

@@ -8,9 +8,11 @@
 #include <vector>
 
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/walk/gaps.hpp"
 #include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
@@ -44,6 +46,7 @@ public:
         if (auto found = has_no_route(link, delivery)) return found;
         if (auto found = lacks_several_routes(link, delivery)) return found;
         if (auto found = another_target_qualifies(link)) return found;
+        if (auto found = assumed_name_picks_target(link, delivery)) return found;
         return another_sender_qualifies(link);
     }
 
@@ -121,6 +124,39 @@ private:
             if (CandidateLink(given_, conversation_, link.sender, other).support() > 0)
                 return ambiguity(link.target, other);
         return std::nullopt;
+    }
+
+    // Only a declared name or an identifier can direct a new route to one of several targets.
+    [[nodiscard]] MaybeObjection assumed_name_picks_target(CandidateLink const& link,
+                                                           Hop const& delivery) const {
+        auto const is_declared = [](RouteReach const& one) {
+            return one.reach >= Reach::destination && one.assumed_names.empty();
+        };
+        auto const& names = (link.back.reach >= Reach::destination ? link.back : link.out).assumed_names;
+        if (names.empty() || is_declared(link.out) || link.is_target_named || link.is_sender_named ||
+            conversation_.message.sent_by != SentBy::initiator || !takes_new_route(delivery))
+            return std::nullopt;
+        auto const& [host, server] = *names.begin();
+        for (auto const& other : namesakes(link.target, conversation_.message.to_service_name))
+            if (!given_.server(other.server).is_standby(other.database))
+                return Objection{
+                    Condition::unambiguous,
+                    fmt::format("{} Only the assumption that {} is {} favors the first.",
+                                ambiguity(link.target, other).sentence, host, given_.server(server).name)};
+        return std::nullopt;
+    }
+
+    // A route that renews another one keeps its address, so it is not new.
+    [[nodiscard]] bool takes_new_route(Hop const& delivery) const {
+        for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop)) {
+            auto const& route = hop->decision.lookup.route;
+            Site const table{hop->server, hop->decision.lookup.table};
+            if (!route || given_.has_route_named(table, route->name)) continue;
+            auto const old = reach_of(
+                given_, {table, {delivery.server, delivery.database}, conversation_.message.to_service_name});
+            if (!old.route || old.route->address != route->address) return true;
+        }
+        return false;
     }
 
     // Sharing a server with an end of the link is not enough to compete with a sender that has a route.
@@ -203,6 +239,20 @@ int CandidateLink::support() const {
 
 Site origin_of(Conversation const& conversation) {
     return {conversation.server, conversation.message.origin_database.value_or("msdb")};
+}
+
+void list_assumed_names(Estate const& given, TripHop const& at, Site const& target, Diagnostic& cause) {
+    CandidateLink link(given, at.conversation, origin_of(at.conversation), target);
+    auto names = std::move(link.out.assumed_names);
+    names.merge(link.back.assumed_names);
+    if (auto const* route = resulting_route(cause.fix->change)) {
+        Direction const direction{{given.index().servers.at(cause.fix_server), cause.database},
+                                  at.walk.is_return() ? link.sender : target,
+                                  at.service()};
+        names.merge(reach_of(at.estate, direction, *route).assumed_names);
+    }
+    for (auto const& [host, server] : names)
+        add_once(cause.assumptions, assumed_name(given.server(server), host));
 }
 
 std::optional<Objection> check_links(Estate const& given, Conversation const& conversation,

@@ -8,6 +8,7 @@
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/route_reach.hpp"
 #include "diagnosis/walk/round_trip.hpp"
+#include "diagnosis/walk/trip_hop.hpp"
 
 namespace ssbroute::diagnosis {
 
@@ -29,6 +30,10 @@ struct CandidateLink {
 
 /// The sending database; msdb for a message from outside.
 Site origin_of(Conversation const& conversation);
+
+/// Adds to the cause the assumed names that its fix depends on: those in the routes of the link to `target`,
+/// and in the route that the fix leaves behind.
+void list_assumed_names(Estate const& given, TripHop const& at, Site const& target, Diagnostic& cause);
 
 /// The evidence that a link needs.
 enum class Requirement : std::uint8_t {

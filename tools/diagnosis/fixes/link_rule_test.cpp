@@ -53,6 +53,79 @@ TEST_F(LinkRule, AnExpiredRouteIsNotRevivedBesideALaterOne) {
     }
 }
 
+// Sales has no route. Parts has one to a name that is only assumed to mean shop.
+class AssumedLink : public GradeTest {
+public:
+    AssumedLink() {
+        sales.routes.clear();
+        parts.routes = {route_via("Orders", "shop.lab.test")};
+    }
+
+    void add_second_target() { hosts["spare"].databases["Parts"] = {guid_3, {"Stock"}}; }
+
+    void expect_listed(std::string const& sentence) const {
+        auto const found = diagnosis::diagnose(estate()).value();
+        EXPECT_THAT(found.answers.front().assumptions,
+                    testing::Contains(testing::Field(&diagnosis::Assumed::sentence, sentence)));
+        ASSERT_EQ(found.plan.steps.size(), 1U);
+        EXPECT_THAT(found.plan.steps.front().fix.note, HasSubstr(sentence));
+    }
+};
+
+TEST_F(AssumedLink, IsListedInTheAnswerAndInTheScript) {
+    EXPECT_TRUE(has_executable_fix());
+    expect_listed("shop.lab.test is another name for shop");
+    add_second_target();
+    expect_listed("shop.lab.test is another name for shop");
+}
+
+TEST_F(AssumedLink, IsListedIfAForwarderUsesTheName) {
+    add_hub().back() = route_via("Orders", "shop.lab.test");
+    sales.routes.clear();
+    expect_listed("shop.lab.test is another name for shop");
+}
+
+TEST_F(AssumedLink, CanBeRenewedAndIsListed) {
+    add_second_target();
+    sales.routes = {route_via("Stock", "depot.lab.test").until("2025-01-01T00:00:00Z")};
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot.lab.test:4022"));
+    expect_listed("depot.lab.test is another name for depot");
+}
+
+TEST_F(AssumedLink, CannotPickOneOfSeveralTargets) {
+    add_second_target();
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
+    EXPECT_THAT(note(), HasSubstr("shop.lab.test"));
+    add_hub() = {route_via("Orders", "shop.lab.test")};
+    EXPECT_EQ(failed_condition(), Condition::unambiguous);
+}
+
+TEST_F(AssumedLink, PicksATargetWithAnAliasOrAnIdentifier) {
+    add_second_target();
+    aliases = {{"shop.lab.test", "shop"}};
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+    aliases.clear();
+    order.message.to_broker_instance.emplace(guid_2);
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+    order.message.to_broker_instance.reset();
+    parts.routes = {route_via("Orders", "shop.lab.test").with(guid_1)};
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+}
+
+TEST_F(AssumedLink, DoesNotCountAStandbyAsATarget) {
+    add_second_target();
+    facts("spare", "Parts").role = Known<ReplicaRole>{ReplicaRole::secondary};
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+}
+
+TEST_F(AssumedLink, StillGetsItsReturnRoute) {
+    add_second_target();
+    sales.routes = {route_via("Stock", "depot.lab.test")};
+    parts.routes.clear();
+    EXPECT_THAT(fixes(), StartsWith("depot: CREATE ROUTE"));
+    expect_listed("depot.lab.test is another name for depot");
+}
+
 TEST_F(LinkRule, AServiceNameAloneConnectsNothing) {
     sales.routes.clear();
     parts.routes.clear();

@@ -9,6 +9,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/router.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -40,53 +41,61 @@ public:
         return best_of(table.unnamed().without_identifier().without_local().all());
     }
 
-    [[nodiscard]] Reach of_route(Route const& route) const {
+    [[nodiscard]] RouteReach of_route(Route const& route) const {
         auto const& named = route.broker_instance;
         if (named && named != destination_identifier_ && !estate_.sites_with(*named).empty())
-            return Reach::elsewhere;
-        auto const address = of_addresses(route);
+            return {Reach::elsewhere, route};
+        auto found = of_addresses(route);
+        found.route = route;
+        auto& reach = found.reach;
         if (named == destination_identifier_)
-            return address == Reach::elsewhere || address == Reach::near_miss
-                       ? Reach::near_miss
-                       : Reach::destination_by_identifier;
-        if (!named || !estate_.server(direction_.to.server).knows_identifier(direction_.to.database))
-            return address;
-        return address == Reach::elsewhere ? address : Reach::near_miss;
+            reach = reach == Reach::elsewhere || reach == Reach::near_miss ? Reach::near_miss
+                                                                           : Reach::destination_by_identifier;
+        else if (named && reach != Reach::elsewhere &&
+                 estate_.server(direction_.to.server).knows_identifier(direction_.to.database))
+            reach = Reach::near_miss;
+        return found;
     }
 
 private:
-    // Only the live routes count, or else those that expired last.
+    // Only the live routes count, or else those that expired last. Among equals, declared names win.
     [[nodiscard]] RouteReach best_of(std::span<Route const> routes) const {
         bool const has_live = any_of(routes, [&](Route const& one) { return estate_.is_live(one); });
         std::optional<UtcTime> last;
         for (auto const& route : routes) last = std::max(last, route.lifetime);
+        auto const rank = [](RouteReach const& one) {
+            return std::pair(one.reach, one.assumed_names.empty());
+        };
         RouteReach best;
         for (auto const& route : routes)
             if (has_live ? estate_.is_live(route) : route.lifetime == last)
-                if (auto const reach = of_route(route); !best.route || reach > best.reach)
-                    best = {reach, route};
+                if (auto found = of_route(route); !best.route || rank(found) > rank(best))
+                    best = std::move(found);
         return best;
     }
 
-    [[nodiscard]] Reach of_addresses(Route const& route) const {
+    [[nodiscard]] RouteReach of_addresses(Route const& route) const {
         auto const server = direction_.from.server;
         if (route.address.is_local())
-            return hosts_destination(server) ? Reach::destination : Reach::elsewhere;
+            return {hosts_destination(server) ? Reach::destination : Reach::elsewhere};
         auto addresses = network_addresses_of(route);
         if (route.address.is_transport()) {
             auto const in_name = Address::that_begins(direction_.service.text());
-            if (!in_name) return Reach::dead_end;
+            if (!in_name) return {Reach::dead_end};
             addresses = {*in_name};
         }
-        auto best = Reach::elsewhere;
+        RouteReach best{Reach::elsewhere};
         for (auto const& address : addresses)
             for (auto const& match : estate_.index().hosts.resolve(server, address)) {
-                auto const reach = hosts_destination(match.server) ? Reach::destination
-                                                                   : through_forwarder(match.server, route);
-                if (match.has_port && address.is_well_formed())
-                    best = std::max(best, reach);
-                else if (reach >= Reach::near_miss)
-                    best = std::max(best, Reach::near_miss);
+                auto found = hosts_destination(match.server) ? RouteReach{Reach::destination}
+                                                             : through_forwarder(match.server, route);
+                if (!match.has_port || !address.is_well_formed())
+                    found.reach = found.reach >= Reach::near_miss ? Reach::near_miss : Reach::elsewhere;
+                if (found.reach == Reach::elsewhere) continue;
+                best.reach = std::max(best.reach, found.reach);
+                best.assumed_names.merge(found.assumed_names);
+                if (match.is_assumed() && match.role != ListenerRole::secondary)
+                    best.assumed_names.emplace(host_and_port(address.text()).host, match.server);
             }
         return best;
     }
@@ -97,24 +106,24 @@ private:
         });
     }
 
-    [[nodiscard]] Reach through_forwarder(ServerId server, Route const& route) const {
-        if (!is_one_of(server, estate_.index().forwarders)) return Reach::elsewhere;
+    [[nodiscard]] RouteReach through_forwarder(ServerId server, Route const& route) const {
+        if (!is_one_of(server, estate_.index().forwarders)) return {Reach::elsewhere};
         auto onward = *this;
         onward.direction_.from = {server, "msdb"};
         onward.direction_.is_named |= route.broker_instance == destination_identifier_;
         onward.message_identifier_ = route.broker_instance.value_or(message_identifier_);
         // A search that returns to this forwarder has found a loop.
         auto const [known, is_new] =
-            forwarded_->try_emplace({server, onward.message_identifier_}, Reach::elsewhere);
-        if (is_new) known->second = onward.of_table().reach;
-        bool const ends_here = known->second == Reach::dead_end && !onward.direction_.is_named &&
+            forwarded_->try_emplace({server, onward.message_identifier_}, RouteReach{Reach::elsewhere});
+        if (is_new) known->second = onward.of_table();
+        bool const ends_here = known->second.reach == Reach::dead_end && !onward.direction_.is_named &&
                                any_of(estate_.routing(server).databases(), [&](Database const& one) {
                                    return has_service(one, direction_.service);
                                });
-        return ends_here ? Reach::elsewhere : known->second;
+        return ends_here ? RouteReach{Reach::elsewhere} : known->second;
     }
 
-    using Forwarded = std::map<std::pair<ServerId, BrokerIdentifier>, Reach>;
+    using Forwarded = std::map<std::pair<ServerId, BrokerIdentifier>, RouteReach>;
 
     Estate const& estate_;
     Direction direction_;
@@ -129,7 +138,7 @@ RouteReach reach_of(Estate const& estate, Direction const& direction) {
     return ReachSearch(estate, direction).of_table();
 }
 
-Reach reach_of(Estate const& estate, Direction const& direction, Route const& route) {
+RouteReach reach_of(Estate const& estate, Direction const& direction, Route const& route) {
     return ReachSearch(estate, direction).of_route(route);
 }
 

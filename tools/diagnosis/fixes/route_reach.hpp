@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/estate/estate.hpp"
@@ -33,11 +35,13 @@ struct RouteReach {
     Reach reach = Reach::dead_end;
     /// The route of `from`.
     std::optional<Route> route = {};
+    /// The hosts on the path that are only assumed to mean a server, and those servers.
+    std::set<std::pair<std::string, ServerId>> assumed_names = {};
 };
 
 /// Follows the routes of `from` for the service, through any forwarders.
 RouteReach reach_of(Estate const& estate, Direction const& direction);
-Reach reach_of(Estate const& estate, Direction const& direction, Route const& route);
+RouteReach reach_of(Estate const& estate, Direction const& direction, Route const& route);
 
 /// The name of a service, then the names that look the same and belong to no other service.
 std::vector<ServiceName> spellings_of(Estate const& estate, ServiceName const& service);

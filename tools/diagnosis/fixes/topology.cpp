@@ -108,22 +108,48 @@ NameKind kind_of(Estate const& estate, std::string_view host, ListenerRole role,
     return is_listener ? NameKind::other_listener : NameKind::server;
 }
 
-// Chooses among the declared names: the database's listener, then a name that routes use, then the server's
-// own.
+// An alias with a port says that the host's other ports do not reach the server.
+bool is_unmapped(std::vector<DeclaredAlias> const& aliases, std::string_view host, int port) {
+    bool has_other_port = false;
+    for (auto const& alias : aliases) {
+        if (!ascii::equal_without_case(alias.address.host, host)) continue;
+        if (alias.address.port.value_or(port) == port) return false;
+        has_other_port = true;
+    }
+    return has_other_port;
+}
+
+// The names that may be declared for the database's server, each with whether it counts as an alias.
+std::vector<std::pair<HostAndPort, bool>> names_for(Estate const& estate, Site const& site) {
+    auto const& server = estate.server(site.server);
+    auto const& hosts = estate.index().hosts;
+    std::vector<std::pair<HostAndPort, bool>> names;
+    names.emplace_back(HostAndPort{server.host()}, false);
+    // A client's name for the server is of use only if it supplies the domain, or names the listener.
+    for (auto const& [address, may_be_client_only] : hosts.aliases_of(site.server))
+        if (!may_be_client_only || hosts.is_computer_name(site.server, address.host) ||
+            ascii::equal_without_case(address.host, hosts.shared_alias(site.server)))
+            names.emplace_back(address, !may_be_client_only);
+    names.emplace_back(HostAndPort{listener_of(server, site.database)}, false);
+    for (auto const& one : values_of(estate.index().routed_addresses, site.server))
+        names.emplace_back(host_and_port(one.first), false);
+    return names;
+}
+
+// Chooses among the declared names: the database's listener, a name that routes use, an alias, and last the
+// server's own name.
 NextAddress address_of(Estate const& estate, ServerId from, Site const& site) {
     auto const& hosts = estate.index().hosts;
     auto const& server = estate.server(site.server);
     auto const& routed = values_of(estate.index().routed_addresses, site.server);
     auto const& ports = values_of(estate.index().routed_ports, site.server);
     int const port = server.port().value_or(ports.empty() ? usual_broker_port : *ports.begin());
-    auto names = hosts.names_of(site.server);
-    names.push_back({listener_of(server, site.database)});
-    for (auto const& one : routed) names.push_back(host_and_port(one.first));
 
     NextAddress next;
-    std::optional<std::array<bool, 7>> best;
+    std::optional<std::array<bool, 8>> best;
     std::set<std::string> undeclared;
-    for (auto const& name : names) {
+    for (auto const& [name, is_alias] : names_for(estate, site)) {
+        if (is_unmapped(hosts.aliases_of(site.server), name.host, name.port.value_or(port))) continue;
         auto const address = tcp_address(name.host, name.port.value_or(port));
         for (auto const& match : hosts.resolve(from, address)) {
             if (match.server != site.server || !address.is_well_formed()) continue;
@@ -142,6 +168,7 @@ NextAddress address_of(Estate const& estate, ServerId from, Site const& site) {
                                      users.contains(from),
                                      is_used_alias,
                                      !users.empty(),
+                                     is_alias,
                                      knows_port};
             if (!match.is_declared || (best && rank <= *best)) continue;
             best = rank;

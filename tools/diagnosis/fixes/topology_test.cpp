@@ -48,11 +48,25 @@ TEST_F(NewAddress, NeedsAnAliasToChooseAmongDomains) {
 
 TEST_F(NewAddress, KeepsThePortOfAnAliasAndPrefersTheNameThatThisServerUses) {
     aliases = {{"gate:14022", "shop"}};
-    EXPECT_THAT(fixes(), EndsWith("'TCP://shop:4022';"));
+    EXPECT_THAT(fixes(), EndsWith("'TCP://gate:14022';"));
     add_neighbor("gate:14022", "west");
     EXPECT_THAT(fixes(), EndsWith("'TCP://gate:14022';"));
     add_neighbor("shop:4022");
     EXPECT_THAT(fixes(), EndsWith("'TCP://shop:4022';"));
+}
+
+TEST_F(NewAddress, PrefersANameThatRoutesUseToAnUnusedAlias) {
+    aliases = {{"gate", "shop"}};
+    EXPECT_THAT(fixes(), EndsWith("'TCP://gate:4022';"));
+    add_neighbor("shop:4022", "west");
+    EXPECT_THAT(fixes(), EndsWith("'TCP://shop:4022';"));
+}
+
+TEST_F(NewAddress, NeverHasTheUnmappedPortOfAnAliasedHost) {
+    aliases = {{"shop:14022", "shop"}};
+    EXPECT_THAT(fixes(), EndsWith("'TCP://shop:14022';"));
+    add_neighbor("SHOP:4022");
+    EXPECT_THAT(fixes(), EndsWith("'TCP://shop:14022';"));
 }
 
 TEST_F(NewAddress, NeverComesFromAnAliasWithAComma) {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/planner/change_keys.hpp"
 #include "diagnosis/planner/final_causes.hpp"
 #include "diagnosis/planner/planner.hpp"
@@ -31,7 +32,7 @@ sql::FixPlan script_plan(Plan const& plan, std::vector<Diagnostic const*> const&
         if (one->fix)
             script.steps.push_back(
                 {estate.server(estate.index().servers.at(one->fix_server)).connection_name(), one->message,
-                 *one->fix});
+                 with_assumptions(*one->fix, one->assumptions)});
         else
             script.remaining.push_back(
                 fmt::format("{}{}{}{}", script.has_several_servers ? one->server + ": " : "", one->message,

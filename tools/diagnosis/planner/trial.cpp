@@ -135,6 +135,8 @@ bool TrialRunner::examine(std::size_t index, RelatedConversation const* related,
             }
             if (is_ignored(index, cause)) cause.fix.reset();
             bool const is_complete = cause.fix && cause.fix->grade != sql::Grade::needs_value;
+            auto target = is_complete ? target_of(at, cause) : std::nullopt;
+            if (target) list_assumed_names(given_, at, *target, cause);
             auto objection = is_complete ? check_change(at, cause) : std::nullopt;
             bool const is_candidate = is_complete && !objection;
             if (is_candidate) add_note(*cause.fix, unread_databases_note(at));
@@ -152,7 +154,6 @@ bool TrialRunner::examine(std::size_t index, RelatedConversation const* related,
                 cause.severity = Severity::warning;
                 cause.notes.emplace_back(related->note);
             }
-            auto target = is_complete ? target_of(at, cause) : std::nullopt;
             tasks_[index].record({std::move(cause), std::move(objection), std::move(target)});
         }
     return has_candidate;
@@ -161,9 +162,8 @@ bool TrialRunner::examine(std::size_t index, RelatedConversation const* related,
 bool TrialRunner::propose(Diagnostic const& cause, Trial const& trial, Round& round) const {
     auto effect = effect_key(cause.fix_server, cause.fix->change, given_.now());
     if (trial.effects.contains(effect) || accepted_.contains(effect)) return false;
-    PlannedFix planned{trial.estate.index().servers.at(cause.fix_server), cause.message, *cause.fix};
-    for (auto const& one : cause.assumptions)
-        add_note(planned.fix, fmt::format("This assumes that {}.", one.sentence));
+    PlannedFix planned{trial.estate.index().servers.at(cause.fix_server), cause.message,
+                       with_assumptions(*cause.fix, cause.assumptions)};
     // One missing route gets one fix. Another version of it waits, and is usually not needed in the next
     // round.
     if (auto const* create = std::get_if<sql::CreateRoute>(&planned.fix.change)) {

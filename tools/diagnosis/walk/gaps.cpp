@@ -224,6 +224,11 @@ Assumed assumed_on(Server const& server, Assumption const& assumption) {
     return {id(assumption.unknown), server.name, assumption.database, assumption.sentence};
 }
 
+Assumed assumed_name(Server const& server, std::string_view host) {
+    return {id(Unknown::host_name), server.name, "",
+            fmt::format("{} is another name for {}", host, server.name)};
+}
+
 std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
     std::vector<Assumed> found;
     auto const& server = estate.server(hop.server);
@@ -240,9 +245,7 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
             {id(Unknown::port), next.name, "",
              fmt::format("the Service Broker endpoint listens on port {} (its port was not given)",
                          *used.port)});
-    if (hop.link->to->is_by_short_name)
-        found.push_back({id(Unknown::host_name), next.name, "",
-                         fmt::format("{} is another name for {}", used.host, next.name)});
+    if (hop.link->to->is_by_short_name) found.push_back(assumed_name(next, used.host));
     return found;
 }
 

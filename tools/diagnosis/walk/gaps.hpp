@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "diagnosis/walk/path.hpp"
@@ -30,6 +31,7 @@ std::optional<std::string> procedure_note(Server const& server, ServiceName cons
 std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop);
 
 Assumed assumed_on(Server const& server, Assumption const& assumption);
+Assumed assumed_name(Server const& server, std::string_view host);
 
 /// Whether no route of the database was given at all.
 bool has_only_assumed_routes(Server const& server, Database const& database);

@@ -128,8 +128,20 @@ private:
             if (hop.ending == Ending::unknown_server && hop.link->given_replicas != ListenerRole::none) {
                 end_at_listener(hop);
             }
+            if (hop.ending == Ending::unknown_server) end_at_ambiguous_name(hop);
             walk_.hops.push_back(hop);
         }
+    }
+
+    void end_at_ambiguous_name(Hop& hop) const {
+        auto const& address = hop.link->address;
+        auto const ambiguity = address_ambiguity(estate_, hop.server, address);
+        if (!ambiguity) return;
+        hop.ending = Ending::undecided;
+        hop.gap =
+            Gap{fmt::format("The input does not show which server is at {}: {}.", address.text(), *ambiguity),
+                fmt::format("Give each server its qualified name with --instance, or add --alias {}=NAME.",
+                            host_and_port(address.text()).host)};
     }
 
     // No given server is the primary behind the listener. That blocks the message if the group has no

@@ -234,6 +234,58 @@ TEST(ServerNames, NoFixIsVerifiedForAConnectionNameThatFitsTwoServers) {
     EXPECT_THAT(with_name("production").offered, Not(IsEmpty()));
 }
 
+TEST(ServerNames, AnUnusedAliasThatBindsAFileSuppliesNoAddress) {
+    std::vector files = {store("depot"), depot("")};
+    EXPECT_THAT(result_of(files, {{"front", "STORE"}}).verified, ElementsAre("DEPOT TCP://front:4022"));
+    EXPECT_THAT(Result({{"", files}, {"front", {{"u.sql", extra}}}}, {{"front", "STORE"}}).verified,
+                ElementsAre("DEPOT TCP://STORE:4022"));
+    files.push_back(script("front"));
+    EXPECT_THAT(result_of(files, {{"front", "STORE"}}).verified, ElementsAre("DEPOT TCP://STORE:4022"));
+    files.push_back(route_to("front"));
+    EXPECT_THAT(result_of(files, {{"front", "STORE"}}).verified, ElementsAre("DEPOT TCP://front:4022"));
+}
+
+// The sender has a route to `depot`. Both depots report that name, and only the live one has a return route.
+Result with_two_depots(std::string const& sender, std::vector<Alias> const& aliases = {},
+                       std::string const& live = "depot.live.test",
+                       std::string const& lab = "depot.lab.test") {
+    auto copy = depot("");
+    copy.name = "copy.json";
+    copy.text.replace(copy.text.find("-1111-"), 6, "-2222-");
+    return Result({{sender, {store("depot")}}, {lab, {copy}}, {live, {depot("store")}}}, aliases);
+}
+
+TEST(ServerNames, AShortNameMeansTheComputerInTheSendersDomain) {
+    auto const live = with_two_depots("store.live.test");
+    EXPECT_EQ(live.verdict, Verdict::arrives);
+    EXPECT_THAT(live.assumptions, Contains("depot is another name for depot.live.test"));
+    auto const lab = with_two_depots("store.lab.test");
+    EXPECT_EQ(lab.verdict, Verdict::blocked);
+    EXPECT_THAT(lab.path, Not(Contains("depot.live.test")));
+    EXPECT_EQ(with_two_depots("store", {{"store.live.test", "store"}}).verdict, Verdict::arrives);
+}
+
+TEST(ServerNames, AShortNameForSeveralComputersIsUndecidedOutsideTheirDomains) {
+    for (auto const& result : {with_two_depots("store"), with_two_depots("store.old.test"),
+                               with_two_depots("store", {}, "production", "staging")}) {
+        EXPECT_EQ(result.verdict, Verdict::cannot_tell);
+        EXPECT_EQ(result.path.size(), 1U);
+        EXPECT_THAT(result.verified, IsEmpty());
+    }
+    EXPECT_EQ(with_two_depots("store", {{"depot", "depot.live.test"}}).verdict, Verdict::arrives);
+}
+
+TEST(ServerNames, APortDoesNotChooseBetweenComputers) {
+    auto moved = depot("store");
+    moved.name = "moved.json";
+    moved.text.replace(moved.text.find("4022"), 4, "4023");
+    Result const result({{"store.live.test", {store("depot")}},
+                         {"depot.live.test", {moved}},
+                         {"depot.lab.test", {depot("store")}}});
+    EXPECT_EQ(result.verdict, Verdict::blocked);
+    EXPECT_THAT(result.path, Not(Contains("depot.lab.test")));
+}
+
 TEST(ServerNames, AComparisonPairsAServerByItsMergedName) {
     auto const servers_of = [](std::vector<Source> sources) {
         std::vector<diagnosis::Server> servers;
