@@ -92,7 +92,13 @@ bool Server::is_merged_name(std::string_view host) const {
 }
 
 // The name that the user chose may be only a label, so it is used only if the input does not contradict it.
-// A merged name is only an assumption, so it is never used.
+// A merged name is only an assumption, so it is never used. For an export that reports SQL01\A:
+//
+//   given as              host()                connection_name()       own_names()
+//   sql01.corp.example\A  sql01.corp.example    sql01.corp.example\A    SQL01\A
+//   production            SQL01                 SQL01\A                 SQL01\A
+//
+// For a script that connects to `sql01,14330`, they are `sql01`, `sql01,14330` and nothing.
 std::string Server::host() const {
     auto label = host_and_port(name).host;
     if (is_loopback_host(label)) label.clear();

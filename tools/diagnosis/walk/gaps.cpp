@@ -73,6 +73,87 @@ bool lacks_service_list(Server const& server) {
                    [](Database const& one) { return !user_services(one).empty(); });
 }
 
+// The sending database only looks disabled.
+std::optional<Gap> sender_gap(Estate const& estate, Site const& sender) {
+    auto const& server = estate.server(sender.server);
+    if (server.is_standby(sender.database))
+        return Gap{fmt::format("Database {} is a standby on this server, so it sends nothing here.",
+                               sender.database),
+                   active_copy_sentence(estate, sender)};
+    if (server.facts(sender.database).is_unreadable)
+        return Gap{fmt::format("Database {} could not be read.", sender.database), export_again};
+    return std::nullopt;
+}
+
+// The export could not see the whole routing table.
+std::optional<Gap> table_gap(Server const& server, std::string const& table) {
+    if (is_known_to_be(server.background.facts.login_sees_everything, false))
+        return Gap{"The login that made the export cannot see all routes and services.",
+                   "Export the server again as a member of sysadmin."};
+    if (server.facts(table).is_unreadable)
+        return Gap{fmt::format("The routes of database {} could not be read.", table), export_again};
+    return std::nullopt;
+}
+
+// Whether one of these databases is on a server that was kept apart from this one, but may be the same.
+bool is_on_namesake(Estate const& estate, Server const& server, std::vector<Site> const& sites) {
+    return any_of(sites, [&](Site const& site) {
+        auto const& other = estate.server(site.server);
+        return is_one_of(other.name, server.background.facts.namesakes) ||
+               is_one_of(server.name, other.background.facts.namesakes);
+    });
+}
+
+// A setting or a route that was not given may carry the message on.
+std::optional<Gap> routing_gap(Server const& server, Walk const& walk, Hop const& hop) {
+    auto const rule = hop.decision.last_rule;
+    auto const& origin = walk.message.origin_database;
+    if (rule == Rule::forward_1 && !server.knows_forwarding())
+        return Gap{
+            "The message has to be forwarded, and the endpoint's MESSAGE_FORWARDING setting was not given.",
+            how_to_supply(server, "the endpoint", "sys.service_broker_endpoints")};
+    if (rule == Rule::match_4)
+        return Gap{
+            fmt::format("Database {} has no route for '{}', so the message waits for the dynamic routing "
+                        "service to supply one.",
+                        hop.decision.lookup.table, walk.message.to_service_name.text()),
+            "If it keeps waiting, check that service or create a static route.",
+            Kind::waiting_for_dynamic_routing};
+    if (walk.is_return() && !hop.previous && is_undescribed(server, *origin)) return routes_gap(*origin);
+    return std::nullopt;
+}
+
+// The server may have the service, although the input does not show it there.
+std::optional<Gap> service_gap(Estate const& estate, Walk const& walk, Hop const& hop,
+                               Destinations const& destinations) {
+    auto const& server = estate.server(hop.server);
+    auto const addressee = walk.addressee(hop);
+    if (hop.previous || hop.decision.looped || destinations.sites.empty())
+        for (auto const& [site, service] : estate.index().assumed_services)
+            if (site.server == hop.server && service == addressee.service && !walk.is_return())
+                return Gap{
+                    fmt::format(
+                        "A dialog in database {} is from service '{}', but the input does not define it.",
+                        site.database, service.text()),
+                    procedure_note(server, service)
+                        .value_or(how_to_supply(server, "the service", "sys.services"))};
+    // A route chose this server, so its own databases come before a namesake elsewhere.
+    if (hop.previous || hop.decision.looped) {
+        auto const unlisted = unlisted_candidates(estate, addressee, hop.server);
+        for (auto const& name : unlisted)
+            if (!is_known_to_be(server.facts(name).is_offline, true))
+                return unlisted_gap(estate, {hop.server, name}, addressee);
+        if (!unlisted.empty()) return std::nullopt;
+    }
+    if (!destinations.sites.empty()) return std::nullopt;
+    if (auto gap = inaccessible_database(estate, addressee, hop.server)) return gap;
+    if (hop.previous && lacks_service_list(server))
+        return Gap{"The services of this server were not given.",
+                   procedure_note(server, addressee.service)
+                       .value_or(how_to_supply(server, "the services", "sys.services"))};
+    return std::nullopt;
+}
+
 bool depends_on(TableLookup const& lookup, Assumption const& assumption) {
     return ascii::equal_without_case(lookup.table, assumption.database) && lookup.is_unnamed;
 }
@@ -123,69 +204,18 @@ std::optional<Gap> namesake_gap(Server const& server) {
 }
 
 std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop) {
+    if (auto const rule = hop.decision.last_rule; rule == Rule::enabled_2 || rule == Rule::enabled_3)
+        return rule == Rule::enabled_2 ? sender_gap(estate, {hop.server, *walk.message.origin_database})
+                                       : std::nullopt;
     auto const& server = estate.server(hop.server);
-    auto const rule = hop.decision.last_rule;
-    auto const& origin = walk.message.origin_database;
-    if (rule == Rule::enabled_2 && server.is_standby(*origin))
-        return Gap{fmt::format("Database {} is a standby on this server, so it sends nothing here.", *origin),
-                   active_copy_sentence(estate, {hop.server, *origin})};
-    if (rule == Rule::enabled_2 && server.facts(*origin).is_unreadable)
-        return Gap{fmt::format("Database {} could not be read.", *origin), export_again};
-    if (rule == Rule::enabled_2 || rule == Rule::enabled_3) return std::nullopt;
-    if (is_known_to_be(server.background.facts.login_sees_everything, false))
-        return Gap{"The login that made the export cannot see all routes and services.",
-                   "Export the server again as a member of sysadmin."};
-    if (auto const& table = hop.decision.lookup.table; server.facts(table).is_unreadable)
-        return Gap{fmt::format("The routes of database {} could not be read.", table), export_again};
-
-    auto const addressee = walk.addressee(hop);
-    auto const destinations = destinations_of(estate, addressee);
+    if (auto gap = table_gap(server, hop.decision.lookup.table)) return gap;
+    auto const destinations = destinations_of(estate, walk.addressee(hop));
     if (any_of(destinations.sites, [&](Site const& site) { return site.server == hop.server; }))
         return std::nullopt;
-    auto const is_on_namesake = [&](Site const& site) {
-        auto const& other = estate.server(site.server);
-        return is_one_of(other.name, server.background.facts.namesakes) ||
-               is_one_of(server.name, other.background.facts.namesakes);
-    };
-    if (hop.decision.misses_service && any_of(destinations.sites, is_on_namesake))
+    if (hop.decision.misses_service && is_on_namesake(estate, server, destinations.sites))
         return namesake_gap(server);
-    if (rule == Rule::forward_1 && !server.knows_forwarding())
-        return Gap{
-            "The message has to be forwarded, and the endpoint's MESSAGE_FORWARDING setting was not given.",
-            how_to_supply(server, "the endpoint", "sys.service_broker_endpoints")};
-    if (rule == Rule::match_4)
-        return Gap{
-            fmt::format("Database {} has no route for '{}', so the message waits for the dynamic routing "
-                        "service to supply one.",
-                        hop.decision.lookup.table, addressee.service.text()),
-            "If it keeps waiting, check that service or create a static route.",
-            Kind::waiting_for_dynamic_routing};
-    if (walk.is_return() && !hop.previous && is_undescribed(server, *origin)) return routes_gap(*origin);
-    if (!hop.decision.misses_service) return std::nullopt;
-    if (hop.previous || hop.decision.looped || destinations.sites.empty())
-        for (auto const& [site, service] : estate.index().assumed_services)
-            if (site.server == hop.server && service == addressee.service && !walk.is_return())
-                return Gap{
-                    fmt::format(
-                        "A dialog in database {} is from service '{}', but the input does not define it.",
-                        site.database, service.text()),
-                    procedure_note(server, service)
-                        .value_or(how_to_supply(server, "the service", "sys.services"))};
-    // A route chose this server, so its own databases come before a namesake elsewhere.
-    if (hop.previous || hop.decision.looped) {
-        auto const unlisted = unlisted_candidates(estate, addressee, hop.server);
-        for (auto const& name : unlisted)
-            if (!is_known_to_be(server.facts(name).is_offline, true))
-                return unlisted_gap(estate, {hop.server, name}, addressee);
-        if (!unlisted.empty()) return std::nullopt;
-    }
-    if (!destinations.sites.empty()) return std::nullopt;
-    if (auto gap = inaccessible_database(estate, addressee, hop.server)) return gap;
-    if (hop.previous && lacks_service_list(server))
-        return Gap{"The services of this server were not given.",
-                   procedure_note(server, addressee.service)
-                       .value_or(how_to_supply(server, "the services", "sys.services"))};
-    return std::nullopt;
+    if (auto gap = routing_gap(server, walk, hop)) return gap;
+    return hop.decision.misses_service ? service_gap(estate, walk, hop, destinations) : std::nullopt;
 }
 
 std::optional<std::string> removal_note(Estate const& estate, Walk const& walk, Hop const& hop) {
