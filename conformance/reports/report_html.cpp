@@ -41,8 +41,9 @@ std::string about(Report const& report) {
     std::string text = "<h2>This run</h2>\n<dl>\n";
     text += entry_of("suite", "ssbroute " + report.suite_version);
     text += entry_of("platform", report.platform);
-    text += entry_of("cases", fmt::format("{} of {}{}", report.cases.size(), report.selected,
-                                          report.ending == Ending::interrupted ? ", ended early" : ""));
+    text += entry_of("cases", report.ending == Ending::complete
+                                  ? fmt::format("{} of {}", report.cases.size(), report.selected)
+                                  : early_ending_text(report));
     if (report.shard.of > 1)
         text += entry_of("shard", fmt::format("{}/{}", report.shard.number, report.shard.of));
     if (report.repeat > 1) text += entry_of("each asked", fmt::format("{} times", report.repeat));

@@ -57,15 +57,16 @@ void add_checks(pugi::xml_node suite, Report const& report, Summary const& summa
         auto one = add_case(suite, "checks", check.id);
         if (check.held == Held::no) add_failure(one, "failure", "check", check.text);
     }
-    for (auto const& reading : readings_of(report)) {
-        auto one = add_case(suite, "profile", std::string(reading.id));
-        set_text(one.append_child("system-out"), text(reading, summary.profile.of(reading)));
-    }
+    if (has_results(report))
+        for (auto const& reading : readings_of(report)) {
+            auto one = add_case(suite, "profile", std::string(reading.id));
+            set_text(one.append_child("system-out"), text(reading, summary.profile.of(reading)));
+        }
     for (auto const& line : report.ratchet)
         add_failure(add_case(suite, "known failures", line), "failure", "ratchet", line);
     if (report.ending == Ending::interrupted)
         add_failure(add_case(suite, "checks", "complete"), "failure", "interrupted",
-                    fmt::format("interrupted after {} of {} cases", report.cases.size(), report.selected));
+                    early_ending_text(report));
 }
 
 void add_property(pugi::xml_node properties, char const* name, std::string const& value) {

@@ -1,6 +1,7 @@
 #include "conformance/reports/report_tap.hpp"
 
 #include <fmt/format.h>
+#include <span>
 
 #include "text/escape.hpp"
 
@@ -41,8 +42,8 @@ std::string case_line(Report const& report, CaseReport const& one, std::size_t n
 }  // namespace
 
 std::string tap_report(Report const& report, Summary const& summary) {
-    auto const count =
-        report.checks.size() + report.cases.size() + readings_of(report).size() + report.ratchet.size();
+    auto const listed = has_results(report) ? readings_of(report) : std::span<AnyReading const>();
+    auto const count = report.checks.size() + report.cases.size() + listed.size() + report.ratchet.size();
     auto text = fmt::format("TAP version 13\n1..{}\n", count);
     if (report.suite == Suite::timelines)
         text += diagnostic(fmt::format("level: {}", level_in_words(report.implementation.level))) +
@@ -56,12 +57,12 @@ std::string tap_report(Report const& report, Summary const& summary) {
         text += held ? "" : diagnostic(check.text);
     }
     for (auto const& one : report.cases) text += case_line(report, one, ++number);
-    for (auto const& reading : readings_of(report))
+    for (auto const& reading : listed)
         text += fmt::format("ok {} - reading {}\n", ++number,
                             for_tap(conformance::text(reading, summary.profile.of(reading))));
     for (auto const& warning : all_warnings(report)) text += diagnostic("warning: " + warning);
     for (auto const& line : report.ratchet) text += fmt::format("not ok {} - {}\n", ++number, for_tap(line));
-    if (report.ending == Ending::interrupted) text += "Bail out! interrupted\n";
+    if (report.ending == Ending::interrupted) text += "Bail out! " + early_ending_text(report) + "\n";
     return text;
 }
 

@@ -70,6 +70,22 @@ std::string difference(Report const& a, Report const& b) {
     return "";
 }
 
+// A check fails if it failed in any shard. It keeps the distinct texts of the shards with that result.
+std::vector<Check> merged_checks(std::vector<Check> const& checks) {
+    std::vector<Check> merged;
+    for (auto const& check : checks) {
+        auto const same =
+            std::find_if(merged.begin(), merged.end(), [&](Check const& one) { return one.id == check.id; });
+        if (same == merged.end())
+            merged.push_back(check);
+        else if (same->held == Held::yes && check.held == Held::no)
+            *same = check;
+        else if (same->held == check.held && same->text.find(check.text) == std::string::npos)
+            same->text += "\n" + check.text;
+    }
+    return merged;
+}
+
 std::vector<RuleScore> scores_of(Report const& report) {
     std::vector<RuleScore> scores;
     for (auto const rule : rule_ids()) scores.push_back({rule});
@@ -121,6 +137,19 @@ std::optional<Shard> shard_from(std::string_view text) {
 }
 
 bool has_results(Report const& report) { return report.ending == Ending::complete || !report.cases.empty(); }
+
+std::string early_ending_text(Report const& report) {
+    auto const has_failed = [&](std::string_view check_id) {
+        return std::any_of(report.checks.begin(), report.checks.end(), [&](Check const& check) {
+            return check.id == check_id && check.held == Held::no;
+        });
+    };
+    // A stopped run selects no cases, so any cases come from other shards.
+    std::string const subject = report.selected == 0 ? "the run" : "a shard";
+    if (has_failed("handshake")) return subject + " did not start";
+    if (report.selected == 0 || has_failed("run")) return subject + " ended without results";
+    return fmt::format("interrupted after {} of {} cases", report.cases.size(), report.selected);
+}
 
 std::vector<std::string> all_warnings(Report const& report) {
     auto warnings = report.warnings;
@@ -305,6 +334,7 @@ Expected<Report> merge(std::vector<Report> shards) {
         if (result.cases[i - 1].id == result.cases[i].id)
             return tl::unexpected(Error{"", fmt::format("duplicate case {}", result.cases[i].id)});
     result.shard = {};
+    result.checks = merged_checks(result.checks);
     overrule_minority(result, [](CaseReport const& one) { return one.known == Known::yes; });
     excuse_optional_failures(result);
     return result;

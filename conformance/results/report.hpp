@@ -142,6 +142,9 @@ struct Report {
 /// False if the run stopped before it could report any case.
 bool has_results(Report const& report);
 
+/// How an incomplete run ended, such as "the run did not start" or "interrupted after 3 of 8 cases".
+std::string early_ending_text(Report const& report);
+
 /// `warnings` and `exit_warning`.
 std::vector<std::string> all_warnings(Report const& report);
 

@@ -15,6 +15,10 @@ load conform
     grep -q '"passed": false' r.json
     grep -q '^not ok 1 - check handshake' r.tap
     grep -q '<h1>.*>failed<' r.html
+    for report in r.{xml,tap,html}; do grep -q 'the run did not start' "$report"; done
+    grep -q 'tests="2" failures="2"' r.xml
+    grep -qx '1\.\.1' r.tap
+    grep -q '"ending": "interrupted"' r.json
     cmp known.txt before.txt
     check_report report r.json
 }
@@ -27,6 +31,8 @@ load conform
     done
     run -2 conform --timelines --cases corpus --impl "$drops" --report json=timelines.json
     grep -q 'no timelines found' timelines.json
+    run -2 conform --cases missing --impl "$drops" --report tap=-
+    shows '^Bail out! the run ended without results$'
     check_report report ./*.json
 }
 
@@ -52,6 +58,21 @@ load conform
     shows '^check failed handshake: .*status 7'
     run -2 "$SSBROUTE" report merge 2.json --report junit=all.xml
     grep -q '<failure.*shard 1/2 is missing' all.xml
+}
+
+@test "a merged report has each check once, with the reason of every shard that failed it" {
+    judged 0 "$router" --shard 1/4 --report json=1.json
+    judged 2 'exit 7' --shard 2/4 --report json=2.json
+    judged 2 'exit 8' --shard 3/4 --report json=3.json
+    judged 0 "$router" --shard 4/4 --report json=4.json
+    run -1 "$SSBROUTE" report merge {1,2,3,4}.json --report tap=-
+    [ "$(grep -c ' - check handshake$' <<<"$output")" -eq 1 ]
+    [ "$(grep -c ' - check canary$' <<<"$output")" -eq 1 ]
+    shows '^not ok 1 - check handshake$'
+    shows 'status 7'
+    shows 'status 8'
+    shows_not 'reports its name and version'
+    shows '^Bail out! a shard did not start$'
 }
 
 @test "a run that stops early overwrites no input, even one that it has not read" {

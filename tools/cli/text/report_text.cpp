@@ -201,7 +201,6 @@ std::string warnings_text(Report const& report) {
     return text;
 }
 
-// Merged shards repeat their checks.
 std::string failed_checks_text(Report const& report) {
     std::set<std::string> failed;
     for (auto const& check : report.checks)
