@@ -68,7 +68,7 @@ void overrule(CaseReport& one, Answers profile, Answers declared) {
         one.verdict = Verdict::violates;
         one.some_reading_permits = true;
         one.explanation += fmt::format("; this contradicts {}, which other answers show",
-                                       text(PartialProfile{disputed, profile & disputed}));
+                                       text(PartialProfile::keeping(disputed, profile)));
     }
     std::erase_if(one.evidence, contradicts);
 }
