@@ -114,7 +114,6 @@ conformance_tests = executable(
         'timelines/timeline_verdict_test.cpp',
         'verdicts/decision_verdict_test.cpp',
         'verdicts/evidence_test.cpp',
-        'verdicts/outcome_verdict_test.cpp',
         'verdicts/profile_test.cpp',
         'verdicts/reading_fit_test.cpp',
         'verdicts/verdict_test.cpp',

@@ -49,7 +49,7 @@ further_options = property_options + {'dependencies': property_options['dependen
 simulating = static_library('simulating', 'support/simulating.cpp', kwargs: further_options)
 further_properties = static_library(
     'law-and-timeline-properties',
-    files('laws_test.cpp', 'mirroring_test.cpp', 'over_time_test.cpp', 'readings_over_time_test.cpp', 'recovery_test.cpp'),
+    files('laws_test.cpp', 'mirroring_test.cpp', 'outcome_verdicts_test.cpp', 'over_time_test.cpp', 'readings_over_time_test.cpp', 'recovery_test.cpp'),
     link_with: simulating,
     kwargs: further_options,
 )
@@ -58,16 +58,22 @@ foreach name, part : {'decision-properties': decision_properties, 'law-and-timel
         name,
         executable(name, link_whole: [property_runner, part], kwargs: property_options),
         protocol: 'gtest',
-        env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
+        env: rapidcheck_runs['200'],
         suite: name == 'decision-properties' ? ['property-tests', 'specification', 'routing', 'oracle'] : 'property-tests',
         timeout: 900,
     )
 endforeach
 
 test(
-    'counterexamples',
-    executable('counterexample-test', 'support/counterexample_test.cpp', link_whole: [property_runner, simulating], kwargs: further_options),
+    'counterexamples and shares',
+    executable(
+        'counterexample-test',
+        files('support/counterexample_test.cpp', 'support/runner_test.cpp'),
+        link_whole: [property_runner, simulating],
+        kwargs: further_options,
+    ),
     protocol: 'gtest',
+    env: rapidcheck_runs['200'],
     suite: 'property-tests',
     timeout: 300,
 )

@@ -20,7 +20,8 @@ namespace {
 class FalseProperty : public ::testing::TestWithParam<std::uint64_t> {
 protected:
     void falsify(void (*check)(Interest&)) {
-        output_ = run_property(check, {.seed = GetParam(), .maxSuccess = 1000}).failure;
+        auto const seed = rc::detail::configuration().testParams.seed + GetParam();
+        output_ = run_property(check, {.seed = seed, .maxSuccess = 1000}).failure;
     }
 
     void expect_printed(std::string const& text) const {

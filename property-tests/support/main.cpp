@@ -17,9 +17,6 @@
 namespace ssbroute::testing {
 namespace {
 
-// Below this number of runs a share says nothing.
-constexpr int fewest_runs_for_a_share = 100;
-
 // The mutation tests set this variable, so that only a false assertion counts as killing a mutant.
 bool ignores_shares() { return std::getenv("SSBROUTE_IGNORE_SHARES") != nullptr; }
 
@@ -28,13 +25,11 @@ public:
     explicit PropertyTest(Property const& property) : property_(property) {}
 
     void TestBody() override {
-        auto const [runs, occurred, failure] = run_property(property_.check, parameters(), metadata());
+        auto const share = ignores_shares() ? at_least(0) : property_.share;
+        auto const [runs, occurred, failure] = run_property(property_.check, parameters(), share, metadata());
         if (!failure.empty()) FAIL() << failure;
         RecordProperty("runs", runs);
         RecordProperty("case_occurred", occurred);
-        if (runs < fewest_runs_for_a_share || ignores_shares()) return;
-        EXPECT_GE(occurred * 100, property_.share.percent * runs)
-            << "the case that the property is about occurred in " << occurred << " of " << runs << " runs";
     }
 
 private:

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "support/counterexample.hpp"
+#include "test_support/shares.hpp"
 
 namespace ssbroute::testing {
 namespace {
@@ -26,17 +27,16 @@ CaseResult run_once(void (*check)(Interest&), Interest& interest) {
 
 }  // namespace
 
-PropertyResult run_property(void (*check)(Interest&), rc::detail::TestParams const& parameters,
+PropertyResult run_property(void (*check)(Interest&), rc::detail::TestParams const& parameters, AtLeast share,
                             rc::detail::TestMetadata const& metadata) {
-    PropertyResult result;
+    test::Share const claim{"the property's situation", share.percent};
     std::optional<std::string> failed_at;
     Counterexample smallest;
     auto const run = [&] {
         Interest interest;
         auto verdict = run_once(check, interest);
         if (verdict.type != CaseResult::Type::Failure) {
-            ++result.runs;
-            result.interesting_runs += interest.occurred() ? 1 : 0;
+            if (interest.occurred()) RC_TAG(claim.situation);
             return verdict;
         }
         // Shrinking must not drift to another failure, such as an input that is no longer valid.
@@ -46,15 +46,18 @@ PropertyResult run_property(void (*check)(Interest&), rc::detail::TestParams con
         smallest = std::move(current_run());
         return verdict;
     };
-    auto const checked = rc::detail::checkProperty(rc::detail::toProperty(run), metadata, parameters);
+    auto const checked = test::check_with_shares(rc::detail::toProperty(run), {claim}, parameters, metadata);
+    if (rc::detail::SuccessResult success{}; checked.match(success))
+        return {success.numSuccess, claim.count_in(success), ""};
     std::ostringstream message;
     if (rc::detail::FailureResult failure{}; checked.match(failure))
         message << "Falsified in run " << failure.numSuccess + 1 << ", at " << failure.description << '\n'
                 << smallest.text();
-    else if (!checked.is<rc::detail::SuccessResult>())
+    else if (rc::detail::Error error; checked.match(error))
+        message << error.description;
+    else
         rc::detail::printResultMessage(checked, message);
-    result.failure = message.str();
-    return result;
+    return {.failure = message.str()};
 }
 
 }  // namespace ssbroute::testing

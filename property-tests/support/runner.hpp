@@ -9,13 +9,14 @@
 namespace ssbroute::testing {
 
 struct PropertyResult {
+    /// Both counts are zero after a failure.
     int runs = 0;
     int interesting_runs = 0;
-    /// The failed assertion and its shrunk counterexample. Empty if the property holds.
+    /// The failed assertion and its shrunk counterexample, or the missed share. Empty if the property holds.
     std::string failure;
 };
 
 PropertyResult run_property(void (*check)(Interest&), rc::detail::TestParams const& parameters,
-                            rc::detail::TestMetadata const& metadata = {});
+                            AtLeast share = {0}, rc::detail::TestMetadata const& metadata = {});
 
 }  // namespace ssbroute::testing

@@ -1,3 +1,10 @@
+# The environments of RapidCheck programs, by the number of runs. The caller's RC_PARAMS comes last, so its values win.
+rapidcheck_runs = {}
+foreach runs : ['20', '50', '200']
+    parameters = environment({'RC_PARAMS': 'max_success=@0@ seed=20260101'.format(runs)}, method: 'prepend', separator: ' ')
+    rapidcheck_runs += {runs: parameters}
+endforeach
+
 # Flags that `./dev check` and `./dev test` add to all targets. Both builds use clang.
 sanitizer_args = []
 if get_option('b_sanitize') != 'none'

@@ -10,7 +10,7 @@ foreach name, estates : {'estate-properties': 50, 'estate-properties (long)': 20
         name,
         estate_properties,
         protocol: 'gtest',
-        env: {'RC_PARAMS': 'max_success=@0@ seed=20260101'.format(estates)},
+        env: rapidcheck_runs[estates.to_string()],
         suite: name.endswith('(long)') ? ['property-tests', 'long'] : 'property-tests',
         timeout: 900,
     )
@@ -28,7 +28,7 @@ test(
     script_properties,
     args: '--gtest_filter=-ServerNames.*',
     protocol: 'gtest',
-    env: {'RC_PARAMS': 'max_success=200 seed=20260101'},
+    env: rapidcheck_runs['200'],
     suite: 'property-tests',
     timeout: 900,
 )
@@ -38,7 +38,7 @@ foreach name, inputs : {'server names': 20, 'server names (long)': 200}
         script_properties,
         args: '--gtest_filter=ServerNames.*',
         protocol: 'gtest',
-        env: {'RC_PARAMS': 'max_success=@0@ seed=20260101'.format(inputs)},
+        env: rapidcheck_runs[inputs.to_string()],
         suite: name.endswith('(long)') ? ['property-tests', 'long'] : 'property-tests',
         timeout: 900,
     )

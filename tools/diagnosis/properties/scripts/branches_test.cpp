@@ -3,12 +3,14 @@
 #include <array>
 #include <fmt/format.h>
 #include <gtest/gtest.h>
+#include <iostream>
 #include <rapidcheck.h>
 #include <string>
 #include <string_view>
 
 #include "diagnosis/properties/scripts/verdicts.hpp"
 #include "formats/sql/tsql_text.hpp"
+#include "test_support/shares.hpp"
 
 namespace ssbroute::scripts {
 namespace {
@@ -189,13 +191,12 @@ std::string with_constants(std::string const& text, unsigned truths) {
 }
 
 TEST(Branches, ADefiniteVerdictHoldsOnEveryBranch) {
-    std::string seen;
-    EXPECT_TRUE(rc::check([&] {
+    auto const property = rc::detail::toProperty([] {
         auto const piece = script();
         auto const original = fmt::format(fmt::runtime(piece.original), "EXISTS (SELECT * FROM dbo.A)",
                                           "(SELECT COUNT(*) FROM dbo.B) > 9", "EXISTS (SELECT * FROM dbo.C)");
         auto const verdicts = verdicts_after(original);
-        seen += verdicts;
+        RC_TAG(fmt::format("the verdict {}", verdicts.at(static_cast<std::size_t>(choice(3)))));
         RC_LOG() << original << verdicts << '\n';
         for (unsigned truths = 0; truths < 1U << condition_count && verdicts != "???"; ++truths) {
             auto const on_branch = verdicts_after(with_constants(piece.plain, truths));
@@ -203,13 +204,11 @@ TEST(Branches, ADefiniteVerdictHoldsOnEveryBranch) {
             for (std::size_t i = 0; i < verdicts.size(); ++i)
                 RC_ASSERT(verdicts[i] == '?' || verdicts[i] == on_branch.at(i));
         }
-    }));
+    });
     // Always answering "cannot tell" would satisfy the property.
-    auto const count = [&](char verdict) {
-        return static_cast<std::size_t>(std::count(seen.begin(), seen.end(), verdict));
-    };
-    EXPECT_GT(count('+'), seen.size() / 5);
-    EXPECT_GT(count('-'), seen.size() / 20);
+    auto const result = test::check_with_shares(property, {{"the verdict +", 20}, {"the verdict -", 5}});
+    rc::detail::printResultMessage(result, std::cerr);
+    EXPECT_TRUE(result.is<rc::detail::SuccessResult>());
 }
 
 }  // namespace
