@@ -42,7 +42,7 @@ compile() {
     cp -r "$BATS_TEST_DIRNAME/../../docs/library/example" .
     cmake -G Ninja -S example -B build -Dssbroute_DIR="$libraries/cmake/ssbroute"
     cmake --build build
-    RC_PARAMS='seed=1 max_success=2000' run -0 ctest --test-dir build --verbose
+    RC_PARAMS="seed=1 ${RC_PARAMS:-} max_success=2000" run -0 ctest --test-dir build --verbose
     tail -n 20 <<<"$output"
     [[ $output == *'100% tests passed'*' out of 3'* && $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
     [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Deduplication.'* ]]

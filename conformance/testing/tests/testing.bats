@@ -6,7 +6,7 @@ setup() {
     cd "$BATS_TEST_TMPDIR" || return
     root=$BATS_TEST_DIRNAME/../../..
     unset GTEST_BRIEF
-    export RC_PARAMS='seed=1 max_success=1000'
+    export RC_PARAMS="seed=1 ${RC_PARAMS:-} max_success=1000"
 }
 
 sample() { "$SAMPLE_TESTS" --gtest_filter="$1"; }
@@ -140,7 +140,7 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
 }
 
 @test "a random test passes declared readings, tolerated replies and a partial router, and counts them" {
-    export RC_PARAMS='seed=1 max_success=300'
+    RC_PARAMS+=' max_success=300'
     run -0 sample 'RandomDeclared.*'
     run -0 "$SAMPLE_TESTS" --gtest_filter='RandomRejecting.*' --gtest_output=xml:report.xml
     [ "$(property tolerated_replies)" -gt 0 ]
@@ -151,14 +151,14 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
 }
 
 @test "a random test fails a router that declines nearly everything, or anything if it is strict" {
-    RC_PARAMS='seed=1 max_success=200' run -1 sample 'RandomDeclining.*'
+    RC_PARAMS="$RC_PARAMS max_success=200" run -1 sample 'RandomDeclining.*'
     [[ $output == *'of 200 random scenarios, the router declined 196'* ]]
     run -1 sample 'RandomStrict.*'
     [[ $output == *'got unsupported'* ]]
 }
 
 @test "a random failure shows both outcomes, the steps and the shrunk scenario" {
-    run -1 sample 'RandomLifetimes.*'
+    RC_PARAMS="$RC_PARAMS seed=1" run -1 sample 'RandomLifetimes.*'
     [[ $output == *'seed=1'*'expected '*', got '*'Expected steps'*EXPIRY-1*'"lifetime":'* ]]
     [ "$(grep -o '"address":' <<<"$output" | wc -l)" -le 2 ]
     run -1 sample 'RandomIntermittent.*'
