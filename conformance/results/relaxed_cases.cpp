@@ -94,9 +94,8 @@ bool was_stricter(std::size_t edition, CaseReport const& one, Suite suite) {
         return (edition < first_relaxed_edition && has_lifetime_or_network_change(one)) ||
                (edition < first_cumulative_edition && may_need_cumulative_edition(one)) ||
                (edition < first_lossy_edition && may_need_lossy_edition(one));
-    if (edition >= first_relaxed_edition) return false;
     auto const scenario = formats::read_scenario(formats::Json(one.question));
-    return scenario && has_tolerated_drop(*scenario);
+    return scenario && was_stricter(edition, *scenario);
 }
 
 }  // namespace ssbroute::conformance

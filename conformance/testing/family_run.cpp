@@ -48,7 +48,7 @@ public:
           status_{Suite::decisions, subject.options.strict,
                   subject.options.optional == OptionalCases::included, true} {
         status_.was_stricter = [this](std::size_t place, std::size_t edition) {
-            return edition < first_relaxed_edition && has_tolerated_drop(cases_[place].scenario);
+            return was_stricter(edition, cases_[place].scenario);
         };
         // Optional cases are either left out or required, so none is marked.
         for (auto const& one : cases_) status_.cases.push_back({one.id});

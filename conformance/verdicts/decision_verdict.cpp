@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "conformance/derived/request_json.hpp"
+#include "conformance/verdicts/ratchet.hpp"
 
 namespace ssbroute::conformance {
 
@@ -22,7 +23,8 @@ std::vector<Response> tolerated_replies(formats::GoldenCase const& golden) {
     return replies;
 }
 
-bool has_tolerated_drop(Scenario const& scenario) {
+bool was_stricter(std::size_t edition, Scenario const& scenario) {
+    if (edition >= first_relaxed_edition) return false;
     Expectation const expectation(scenario);
     Response const drop = OneOutcome{Drop{}};
     return !expectation.tolerance(drop, {}).empty() && expectation.fit(drop).can_be_right();

@@ -1,6 +1,7 @@
 // The complete verdict on a single decision.
 #pragma once
 
+#include <cstddef>
 #include <vector>
 
 #include "conformance/verdicts/verdict.hpp"
@@ -15,8 +16,8 @@ Judgement judge_decision(formats::GoldenCase const& golden, Response const& resp
 /// The replies to a case that are tolerated when no reading is declared, for an exported case.
 std::vector<Response> tolerated_replies(formats::GoldenCase const& golden);
 
-/// Whether a drop is permitted under one reading and tolerated under the other. Before edition 5, it could
-/// contradict the other answers of a run.
-bool has_tolerated_drop(Scenario const& scenario);
+/// Whether that edition could give `violates` to a reply that now passes. Before edition 5, a drop that is
+/// permitted under one reading and tolerated under the other could contradict the other answers of a run.
+bool was_stricter(std::size_t edition, Scenario const& scenario);
 
 }  // namespace ssbroute::conformance
