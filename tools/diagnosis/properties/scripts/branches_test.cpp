@@ -98,12 +98,14 @@ Piece operator+(Piece const& a, Piece const& b) { return {a.original + b.origina
 Piece indirect_piece() {
     auto const change = one_text(object_changes);
     auto const quoted = doubled(change, '\'');
+    // An uncaught error could skip the ROLLBACK or end the script, which the plain piece would not do.
+    auto const caught = fmt::format("BEGIN TRY {}; END TRY BEGIN CATCH PRINT 1; END CATCH", change);
     switch (choice(7)) {
-        case 0: return {fmt::format("BEGIN TRANSACTION; {}; ROLLBACK;\n", change), "PRINT 1;\n"};
+        case 0: return {fmt::format("BEGIN TRANSACTION; {}; ROLLBACK;\n", caught), "PRINT 1;\n"};
         case 1: {
             auto const undoes = data_condition();
-            return {fmt::format("BEGIN TRANSACTION; {}; IF {} ROLLBACK ELSE COMMIT;\n", change, undoes),
-                    fmt::format("IF NOT {} {};\n", undoes, change)};
+            return {fmt::format("BEGIN TRANSACTION; {}; IF {} ROLLBACK ELSE COMMIT;\n", caught, undoes),
+                    fmt::format("IF NOT {} BEGIN {} END;\n", undoes, caught)};
         }
         case 2:
             return {fmt::format("EXEC ('CREATE OR ALTER PROCEDURE Step AS {}'); EXEC Step;\n", quoted),
