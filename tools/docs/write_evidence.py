@@ -14,7 +14,7 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "evidence.md"
-ROW = re.compile(r"^(?P<start>\| [^|\n]* \| `(?P<command>[^`\n]+)` \|).*\|$", re.M)
+ROW = re.compile(r"^(?P<start>(?:\| [^|\n]* ){1,2}?\| `(?P<command>[^`\n]+)` \|).*\|$", re.M)
 TEST_COUNTS = re.compile(r"\d+ passed, \d+ failed, (?P<skipped>\d+) skipped")
 
 
