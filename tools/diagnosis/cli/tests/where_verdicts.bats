@@ -213,7 +213,10 @@ local_dialog() {
 @test "a script for one of two domains leaves its server in doubt until --alias binds it" {
     local scripts=$':connect depot.east\nALTER DATABASE Parts SET DISABLE_BROKER;\nGO\n:connect depot.west\nUSE App;'
     answers 'cannot-tell not-given' "$scripts"
-    answers 'blocked broker-disabled' "$scripts" '' OFF --alias depot.east=depot
+    answers 'blocked broker-disabled' "$scripts" '' OFF --alias depot.east=depot --alias shop.east=shop
+    # Without the sender's domain, its route to `depot` fits both computers.
+    answers 'cannot-tell not-given' "$scripts" '' OFF --alias depot.east=depot
+    contains 'it could be depot or depot.west'
 }
 
 @test "a saved import keeps servers whose names match" {
@@ -271,7 +274,9 @@ local_dialog() {
     run -0 ssbroute where "${aliases[@]}" both.sql
     contains arrives:
     grep -v docker:5001 both.sql >one-way.sql
-    has_one_cause_and_no_fix "${aliases[@]}" one-way.sql
+    has_one_cause_and_no_fix --alias docker:5002=docker,1402 one-way.sql
+    run -0 ssbroute where "${aliases[@]}" one-way.sql
+    contains '(verified)' "ADDRESS = 'TCP://docker:5001'"
 }
 
 @test "a queue or contract cannot be dropped while a service uses it" {
