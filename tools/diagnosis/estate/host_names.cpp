@@ -109,22 +109,33 @@ std::vector<HostNames::Entry> HostNames::by_other_form(std::string const& host) 
 }
 
 // A provisional server answers only to provisional servers of its domain, such as the rest of a lab.
-HostNames::Candidates HostNames::candidates_for(ServerId from, std::string const& host) const {
-    Candidates found{values_of(by_host_, host), by_other_form(host)};
-    found.erase_if([&](Entry const& one) {
-        auto const& domain = names_[one.server].provisional_domain;
-        return domain && !one.is_alias &&
-               (domain != names_[from].provisional_domain || domain != domain_of(host));
-    });
+HostNames::Candidates HostNames::candidates_for(ServerId from, std::string const& host,
+                                                std::optional<int> port) const {
+    auto const visible = [&](std::vector<Entry> entries) {
+        std::erase_if(entries, [&](Entry const& one) {
+            auto const& domain = names_[one.server].provisional_domain;
+            return domain && !one.is_alias &&
+                   (domain != names_[from].provisional_domain || domain != domain_of(host));
+        });
+        return entries;
+    };
+    Candidates found{visible(values_of(by_host_, host))};
     // An alias, a listener or a declared qualified name identifies its computer.
     auto const decisive = std::find_if(found.exact.begin(), found.exact.end(), [&](Entry const& one) {
         return one.is_alias || first_label(host) != host;
     });
+    // Thousands of servers can share a first label, so its other forms are searched only if they can matter.
+    if (decisive == found.exact.end() || !found.has_exact_match(port))
+        found.others = visible(by_other_form(host));
     if (decisive != found.exact.end())
         found.erase_if([this, server = decisive->server](Entry const& one) {
             return !one.is_alias && are_on_different_computers(server, one.server);
         });
     return found;
+}
+
+bool HostNames::Candidates::has_exact_match(std::optional<int> port) const {
+    return any_of(exact, [&](Entry const& one) { return one.is_alias || one.port == port; });
 }
 
 // Without both domains, the only sign is that two servers claim to be the same instance.
@@ -160,7 +171,7 @@ std::optional<ServerId> HostNames::in_own_domain(ServerId from, std::set<ServerI
 // exact name wins over its short or qualified form, unless only another instance is known to have the port.
 std::vector<HostNames::Entry> HostNames::entries_for(ServerId from, std::string const& host,
                                                      std::optional<int> port) const {
-    auto found = candidates_for(from, host);
+    auto found = candidates_for(from, host, port);
     if (auto const rivals = rivals_among(found); !rivals.empty()) {
         auto const chosen = in_own_domain(from, rivals);
         if (!chosen) return {};
@@ -168,7 +179,7 @@ std::vector<HostNames::Entry> HostNames::entries_for(ServerId from, std::string 
         for (auto& one : found.exact) one.is_by_short_name = true;
     }
     auto const& exact = found.exact;
-    if (any_of(exact, [&](Entry const& one) { return one.is_alias || one.port == port; })) return exact;
+    if (found.has_exact_match(port)) return exact;
     auto entries = exact;
     for (auto other : found.others) {
         auto const is_same_instance = [&](Entry const& one) {
@@ -183,7 +194,8 @@ std::vector<HostNames::Entry> HostNames::entries_for(ServerId from, std::string 
 }
 
 std::set<ServerId> HostNames::ambiguous_servers(ServerId from, Address const& address) const {
-    auto rivals = rivals_among(candidates_for(from, ascii::lower(host_and_port(address.text()).host)));
+    auto const [host, port] = host_and_port(address.text());
+    auto rivals = rivals_among(candidates_for(from, ascii::lower(host), port));
     if (in_own_domain(from, rivals)) rivals.clear();
     return rivals;
 }

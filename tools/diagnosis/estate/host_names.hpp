@@ -102,8 +102,9 @@ private:
     /// The servers that have a name as it is written, and those that have its short or qualified form.
     struct Candidates {
         std::vector<Entry> exact;
-        std::vector<Entry> others;
+        std::vector<Entry> others = {};
 
+        [[nodiscard]] bool has_exact_match(std::optional<int> port) const;
         template <typename Predicate>
         void erase_if(Predicate const& predicate) {
             std::erase_if(exact, predicate);
@@ -117,7 +118,8 @@ private:
     void add_alias(std::vector<Server> const& servers, AliasTarget const& alias,
                    std::vector<AliasTarget> const& same_host);
     [[nodiscard]] std::vector<Entry> by_other_form(std::string const& host) const;
-    [[nodiscard]] Candidates candidates_for(ServerId from, std::string const& host) const;
+    [[nodiscard]] Candidates candidates_for(ServerId from, std::string const& host,
+                                            std::optional<int> port) const;
     [[nodiscard]] bool are_on_different_computers(ServerId one, ServerId other) const;
     [[nodiscard]] std::set<ServerId> rivals_among(Candidates const& found) const;
     [[nodiscard]] std::optional<ServerId> in_own_domain(ServerId from,
