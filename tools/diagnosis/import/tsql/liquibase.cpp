@@ -61,6 +61,9 @@ std::string_view property_reference(std::string_view text) {
 
 std::vector<std::string_view> statements_after_first(std::string_view text) {
     tsql::Tokens const tokens(text);
+    auto const offset = [&](std::string_view token) {
+        return static_cast<std::size_t>(token.data() - text.data());
+    };
     std::vector<std::string_view> statements;
     std::size_t depth = 0;
     std::size_t first = 0;
@@ -68,8 +71,10 @@ std::vector<std::string_view> statements_after_first(std::string_view text) {
         if (opens_block(tokens, at)) ++depth;
         if (depth > 0 && tokens.is(at, {"END"}) && !tokens.is(at + 1, {"CONVERSATION"})) --depth;
         if (at < tokens.size() && (depth > 0 || tokens[at] != ";")) continue;
-        if (first > 0 && first < at)
-            statements.emplace_back(tokens[first].data(), tokens[at - 1].data() + tokens[at - 1].size());
+        if (first > 0 && first < at) {
+            auto const begin = offset(tokens[first]);
+            statements.push_back(text.substr(begin, offset(tokens[at - 1]) + tokens[at - 1].size() - begin));
+        }
         first = at + 1;
     }
     return statements;
