@@ -21,6 +21,7 @@ struct TestHost {
         /// Apart from AutoCreatedLocal.
         std::vector<Route> routes = {};
         bool is_enabled = true;
+        bool has_default_route = true;
     };
     std::map<std::string, Contents> databases = {{"msdb", {}}};
     std::optional<int> port = 4022;
@@ -67,7 +68,7 @@ public:
             InstanceParts made{host.forwards ? MessageForwarding::enabled : MessageForwarding::disabled};
             if (host.port) made.addresses.emplace_back("TCP://" + name + ":" + std::to_string(*host.port));
             for (auto [called, contents] : host.databases) {
-                contents.routes.push_back(auto_created_local());
+                if (contents.has_default_route) contents.routes.push_back(auto_created_local());
                 auto one = database(called).offering(contents.services).routing_by(contents.routes);
                 if (!contents.identifier.empty()) one.identified_by(contents.identifier);
                 if (!contents.is_enabled) one.disabled();

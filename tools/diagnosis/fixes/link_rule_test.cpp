@@ -85,6 +85,12 @@ TEST_F(AssumedLink, IsListedIfAForwarderUsesTheName) {
     expect_listed("shop.lab.test is another name for shop");
 }
 
+TEST_F(AssumedLink, IsListedIfOnlyACorrectedRouteUsesTheName) {
+    sales.routes = {route_via("Stcok", "depot.lab.test")};
+    parts.routes = {route_via("Orders", "shop")};
+    expect_listed("depot.lab.test is another name for depot");
+}
+
 TEST_F(AssumedLink, CanBeRenewedAndIsListed) {
     add_second_target();
     sales.routes = {route_via("Stock", "depot.lab.test").until("2025-01-01T00:00:00Z")};
@@ -110,6 +116,31 @@ TEST_F(AssumedLink, PicksATargetWithAnAliasOrAnIdentifier) {
     order.message.to_broker_instance.reset();
     parts.routes = {route_via("Orders", "shop.lab.test").with(guid_1)};
     EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+}
+
+TEST_F(AssumedLink, PicksTheTargetThatAReplyNames) {
+    add_second_target();
+    order.message.sent_by = SentBy::target;
+    order.message.to_broker_instance.emplace(guid_2);
+    EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022"));
+}
+
+TEST_F(AssumedLink, PicksATargetIfAnotherReturnRouteHasADeclaredName) {
+    add_second_target();
+    // One name sorts before the assumed one, and the other after it.
+    for (std::string const host : {"front", "till"}) {
+        aliases = {{host, "shop"}};
+        parts.routes = {route_via("Orders", "shop.lab.test"),
+                        route("Declared").to("Orders").at("TCP://" + host + ":4022")};
+        EXPECT_THAT(fixes(), HasSubstr("TCP://depot:4022")) << host;
+    }
+}
+
+TEST_F(AssumedLink, DoesNotWithholdALocalRouteBehindADeclaredName) {
+    add_second_target();
+    sales.routes = {route_via("Stock", "depot")};
+    hosts["depot"].databases["msdb"].has_default_route = false;
+    EXPECT_THAT(fixes(), testing::AllOf(StartsWith("depot: CREATE ROUTE"), HasSubstr("'LOCAL'")));
 }
 
 TEST_F(AssumedLink, DoesNotCountAStandbyAsATarget) {

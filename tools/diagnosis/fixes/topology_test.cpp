@@ -69,6 +69,16 @@ TEST_F(NewAddress, NeverHasTheUnmappedPortOfAnAliasedHost) {
     EXPECT_THAT(fixes(), EndsWith("'TCP://shop:14022';"));
 }
 
+TEST_F(NewAddress, IsNeverAClientOnlyAliasEvenIfTheServerHasNoOtherName) {
+    hosts["localhost"].databases["Parts"] = {guid_2, {"Stock"}, {route_via("Orders", "shop")}};
+    hosts.erase("depot");
+    sales.routes.clear();
+    aliases = {{"front", "localhost"}};
+    EXPECT_THAT(fixes(), EndsWith("'TCP://front:4022';"));
+    aliases.front().binds_files = true;
+    EXPECT_EQ(fixes(), "");
+}
+
 TEST_F(NewAddress, NeverComesFromAnAliasWithAComma) {
     aliases = {{"gate,14022", "shop"}};
     add_neighbor("gate:14022");
