@@ -1,5 +1,6 @@
 #include "io/output/output_file.hpp"
 
+#include <cerrno>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -8,8 +9,10 @@
 #include <iterator>
 #include <string>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <thread>
 #include <tuple>
+#include <unistd.h>
 #include <vector>
 
 #include "io/files.hpp"
@@ -146,6 +149,27 @@ TEST_F(OutputFile, LockTakesOverALeftoverFileAndDeletesItOnlyIfEmpty) {
     EXPECT_TRUE(lock_output(path, never_cancelled, {}));
     EXPECT_EQ(content_of(lock_path), "mine");
 }
+
+#ifdef __linux__
+int flock_error = 0;
+
+// Replaces the C library's function, so that a test can act as another file system.
+extern "C" int flock(int descriptor, int operation) {
+    if (flock_error == 0) return static_cast<int>(syscall(SYS_flock, descriptor, operation));
+    errno = flock_error;
+    return -1;
+}
+
+TEST_F(OutputFile, ARefusedLockNeverDeletesTheHoldersFile) {
+    auto const held = lock_output(path, never_cancelled).value();
+    for (int const error : {EBADF, EIO, ENOLCK}) {
+        flock_error = error;
+        EXPECT_EQ(lock_output(path, never_cancelled, {}).has_value(), error == ENOLCK);
+        EXPECT_TRUE(fs::exists(path + ".ssbroute.lock"));
+    }
+    flock_error = 0;
+}
+#endif
 
 }  // namespace
 }  // namespace ssbroute::formats

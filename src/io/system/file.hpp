@@ -24,7 +24,7 @@ std::error_code create_file(std::string const& path, std::string_view text, std:
 
 /// An exclusive lock on a file, which the system also releases if the process dies. The file is created if it
 /// is missing, and deleted on release if it is empty. On a file system without locks, locking always
-/// succeeds.
+/// succeeds, and the file stays.
 class FileLock {
 public:
     explicit FileLock(std::string path) : path_(std::move(path)) {}

@@ -90,9 +90,15 @@ std::error_code FileLock::try_lock() {
     int descriptor = open(path_.c_str(), O_RDWR | flags, 0666);
     if (descriptor < 0 && errno == EACCES) descriptor = open(path_.c_str(), O_RDONLY | flags, 0666);
     if (descriptor < 0) return {errno, std::generic_category()};
-    bool const is_busy = flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    if (flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
+        int const error = errno;
+        close(descriptor);
+        if (error == ENOLCK || error == ENOSYS || error == EOPNOTSUPP) return {};
+        // NFS returns EBADF for the read-only file, which its holder will delete.
+        return {error == EBADF ? EWOULDBLOCK : error, std::generic_category()};
+    }
     // The previous holder may have deleted the file since it was opened.
-    if (FileStatus opened{}; is_busy || fstat(descriptor, &opened) != 0 || !has_name(opened, path_)) {
+    if (FileStatus opened{}; fstat(descriptor, &opened) != 0 || !has_name(opened, path_)) {
         close(descriptor);
         return std::make_error_code(std::errc::operation_would_block);
     }
