@@ -17,7 +17,7 @@ Expected<std::vector<GoldenCase>> decisions_of(std::vector<Source> const& source
 /// The same for timelines.
 Expected<std::vector<GoldenTimeline>> timeline_cases_of(std::vector<Source> const& sources);
 
-/// Whether a source has one case per line, as `ssbroute cases` prints them.
+/// Whether a source is a sequence of cases: one per line, as `ssbroute cases` prints them, or indented.
 bool has_case_lines(Source const& source);
 
 // NOLINTNEXTLINE(bugprone-exception-escape): the default constructor of a JSON value does not throw.
@@ -26,7 +26,7 @@ struct CaseLine {
     Json value;
 };
 
-/// Parses the lines of such a source, except blank ones.
+/// Parses the cases of such a source. Each has the number of its first line.
 Expected<std::vector<CaseLine>> case_lines(Source const& source);
 
 }  // namespace ssbroute::formats

@@ -1,5 +1,6 @@
 #include "formats/json/corpus.hpp"
 
+#include <algorithm>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
@@ -57,9 +58,43 @@ TEST(CaseLines, AreReadAsEditorsAndShellsSaveThem) {
 }
 
 TEST(CaseLines, ReportAnErrorWithItsLine) {
-    for (auto const& second : {std::string("{"), std::string(R"({"id": "a/two"})"), case_line("a two")})
+    for (auto const& second : {std::string(R"({"id": "a/two"})"), case_line("a two")})
         EXPECT_EQ(decisions_of({{"f", case_line("a/one") + "\n" + second}}).error().where, "f: line 2");
     EXPECT_FALSE(decisions_of({{"f", case_line("a/one") + "\n" + case_line("a/one")}}));
+}
+
+std::string indented_case(std::string const& id, int indent = 2) {
+    auto value = Json::parse(case_line(id));
+    value["title"] = R"(brackets "{[" in a string\)";
+    return value.dump(indent) + "\n";
+}
+
+TEST(IndentedCases, CanBeMixedWithCasesOnOneLine) {
+    auto const text = indented_case("a/1") + case_line("a/2") + "\r\n\r\n" + indented_case("a/3", 0);
+    auto const cases = decisions_of({{"f", text}}).value();
+    ASSERT_EQ(cases.size(), 3U);
+    EXPECT_EQ(cases.back().id, "a/3");
+}
+
+TEST(IndentedCases, ReportASyntaxErrorAtItsLineInTheFile) {
+    auto const before = indented_case("a/1") + "\n";
+    auto const first_line = std::count(before.begin(), before.end(), '\n') + 1;
+    for (auto const& [broken, offset] : {std::pair{"{", 0},
+                                         {R"({"id": "a/2", "scenario":)", 0},
+                                         {"{\n \"id\" 2\n}", 1},
+                                         {"{\n \"id\": \"a/2\n}", 1},
+                                         {"{\n\n \"id\": 2,\n}", 2}}) {
+        auto const error = decisions_of({{"f", before + broken + "\n" + case_line("a/3")}}).error();
+        EXPECT_EQ(error.where, "f");
+        EXPECT_THAT(error.message, StartsWith("line " + std::to_string(first_line + offset) + ", column"))
+            << broken;
+    }
+}
+
+TEST(IndentedCases, KeepTheLimitOnNesting) {
+    auto text = indented_case("a/1");
+    for (int depth = 0; depth < 1000; ++depth) text += "[\n";
+    EXPECT_THAT(decisions_of({{"f", text}}).error().message, testing::HasSubstr("at most 64"));
 }
 
 TEST(ReadCorpus, TellsAFaultByFileAndPointer) {

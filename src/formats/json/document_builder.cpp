@@ -45,6 +45,10 @@ bool DocumentBuilder::parse_error(std::size_t position, std::string const& token
     if (auto const rest = text_.substr(std::min(position - 1, text_.size()));
         rest.starts_with("//") || rest.starts_with("/*"))
         return fail({"", end_of(text_.substr(0, position)) + ": JSON does not allow a comment; remove it"});
+    // The parser would report this on the next line.
+    if (token.ends_with("<U+000A>") && position <= text_.size())
+        return fail({"", end_of(text_.substr(0, position - 1)) +
+                             ": syntax error: the line ends inside a value; check for a missing quote"});
     // Number overflow is the only error for which the parser gives no position.
     constexpr int number_overflow = 406;
     if (error.id != number_overflow) return fail({"", syntax_error_text(error.what())});

@@ -86,6 +86,16 @@ bool has_more_values_than(std::size_t limit, std::string_view text) {
     return values > limit;
 }
 
+std::ptrdiff_t nesting_change(std::string_view line) {
+    std::ptrdiff_t change = 0;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        if (line[at] == '[' || line[at] == '{') ++change;
+        if (line[at] == ']' || line[at] == '}') --change;
+        if (line[at] == '"') at = end_of_string(line, at);
+    }
+    return change;
+}
+
 ObjectOutline outline_of(std::string_view text) {
     OutlineScanner scanner;
     Json::sax_parse(text, &scanner);

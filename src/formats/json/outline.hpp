@@ -27,6 +27,9 @@ ObjectOutline outline_of(std::string_view text);
 /// nothing, and does not check the syntax.
 bool has_more_values_than(std::size_t limit, std::string_view text);
 
+/// How many more arrays and objects the line opens than it closes. Does not check the syntax.
+std::ptrdiff_t nesting_change(std::string_view line);
+
 /// The member `id` of a parsed object, if it is an integer or a string.
 std::optional<Json> id_of(Json const& object);
 
