@@ -44,6 +44,7 @@ public:
         if (!is_excused && verdict == Verdict::unsupported) has_unsupported_required_case_ = true;
         auto const earlier = std::exchange(verdicts_[index], verdict);
         if (!earlier) ++done_;
+        if (!earlier && !is_excused && verdict == Verdict::contested) ++contested_required_cases_;
         if (assessment.evidence && !is_excused) {
             auto& first = evidence_.try_emplace(std::move(*assessment.evidence), index).first->second;
             first = std::min(first, index);
@@ -63,6 +64,7 @@ public:
         ExhaustiveResult totals;
         totals.progress = progress();
         totals.has_unsupported_required_case = has_unsupported_required_case_;
+        totals.contested_required_cases = contested_required_cases_;
         for (auto const verdict : verdicts_)
             if (verdict) ++totals.by_verdict[static_cast<std::size_t>(*verdict)];
         for (auto const& [key, example] : examples_) totals.examples.push_back(example);
@@ -102,6 +104,7 @@ private:
     std::size_t next_ = 0;
     std::size_t done_ = 0;
     std::size_t failures_ = 0;
+    std::size_t contested_required_cases_ = 0;
     bool has_unsupported_required_case_ = false;
 };
 

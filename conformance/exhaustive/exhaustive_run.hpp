@@ -17,6 +17,7 @@ struct ExhaustiveResult {
     Progress progress = {};
     VerdictCounts by_verdict = {};
     bool has_unsupported_required_case = false;
+    std::size_t contested_required_cases = 0;
     /// The first few failures, in the order of the scope.
     std::vector<CaseReport> examples;
     ReadingProfile profile;

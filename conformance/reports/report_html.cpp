@@ -14,6 +14,7 @@
 #include "conformance/reports/html.hpp"
 #include "conformance/reports/question_html.hpp"
 #include "conformance/reports/scenario_text.hpp"
+#include "conformance/results/contested_cases.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "text/phrases.hpp"
@@ -33,8 +34,10 @@ std::string heading(Report const& report, Summary const& summary) {
                      : "";
     if (auto const parameters = parameters_text(report); !parameters.empty())
         level += fmt::format("<p>Declared parameters: <code>{}</code></p>\n", escaped(parameters));
-    return fmt::format("<h1>{} {} {}</h1>\n{}", escaped(report.implementation.name),
-                       escaped(report.implementation.version), result, level);
+    auto caveat = passes(report, summary) ? pass_caveat(contested_answers(report), report.declared) : "";
+    if (!caveat.empty()) caveat = fmt::format("<p>{}</p>\n", escaped(caveat));
+    return fmt::format("<h1>{} {} {}</h1>\n{}{}", escaped(report.implementation.name),
+                       escaped(report.implementation.version), result, caveat, level);
 }
 
 std::string about(Report const& report) {

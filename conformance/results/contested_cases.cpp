@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <bit>
+#include <fmt/format.h>
 #include <utility>
+
+#include "text/phrases.hpp"
 
 namespace ssbroute::conformance {
 
@@ -26,6 +29,28 @@ std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report c
             if ((needed & reading.mask) != 0) groups[reading.mask].push_back(&one);
     }
     return groups;
+}
+
+ContestedAnswers contested_answers(Report const& report) {
+    ContestedAnswers found;
+    for (auto const& one : report.cases) {
+        if (one.verdict != Verdict::contested || !is_required(report, one)) continue;
+        ++found.count;
+        // If the case departs from its passage, the contested outcome is Microsoft's own.
+        if (!one.transcribes.empty() && one.departure.empty()) ++found.against_passage;
+    }
+    return found;
+}
+
+std::string pass_caveat(ContestedAnswers const& answers, PartialProfile const& declared) {
+    if (answers.count == 0) return "";
+    auto text = "This pass depends on " + counted(answers.count, "contested answer");
+    text += declared.fixed == 0 ? ", which --profile preferred would fail."
+                                : ", whose readings the profile leaves open.";
+    if (answers.against_passage > 0)
+        text += fmt::format(" {} Microsoft's examples.",
+                            counted(answers.against_passage, "answer contradicts", "answers contradict"));
+    return text;
 }
 
 }  // namespace ssbroute::conformance

@@ -1,7 +1,9 @@
-// Groups the contested cases of a run by the readings that permit their replies.
+// The contested cases of a run: the readings that permit their replies, and what they mean for a pass.
 #pragma once
 
+#include <cstddef>
 #include <map>
+#include <string>
 #include <vector>
 
 #include "conformance/results/report.hpp"
@@ -12,5 +14,16 @@ namespace ssbroute::conformance {
 /// that the implementation follows. The key is 0 if only the case itself lists the reply as contested.
 std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report const& report,
                                                                         ReadingProfile const& profile);
+
+/// The contested answers to the cases that can fail a run.
+struct ContestedAnswers {
+    std::size_t count = 0;
+    /// Those that contradict the passage that their case transcribes.
+    std::size_t against_passage = 0;
+};
+ContestedAnswers contested_answers(Report const& report);
+
+/// The sentences that qualify a pass with such answers. Empty if there are none.
+std::string pass_caveat(ContestedAnswers const& answers, PartialProfile const& declared);
 
 }  // namespace ssbroute::conformance

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <fmt/format.h>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "conformance/runner/recording.hpp"
 #include "conformance/runner/self_checks.hpp"
 #include "io/system/system.hpp"
+#include "text/phrases.hpp"
 #include "text/wildcard.hpp"
 #include "version.hpp"
 
@@ -153,6 +155,16 @@ std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<st
         if ((matching - 1) % shard.of == shard.number - 1) places.push_back(i);
     }
     return places;
+}
+
+void warn_of_wrong_cases(Report& report, std::span<SelectedCase const> cases) {
+    std::vector<std::string_view> ids;
+    for (auto const& one : cases)
+        if (one.suite_case->contradicts_oracle()) ids.emplace_back(one.id);
+    if (ids.empty()) return;
+    report.warnings.push_back(fmt::format("{} an answer that the oracle allows under no reading{} {}",
+                                          counted(ids.size(), "case permits", "cases permit"),
+                                          ids.size() == 1 ? ":" : "; the first is", ids.front()));
 }
 
 Report stopped_report(std::string check, std::string reason) {

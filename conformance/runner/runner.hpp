@@ -75,4 +75,7 @@ void settle(Report& report, std::span<SelectedCase const> cases, RunOptions cons
 Report replay(std::span<SelectedCase const> cases, RunOptions const& options,
               std::function<Response(SelectedCase const&)> const& recorded);
 
+/// Adds one warning for the cases that contradict the oracle, because a router with the same mistake passes.
+void warn_of_wrong_cases(Report& report, std::span<SelectedCase const> cases);
+
 }  // namespace ssbroute::conformance

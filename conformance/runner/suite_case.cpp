@@ -1,5 +1,6 @@
 #include "conformance/runner/suite_case.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 #include <vector>
@@ -99,6 +100,14 @@ void DecisionCase::explain_failure(CaseReport& report) const {
     if (!report.convention.empty()) report.optional_value = first_convention_use(golden_).value;
 }
 
+bool DecisionCase::contradicts_oracle() const {
+    auto accepted = golden_.permitted;
+    for (auto const& one : golden_.contested) accepted.push_back(one.outcome);
+    return std::any_of(accepted.begin(), accepted.end(), [&](Outcome const& one) {
+        return !expectation().tolerant_fit(OneOutcome{one}).can_be_right();
+    });
+}
+
 OrderedJson DecisionCase::permitted_with_traces() const {
     auto result = OrderedJson::array();
     auto const profile = profile_of(declared_.answers);
@@ -155,6 +164,12 @@ CaseReport TimelineCase::report() const {
 
 void TimelineCase::explain_failure(CaseReport& report) const {
     report.optional_value = generation::first_convention_use(golden_.timeline).value;
+}
+
+bool TimelineCase::contradicts_oracle() const {
+    return std::any_of(original_.permitted.begin(), original_.permitted.end(), [&](auto const& history) {
+        return !reading_fit(original_.timeline, OneHistory{history}, timing_).can_be_right();
+    });
 }
 
 // ---- errors

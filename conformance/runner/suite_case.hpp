@@ -38,6 +38,8 @@ public:
     [[nodiscard]] virtual CaseReport report() const = 0;
     /// Adds the details that only a failure needs.
     virtual void explain_failure(CaseReport& /*report*/) const {}
+    /// Whether the case accepts an answer that the oracle allows under no reading.
+    [[nodiscard]] virtual bool contradicts_oracle() const { return false; }
 
     SuiteCase() = default;
     SuiteCase(SuiteCase const&) = delete;
@@ -61,6 +63,7 @@ public:
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
     [[nodiscard]] CaseReport report() const override;
     void explain_failure(CaseReport& report) const override;
+    [[nodiscard]] bool contradicts_oracle() const override;
 
 private:
     [[nodiscard]] Expectation const& expectation() const;
@@ -92,6 +95,7 @@ public:
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
     [[nodiscard]] CaseReport report() const override;
     void explain_failure(CaseReport& report) const override;
+    [[nodiscard]] bool contradicts_oracle() const override;
 
 private:
     formats::GoldenTimeline const& original_;

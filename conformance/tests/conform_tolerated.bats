@@ -70,3 +70,9 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
     run -1 conform --timelines --filter $late --impl "$broker" --known known.txt
     shows 'remove `violates'
 }
+
+@test "a reply that only another profile tolerates names the declared answer" {
+    run -1 conform --profile literal --filter 'readings/transport-self-address/*forwarding-on' --impl "$drops"
+    shows 'tolerated only under transport-self-address=outside, and the profile declares transport-self-address=send'
+    shows_not 'no reading'
+}

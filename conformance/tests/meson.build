@@ -14,6 +14,7 @@ conformance_command_tests = files(
     'conform_outputs.bats',
     'conform_readings.bats',
     'conform_misbehaving.bats',
+    'conform_passes.bats',
     'conform_reports.bats',
     'conform_sampling.bats',
     'conform_sources.bats',

@@ -79,13 +79,17 @@ ReadingFit Expectation::fit(Response const& response) const {
     return {met_, [&](Answers answers) { return fit_of(claim, under(answers).canonical); }};
 }
 
-std::optional<Evidence> Expectation::evidence(Response const& response) const {
+ReadingFit Expectation::tolerant_fit(Response const& response) const {
     auto const claim = claim_of(response);
     auto const fit_under = [&](Answers answers) {
         auto const& one = under(answers);
         return one.tolerance(response).empty() ? fit_of(claim, one.canonical) : Fit::right;
     };
-    return ReadingFit(met_, fit_under).evidence();
+    return {met_, fit_under};
+}
+
+std::optional<Evidence> Expectation::evidence(Response const& response) const {
+    return tolerant_fit(response).evidence();
 }
 
 std::string_view Expectation::Under::tolerance(Response const& response) const {

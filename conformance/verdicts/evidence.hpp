@@ -25,6 +25,8 @@ public:
     /// Whether what was said is right under these answers: an outcome that is permitted, or the whole set.
     [[nodiscard]] bool is_right(Response const& response, Answers answers) const;
     [[nodiscard]] ReadingFit fit(Response const& response) const;
+    /// The same, but a tolerated reply counts as right.
+    [[nodiscard]] ReadingFit tolerant_fit(Response const& response) const;
     /// Nothing where the answer tells nothing: it is right whatever is followed, or wrong whatever is
     /// followed. A tolerated reply counts as right.
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const;

@@ -17,10 +17,6 @@
 namespace ssbroute::conformance {
 namespace {
 
-std::string_view convention_in(Scenario const& scenario) {
-    return generation::convention_of(generation::ScenarioParts::of(scenario));
-}
-
 // A scenario counts even if no rule reads the value, so this must not claim that the verdict depends on it.
 std::string convention_remark(std::string_view convention) {
     return fmt::format("; the scenario has {} (convention {})",
@@ -30,6 +26,10 @@ std::string convention_remark(std::string_view convention) {
 }
 
 }  // namespace
+
+std::string_view convention_in(Scenario const& scenario) {
+    return generation::convention_of(generation::ScenarioParts::of(scenario));
+}
 
 std::string as_reading_options(PartialProfile const& needed) {
     std::vector<std::string> options;

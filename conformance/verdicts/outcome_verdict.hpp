@@ -40,6 +40,9 @@ struct OutcomeJudge {
                Outcome const& outcome) const;
 };
 
+/// The convention that would make the scenario optional in a conformance run. Empty if there is none.
+std::string_view convention_in(Scenario const& scenario);
+
 /// For example, `--reading absent-service-outgoing=drop`.
 std::string as_reading_options(PartialProfile const& needed);
 

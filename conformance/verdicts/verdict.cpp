@@ -42,8 +42,24 @@ std::string inferred_rules_text(GoldenCase const& golden) {
 std::string only_under(std::vector<PartialProfile> const& alternatives) {
     std::string result;
     for (auto const& one : alternatives)
-        result += (result.empty() ? "permitted only under " : " or under ") + text(one);
+        result += (result.empty() ? "only under " : " or under ") + text(one);
     return result;
+}
+
+// The verdict for a response that only answers other than the declared ones accept.
+std::optional<Judgement> excluded_by_profile(ReadingFit const& fit, PartialProfile const& declared,
+                                             std::string const& explanation, std::string_view accepted_as) {
+    auto const excluded = fit.minimal_changes(Fit::right, {}, declared.answers);
+    if (excluded.empty()) return std::nullopt;
+    Answers changed = 0;
+    for (auto const& one : excluded) changed |= one.fixed;
+    PartialProfile const in_force{declared.fixed & changed, declared.answers & changed};
+    // The oracle fills in every answer that the user did not give.
+    bool const may_be_default = in_force.answers == 0 && declared.fixed == fully_declared({}).fixed;
+    return Judgement{
+        Verdict::violates,
+        fmt::format("{}; {} {}, {} {}", explanation, accepted_as, only_under(excluded),
+                    may_be_default ? "not under the preferred" : "and the profile declares", text(in_force))};
 }
 
 // What the case itself says an outcome would need.
@@ -63,7 +79,8 @@ Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
     auto const fit = expectation.fit(response);
     if (auto const needed = listed(golden, response))
         return contested_under(*needed, fit, declared, explanation);
-    return judge_by_readings(fit, declared, explanation)
+    if (auto judgement = judge_by_readings(fit, declared, explanation)) return std::move(*judgement);
+    return excluded_by_profile(expectation.tolerant_fit(response), declared, explanation, "tolerated")
         .value_or(Judgement{Verdict::violates, explanation + "; no reading of the documentation permits it"});
 }
 
@@ -110,9 +127,8 @@ Judgement judge_strictly(GoldenCase const& golden, Expectation const& expectatio
 // The measure is what the case lists.
 Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectation,
                           PartialProfile const& declared, Response const& response) {
-    auto const explanation =
-        fmt::format("{}, got {} ({})", expected(golden), text(response, golden.permitted),
-                    text(std::span<Rule const>(golden.rules)));
+    auto explanation = fmt::format("{}, got {}", expected(golden), text(response, golden.permitted));
+    if (!golden.rules.empty()) explanation += fmt::format(" ({})", text(std::span<Rule const>(golden.rules)));
     auto judgement = judge_strictly(golden, expectation, declared, response, explanation);
     if (judgement.verdict == Verdict::conforms) return judgement;
     // A contested reply stays contested unless it is tolerated without changing any reading.
@@ -153,7 +169,7 @@ Judgement contested_under(PartialProfile const& needed, ReadingFit const& fit, P
     std::vector alternatives = {needed};
     for (auto const& other : fit.minimal_changes(Fit::right, declared, declared.answers))
         if (other.fixed != 0 && other != needed) alternatives.push_back(other);
-    return {Verdict::contested, fmt::format("{}; {}", explanation, only_under(alternatives))};
+    return {Verdict::contested, fmt::format("{}; permitted {}", explanation, only_under(alternatives))};
 }
 
 std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared,
@@ -166,17 +182,7 @@ std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile
         return Judgement{Verdict::incomplete,
                          fmt::format("{}; a part of what is permitted under {}", explanation,
                                      needed->fixed == 0 ? "the same readings" : text(*needed))};
-    auto const excluded = fit.minimal_changes(Fit::right, {}, declared.answers);
-    if (excluded.empty()) return std::nullopt;
-    Answers changed = 0;
-    for (auto const& one : excluded) changed |= one.fixed;
-    PartialProfile const in_force{declared.fixed & changed, declared.answers & changed};
-    // The oracle fills in every answer that the user did not give.
-    bool const may_be_default = in_force.answers == 0 && declared.fixed == fully_declared({}).fixed;
-    return Judgement{
-        Verdict::violates,
-        fmt::format("{}; {}, {} {}", explanation, only_under(excluded),
-                    may_be_default ? "not under the preferred" : "and the profile declares", text(in_force))};
+    return excluded_by_profile(fit, declared, explanation, "permitted");
 }
 
 GoldenCase under(PartialProfile const& declared, GoldenCase golden) {

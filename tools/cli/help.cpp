@@ -31,12 +31,15 @@ struct CommandHelp {
 constexpr std::array command_help = {
     CommandHelp{"conform", for_implementers,
                 "Start with Microsoft's examples\n"
-                "--transcribed --impl 'python3 router.py'\n"
+                "--transcribed --profile preferred --impl 'python3 router.py'\n"
                 "Run the suite against your router\n"
-                "--impl 'python3 router.py'\n"
+                "--profile preferred --impl 'python3 router.py'\n"
                 "Test conversations over time, and write a report\n"
                 "--timelines --impl ./my-broker --report html=report.html",
-                R"(Your adapter reads one request per line (>), and prints and flushes one reply (<).
+                R"(Without --profile preferred, a router can pass with contested answers, even with
+some that contradict Microsoft's examples.
+
+Your adapter reads one request per line (>), and prints and flushes one reply (<).
 It logs to standard error, cannot use the terminal, and exits at the end of its input.
 A run starts it several times, and the first exchange is always the handshake:
   > {"protocol": 1}
@@ -67,6 +70,12 @@ Decline a scenario or "timeline" that you do not support:
 Reject any other request, and keep running, or the run fails:
   > {"id": "x", "unknown_request": {}}
   < {"id": "x", "error": "unknown request"}
+
+A file for --cases has one or more cases like this. `ssbroute cases` prints more.
+  {"id": "mine/no-route",
+   "scenario": {"instance": {"databases": [{"name": "msdb"}, {"name": "Sales"}]},
+                "message": {"origin_database": "Sales", "to_service_name": "Stock"}},
+   "permitted": [{"outcome": "delay"}]}
 
 `ssbroute help decide` shows an outgoing message, and `ssbroute rules` lists the rules.
 

@@ -158,7 +158,7 @@ Conform::Conform(CLI::App& program)
         ->expected(1);
     command_
         ->add_option("--cases", paths_,
-                     "Golden groups, or the output of `cases` (default: the built-in cases)")
+                     "Your own cases, golden groups or the output of `cases` (default: the built-in cases)")
         ->type_name("PATH")
         ->take_all()
         ->expected(1);
@@ -383,6 +383,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
             conformance::report_excused_answers(report,
                                                 strict_ && known_.empty() && known_to_update_.empty());
     }
+    if (!paths_.empty() && !stop_on_interrupt().requested()) warn_of_wrong_cases(reports.front(), cases);
     if (reports.size() > 1) return compare(reports);
     auto& report = reports.front();
     if (auto const applied = apply_known(report, {ids.begin(), ids.end()}); !applied)

@@ -9,6 +9,7 @@
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/exhaustive/exhaustive_run.hpp"
+#include "conformance/results/contested_cases.hpp"
 #include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::cli {
@@ -28,7 +29,8 @@ ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size
     return output.finish();
 }
 
-ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool is_strict) {
+ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
+                               conformance::PartialProfile const& declared, bool is_strict) {
     auto const& progress = result.progress;
     auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
     auto const differing = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::differs)];
@@ -43,6 +45,8 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool
     }
     output.write(readings_text(conformance::decision_readings, result.profile));
     output.write(counts_text(result.implementation, result.by_verdict, progress.all));
+    if (passed && result.contested_required_cases > 0)
+        output.line(conformance::pass_caveat({result.contested_required_cases}, declared));
     output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     return passed ? ExitStatus::done : ExitStatus::failure;
@@ -66,7 +70,8 @@ ExitStatus Conform::run_exhaustive() const {
     options->command = implementations_.front();
     if (!options->most_failures) options->most_failures = most_exhaustive_failures;
     auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), progress_line());
-    return result ? conclude_exhaustive(*result, strict_) : complain_of(options->command, result.error());
+    return result ? conclude_exhaustive(*result, options->declared, strict_)
+                  : complain_of(options->command, result.error());
 }
 
 }  // namespace ssbroute::cli

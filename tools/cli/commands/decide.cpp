@@ -223,8 +223,11 @@ ExitStatus Decide::run() const {
     if (!profile) return complain(profile.error());
     auto questions = files_.empty() ? built_in_questions(case_) : all_questions(files_);
     if (!questions) return complain(questions.error());
-    if (!keep_cases(*questions, &Question::golden_case, case_))
-        return complain(files_.empty() ? no_built_in_case(case_, "--no-derived") : no_case_in_files(case_));
+    if (!keep_cases(*questions, &Question::golden_case, case_)) {
+        auto const advice = group_suggestion(*questions, &Question::golden_case, case_);
+        return complain(files_.empty() ? no_built_in_case(case_, "--no-derived", advice)
+                                       : no_case_in_files(case_, advice));
+    }
     if (diagram_.wanted() && questions->size() != 1)
         return complain({"--diagram " + diagram_.name(),
                          fmt::format("expected one scenario to draw, found {}; select one with --case ID",

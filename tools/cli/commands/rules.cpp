@@ -181,7 +181,16 @@ std::set<std::string_view> reported_to_differ(std::vector<CatalogueEntry> const&
     return ids;
 }
 
+bool is_convention(std::string const& typed) {
+    std::string const page(embedded::routing());
+    auto const table = page.find("\n| convention |");
+    return page.find("\n| `" + ascii::lower(typed) + "`", table) < page.find("\n\n", table);
+}
+
 Error unknown_id(std::string const& typed, std::vector<CatalogueEntry> const& entries) {
+    if (is_convention(typed))
+        return {typed,
+                "this is a convention, which makes a case optional; see \"Conventions\" in spec/routing.md"};
     std::vector<std::string> ids;
     ids.reserve(entries.size());
     for (auto const& entry : entries) ids.push_back(entry.id);

@@ -138,7 +138,9 @@ Expected<std::vector<NamedTimeline>> Simulate::timelines() const {
         return tl::unexpected(Error{"TIMELINE", "no input; give a file or --case ID"});
     auto timelines = has_input ? input_->timelines() : built_in_timelines();
     if (!timelines || keep_cases(*timelines, &NamedTimeline::id, case_)) return timelines;
-    return tl::unexpected(has_input ? no_case_in_files(case_) : no_built_in_case(case_, "--timelines"));
+    auto const advice = group_suggestion(*timelines, &NamedTimeline::id, case_);
+    return tl::unexpected(has_input ? no_case_in_files(case_, advice)
+                                    : no_built_in_case(case_, "--timelines", advice));
 }
 
 // Where all histories are to be shown, independent conversations are asked about one by one: together they

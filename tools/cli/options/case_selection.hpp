@@ -3,9 +3,12 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "cli/text/suggestion.hpp"
 #include "conformance/runner/runner.hpp"
 #include "model/error.hpp"
 
@@ -27,14 +30,26 @@ bool keep_cases(std::vector<Case>& cases, std::string Case::*id, std::string con
            keep([&](std::string const& one) { return one.ends_with("/" + wanted); });
 }
 
-inline Error no_case_in_files(std::string const& wanted) {
-    return {"--case " + wanted, "no such case in the input files"};
+/// Suggests the groups that begin with `wanted`. Empty if there are none, or too many.
+template <typename Case>
+std::string group_suggestion(std::vector<Case> const& cases, std::string Case::*id,
+                             std::string const& wanted) {
+    std::set<std::string> groups;
+    for (auto const& one : cases)
+        if (auto group = (one.*id).substr(0, (one.*id).rfind('/')); group.starts_with(wanted))
+            groups.insert(std::move(group));
+    return suggestion(wanted, {groups.begin(), groups.end()});
+}
+
+inline Error no_case_in_files(std::string const& wanted, std::string const& advice) {
+    return {"--case " + wanted, "no such case in the input files" + advice};
 }
 
 /// `list_option` makes `conform --list` print the cases of the command.
-inline Error no_built_in_case(std::string const& wanted, std::string const& list_option) {
+inline Error no_built_in_case(std::string const& wanted, std::string const& list_option,
+                              std::string const& advice) {
     return {"--case " + wanted,
-            "no such built-in case; `ssbroute conform --list " + list_option + "` lists them"};
+            "no such built-in case; `ssbroute conform --list " + list_option + "` lists them" + advice};
 }
 
 }  // namespace ssbroute::cli

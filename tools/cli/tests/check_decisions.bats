@@ -186,3 +186,14 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
     run -2 ssbroute decide --profile literl absent.json
     contains 'preferred, literal and reported'
 }
+
+@test "the summary counts the failures that conform would excuse" {
+    local format='{"scenario": {"instance": {"databases": [{"name": "msdb", "routes": [{"name": "R", "address": "ADDRESS"}]}]},'
+    format+='"message": {"to_service_name": "S"}}, "outcome": {"outcome": "deliver", "database": "msdb"}}'
+    echo "${format/ADDRESS/LOCAL}" >log.jsonl
+    run -1 ssbroute check-decisions log.jsonl
+    [[ $output != *excuses* ]]
+    echo "${format/ADDRESS/local}" >>log.jsonl
+    run -1 ssbroute check-decisions log.jsonl
+    [[ ${lines[-2]} == "1 failed record falls under a convention"*excuses* && ${lines[-1]} == *"2 failed"* ]]
+}

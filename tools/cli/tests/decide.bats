@@ -551,3 +551,10 @@ rules_in() { grep -oE '(data-rule="|s[0-9]+ ?\[(label=)?")[A-Z]+-[0-9]' "$1" | g
     run -0 ssbroute decide --explain send.json
     [[ $output != *"not searched"* ]]
 }
+
+@test "--case suggests the group that begins with an unknown id" {
+    refused "--case examples/3: " ssbroute decide --case examples/3
+    [[ $stderr == *examples/3-network-route-to-a-mirrored-database* ]]
+    refused "--case timelines/example-3: " ssbroute simulate --case timelines/example-3
+    [[ $stderr == *timelines/example-3-mirroring* ]]
+}

@@ -228,3 +228,11 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" rules >/dev/full'
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" rules MATCH-2 >&-'
 }
+
+@test "the id of a convention leads to its description" {
+    for convention in invalid-route name-collation; do
+        refused "$convention: this is a convention" ssbroute rules "$convention"
+        [[ $stderr == *'"Conventions" in spec/routing.md'* ]]
+    done
+    refused "resend_after: unknown id" ssbroute rules resend_after
+}

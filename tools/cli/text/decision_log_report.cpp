@@ -50,6 +50,9 @@ void DecisionLogReport::count(JudgedRecord const& judged) {
         ++(judged.verdict->passed() ? passed_ : not_permitted_);
         if (judged.verdict->kind == Kind::tolerated) ++tolerated_;
     }
+    if (!as_json_ && judged.verdict && !judged.verdict->passed() &&
+        !conformance::convention_in(judged.record.decision->scenario).empty())
+        ++optional_failures_;
 }
 
 void DecisionLogReport::note_zero_values(JudgedRecord const& judged) {
@@ -93,6 +96,9 @@ ExitStatus DecisionLogReport::finish() {
                 "Only the first failures of each kind are shown in full; --json explains all of them.");
         for (auto const& [options, records] : contested_by_reading_)
             output_.line(fmt::format("{} would pass with {}", counted(records, "contested record"), options));
+        if (optional_failures_ > 0)
+            output_.line(counted(optional_failures_, "failed record falls", "failed records fall") +
+                         " under a convention; `conform` excuses such failures unless it has --optional");
         output_.line(fmt::format("{}: {} passed ({} tolerated), {} failed ({} contested), {} invalid{}",
                                  counted(total(), "record"), passed_, tolerated_, not_permitted_ + contested_,
                                  contested_, invalid_,

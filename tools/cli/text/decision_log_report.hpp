@@ -58,6 +58,8 @@ private:
     std::uint64_t not_permitted_ = 0;
     std::uint64_t contested_ = 0;
     std::uint64_t invalid_ = 0;
+    /// Failures in scenarios that fall under a convention.
+    std::uint64_t optional_failures_ = 0;
     /// Lines that are not counted as records, because an error about the file covers them.
     std::uint64_t fragments_ = 0;
     /// By the options that would accept the records.

@@ -98,6 +98,9 @@ std::string examples_text(Report const& report, Summary const& summary) {
     if (examples == 0 || passing < examples || report.ending != conformance::Ending::complete ||
         passes(report, summary))
         return "";
+    if (auto const against = contested_answers(report).against_passage; against > 0)
+        return fmt::format("{} of the {} got a contested answer that contradicts the example.\n", against,
+                           transcribed);
     return fmt::format("This run's {} {}.\n", transcribed, inflected(examples, "passes", "all pass"));
 }
 
@@ -352,6 +355,9 @@ std::string report_text(Report const& report, Summary const& summary) {
                         conformance::timing_text(report.timing));
     if (auto const parameters = parameters_text(report); !parameters.empty())
         text += fmt::format("declared parameters: {}\n", parameters);
+    if (auto const caveat = pass_caveat(contested_answers(report), report.declared);
+        !caveat.empty() && passes(report, summary))
+        text += caveat + "\n";
     text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
                         report.cases.size(), summary.count(Verdict::differs));
     text += failed_checks_text(report);
