@@ -125,6 +125,20 @@ TEST_F(Outage, ARouteToASecondaryIsRedirectedToThePrimarysListener) {
     }
 }
 
+TEST_F(Outage, TheRouteToAReadableStandbyIsChangedForEstablishedDialogsToo) {
+    order.message.to_broker_instance.emplace(guid_2);
+    hosts["spare"].databases["Parts"] = parts;
+    auto const* const change = "shop: ALTER ROUTE ToStock WITH ADDRESS = 'TCP://spare:4022';";
+    facts("depot", "Parts").is_read_only = Known<bool>{true};
+    EXPECT_EQ(decisions(), change);
+    facts("depot", "Parts") = {.role = Known<ReplicaRole>{ReplicaRole::secondary}};
+    facts("spare", "Parts").role = Known<ReplicaRole>{ReplicaRole::primary};
+    EXPECT_EQ(decisions(), change);
+    // The route may be meant for this database.
+    hosts["depot"].databases["Tenant"] = {guid_3, {"Stock"}};
+    EXPECT_THAT(decisions(), HasSubstr("CREATE ROUTE"));
+}
+
 TEST_F(Outage, AGroupWithoutAPrimaryIsAnErrorIfMessagesWait) {
     add_replica("depot", ReplicaRole::resolving, "east");
     add_replica("spare", ReplicaRole::resolving, "east");

@@ -7,7 +7,7 @@
 //    that depends on such a change, or for which two databases qualify.
 // 3. An executable fix must work, harm no other message, and be able to run.
 // 4. A host that an executable fix introduces is a declared name of a given server. An assumed name never
-//    picks one of several targets for a new route.
+//    picks one of several targets for a new route. Without a known message, either end may be the target.
 #pragma once
 
 #include <optional>

@@ -46,7 +46,8 @@ public:
         if (auto found = has_no_route(link, delivery)) return found;
         if (auto found = lacks_several_routes(link, delivery)) return found;
         if (auto found = another_target_qualifies(link)) return found;
-        if (auto found = assumed_name_picks_target(link, delivery)) return found;
+        if (auto found = assumed_name_picks_target(link, trip_.outward(), delivery)) return found;
+        if (auto found = assumed_name_picks_sender(link)) return found;
         return another_sender_qualifies(link);
     }
 
@@ -127,17 +128,17 @@ private:
     }
 
     // Only a declared name or an identifier can direct a new route to one of several targets.
-    [[nodiscard]] MaybeObjection assumed_name_picks_target(CandidateLink const& link,
+    [[nodiscard]] MaybeObjection assumed_name_picks_target(CandidateLink const& link, Walk const& walk,
                                                            Hop const& delivery) const {
         auto const is_declared = [](RouteReach const& one) {
             return one.reach >= Reach::destination && one.assumed_names.empty();
         };
         auto const& names = (link.back.reach >= Reach::destination ? link.back : link.out).assumed_names;
         if (names.empty() || is_declared(link.out) || link.is_target_named || link.is_sender_named ||
-            conversation_.message.sent_by != SentBy::initiator || !takes_new_route(delivery))
+            conversation_.message.sent_by != SentBy::initiator || !takes_new_route(walk, delivery))
             return std::nullopt;
         auto const& [host, server] = *names.begin();
-        for (auto const& other : namesakes(link.target, conversation_.message.to_service_name))
+        for (auto const& other : namesakes(link.target, walk.message.to_service_name))
             if (!given_.server(other.server).is_standby(other.database))
                 return Objection{
                     Condition::unambiguous,
@@ -146,14 +147,26 @@ private:
         return std::nullopt;
     }
 
+    // Without a known message, either end may be the target.
+    [[nodiscard]] MaybeObjection assumed_name_picks_sender(CandidateLink link) const {
+        auto const* back = returns_.at(link.target);
+        if (!conversation_.is_implied || back == nullptr) return std::nullopt;
+        std::swap(link.sender, link.target);
+        std::swap(link.out, link.back);
+        for (auto const& hop : back->hops)
+            if (hop.ending == Ending::delivered)
+                if (auto found = assumed_name_picks_target(link, *back, hop)) return found;
+        return std::nullopt;
+    }
+
     // A route that renews another one keeps its address, so it is not new.
-    [[nodiscard]] bool takes_new_route(Hop const& delivery) const {
-        for (auto const* hop = &delivery; hop != nullptr; hop = trip_.outward().before(*hop)) {
+    [[nodiscard]] bool takes_new_route(Walk const& walk, Hop const& delivery) const {
+        for (auto const* hop = &delivery; hop != nullptr; hop = walk.before(*hop)) {
             auto const& route = hop->decision.lookup.route;
             Site const table{hop->server, hop->decision.lookup.table};
             if (!route || given_.has_route_named(table, route->name)) continue;
-            auto const old = reach_of(
-                given_, {table, {delivery.server, delivery.database}, conversation_.message.to_service_name});
+            auto const old =
+                reach_of(given_, {table, {delivery.server, delivery.database}, walk.message.to_service_name});
             if (!old.route || old.route->address != route->address) return true;
         }
         return false;

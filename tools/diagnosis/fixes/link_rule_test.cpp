@@ -106,6 +106,20 @@ TEST_F(AssumedLink, CannotPickOneOfSeveralTargets) {
     EXPECT_EQ(failed_condition(), Condition::unambiguous);
 }
 
+TEST_F(AssumedLink, CannotPickEitherEndWithoutAKnownMessage) {
+    auto const lint_fixes = [&] { return steps(diagnosis::lint(estate()).plan, sql::Grade::verified); };
+    order.message.to_service_name = ServiceName("Orders");
+    EXPECT_THAT(lint_fixes(), HasSubstr("TCP://depot:4022"));
+    add_second_target();
+    EXPECT_EQ(lint_fixes(), "");
+    aliases = {{"shop.lab.test", "shop"}};
+    EXPECT_THAT(lint_fixes(), HasSubstr("TCP://depot:4022"));
+    // A message from Parts shows that the missing route is a return route.
+    aliases.clear();
+    order = {1, {"Parts", SentBy::initiator, ServiceName("Orders")}, ServiceName("Stock")};
+    EXPECT_THAT(lint_fixes(), HasSubstr("TCP://depot:4022"));
+}
+
 TEST_F(AssumedLink, PicksATargetWithAnAliasOrAnIdentifier) {
     add_second_target();
     aliases = {{"shop.lab.test", "shop"}};

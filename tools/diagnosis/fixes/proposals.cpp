@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/grading.hpp"
@@ -79,6 +80,16 @@ bool has_namesake_elsewhere(TripHop const& at, Site const& site) {
     return any_of(at.estate.sites_with(at.service()), [&](Site const& other) {
         return other.server != site.server &&
                (listener.empty() || hosts.shared_alias(other.server) != listener);
+    });
+}
+
+// A standby and its active copy count as one database.
+bool has_service_in_several_databases(TripHop const& at) {
+    int count = 0;
+    return any_of(at.estate.sites_with(at.service()), [&](Site const& site) {
+        bool const is_copy = at.estate.server(site.server).is_standby(site.database) &&
+                             active_copy_of(at.estate, site) != nullptr;
+        return !is_copy && ++count > 1;
     });
 }
 
@@ -186,7 +197,7 @@ sql::Fix add_route_like(TripHop const& at, Route const& other) {
 sql::Fix redirect(TripHop const& at) {
     auto const& route = *at.lookup.route;
     bool const serves_others = !route.remote_service_name || (at.identifier() && !route.broker_instance &&
-                                                              at.estate.sites_with(at.service()).size() > 1);
+                                                              has_service_in_several_databases(at));
     if (serves_others) return add_route(at);
     sql::Fix fix{sql::EnableBroker{}};
     fix.change =
