@@ -9,7 +9,6 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/export_time.hpp"
-#include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
 
@@ -34,7 +33,7 @@ std::string backlog_sentence(Estate const& estate, Conversation const& conversat
 }
 
 Diagnostic unexplained_backlog(Estate const& estate, Conversation const& conversation) {
-    auto const trip = round_trip(estate_at_export(estate, conversation).value_or(estate), conversation);
+    auto const trip = trip_at_export(estate, conversation);
     return backlog_warning(estate, conversation,
                            backlog_sentence(estate, conversation) + destination_sentence(trip));
 }

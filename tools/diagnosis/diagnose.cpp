@@ -7,14 +7,15 @@
 
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/causes/cause.hpp"
+#include "diagnosis/causes/hidden_mistakes.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/checks/failover_checks.hpp"
 #include "diagnosis/estate/sending_service.hpp"
-#include "diagnosis/fixes/preview.hpp"
 #include "diagnosis/groups.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/moves.hpp"
 #include "diagnosis/planner/planner.hpp"
+#include "diagnosis/preview.hpp"
 #include "diagnosis/question.hpp"
 #include "diagnosis/queue_evidence.hpp"
 #include "diagnosis/status/status_check.hpp"
@@ -35,11 +36,11 @@ public:
           conversation_(conversation),
           question_(question),
           answer_(answer),
-          trip_(round_trip(estate, conversation, question.limits)) {}
+          trip_(round_trip(estate, conversation, question.limits)),
+          predates_script_(status_predates_script(estate, conversation)) {}
 
-    // `given` is the estate before the fixes, which differs from the builder's own in a preview.
-    void build(std::vector<Diagnostic> causes, std::vector<Diagnostic> move, Estate const& given,
-               Estate const& fixed, QueueEvidence& evidence) {
+    void build(std::vector<Diagnostic> causes, std::vector<Diagnostic> move, Estate const& fixed,
+               QueueEvidence& evidence) {
         answer_.waiting = waiting_of(estate_, conversation_);
         // A route that expired after the export is not why the messages were waiting, so it comes last.
         auto const later_causes = is_blocked_only_since_export(estate_, conversation_)
@@ -55,20 +56,20 @@ public:
             if (one.severity == Severity::error) report(one);
         if (answer_.waiting) {
             auto status =
-                check_status({estate_, conversation_, trip_, answer_.outcomes, others, is_fixed(given)});
+                check_status({estate_, conversation_, trip_, answer_.outcomes, others, predates_script_});
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));
         }
         // The message will not be routed again, so it has no path to diagnose.
         if (answer_.waiting && answer_.waiting->symptom == Symptom::ended) {
-            report_backlog(given);
+            report_backlog();
             answer_.verdict = Verdict::blocked;
             return;
         }
         for (auto& one : move) report(std::move(one));
         for (auto& one : cannot_tell_reasons(estate_, conversation_, trip_)) report(std::move(one));
         for (auto& one : others) report(std::move(one));
-        report_backlog(given);
+        report_backlog();
         for (auto const& cause : later_causes) report(cause);
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops) add_hop({estate_, conversation_, trip_, walk, hop});
@@ -103,9 +104,10 @@ private:
     }
 
     // A backlog is a note on its cause, or else a warning of its own.
-    void report_backlog(Estate const& given) {
+    void report_backlog() {
         auto const waiting = answer_.waiting.value_or(Waiting());
-        if (waiting.state != Waiting::State::backlog || (can_be_released(waiting.symptom) && is_fixed(given)))
+        if (waiting.state != Waiting::State::backlog ||
+            (can_be_released(waiting.symptom) && predates_script_))
             return;
         auto& all = answer_.diagnostics;
         auto const cause = std::find_if(
@@ -114,13 +116,6 @@ private:
             cause->notes.push_back(backlog_sentence(estate_, conversation_));
         else
             report(unexplained_backlog(estate_, conversation_));
-    }
-
-    // Whether a fix has changed this trip since SQL Server wrote the message's status.
-    [[nodiscard]] bool is_fixed(Estate const& given) const {
-        return uses_previewed_fix(estate_, trip_) ||
-               (question_.after_fixes && !trip_.is_blocked() &&
-                round_trip(given, conversation_, question_.limits).is_blocked());
     }
 
     void add_hop(TripHop const& at) {
@@ -160,17 +155,43 @@ private:
     Question const& question_;
     MessageAnswer& answer_;
     RoundTrip trip_;
+    bool predates_script_;
     std::map<std::string, std::size_t> positions_;
 };
+
+bool shows_blocked_or_stuck_message(Diagnostic const& one) {
+    return one.severity == Severity::error || one.kind == Kind::reported_by_the_server ||
+           one.kind == Kind::message_backlog || one.kind == Kind::status_disagrees;
+}
+
+// These warnings change neither a verdict nor the fix script, so they are added last.
+void add_hidden_mistakes(Diagnosis& found, std::vector<Conversation> const& conversations,
+                         Limits const& limits) {
+    auto const without = without_network_catch_alls(found.estate);
+    if (!without) return;
+    for (std::size_t index = 0; index < conversations.size(); ++index) {
+        auto& answer = found.answers[index];
+        auto& all = answer.diagnostics;
+        if (answer.verdict == Verdict::arrives || answer.path.empty() ||
+            !any_of(all, shows_blocked_or_stuck_message))
+            continue;
+        auto const trip = round_trip(found.estate, conversations[index], limits);
+        for (auto& mistake : hidden_mistakes(*without, conversations[index], trip, limits))
+            if (!any_of(all, [&](Diagnostic const& one) { return problem_key(one) == problem_key(mistake); }))
+                all.push_back(std::move(mistake));
+    }
+}
 
 Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& conversations,
                        Question const& question) {
     PlanOptions const options{question.limits, question.progress};
-    Diagnosis found{question.after_fixes ? plan_fixes(estate, conversations, options).fixed : estate};
+    Diagnosis found{question.after_fixes
+                        ? plan_fixes(estate, conversations, options).fixed.changed_from(estate)
+                        : estate};
     auto plan = plan_fixes(found.estate, conversations, options);
     note_backlogs(found.estate, plan, conversations);
     auto moves = diagnose_moves(found.estate, conversations, question.limits);
-    QueueEvidence evidence(estate, found.estate);
+    QueueEvidence evidence(found.estate);
     bool const has_waiting = any_of(conversations, [](Conversation const& one) { return one.is_waiting(); });
     found.answers.reserve(conversations.size());
     for (auto const& one : conversations) {
@@ -182,7 +203,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
         if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
             AnswerBuilder(found.estate, one, question, answer)
-                .build(std::move(plan.causes[index]), std::move(moves[index]), estate, plan.fixed, evidence);
+                .build(std::move(plan.causes[index]), std::move(moves[index]), plan.fixed, evidence);
         } else {
             answer.error = outcomes.error();
         }
@@ -193,6 +214,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
         for (auto const& one : answer.diagnostics) reported.push_back(&one);
     found.plan = script_plan(plan, reported);
     found.plan.checks = server_checks(estate);
+    add_hidden_mistakes(found, conversations, question.limits);
     found.groups = groups_of(found.answers);
     return found;
 }

@@ -5,10 +5,9 @@
 
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
-#include "diagnosis/fixes/preview.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/preview.hpp"
 #include "diagnosis/walk/export_time.hpp"
-#include "diagnosis/walk/round_trip.hpp"
 #include "formats/status/known_status.hpp"
 
 namespace ssbroute::diagnosis {
@@ -34,9 +33,9 @@ std::vector<std::string> holding_databases(Walk const& walk, Hop const& hop) {
 
 }  // namespace
 
-QueueEvidence::QueueEvidence(Estate const& given, Estate const& current) : given_(given), current_(current) {
-    for (auto const& one : given.index().conversations)
-        if (symptom_of(given, one) >= Symptom::unknown) queues_[one.server].unexamined.push_back(&one);
+QueueEvidence::QueueEvidence(Estate const& estate) : estate_(estate) {
+    for (auto const& one : estate.index().conversations)
+        if (symptom_of(estate, one) >= Symptom::unknown) queues_[one.server].unexamined.push_back(&one);
 }
 
 QueueEvidence::Failure const* QueueEvidence::against(Conversation const& conversation,
@@ -59,6 +58,7 @@ QueueEvidence::Failure const* QueueEvidence::against(Conversation const& convers
             // Dialogs that the target begins can fail for reasons that do not affect its replies.
             for (auto const& key : keys_for(walk, hop, from_service)) consider(key, walk.is_return());
             consider({next_of(hop), {}, "", ""}, false);
+            if (hop.link) consider({hop.link->address, {}, "", ""}, false);
         }
     return worst;
 }
@@ -71,7 +71,7 @@ QueueEvidence::Next QueueEvidence::next_of(Hop const& hop) {
 
 std::string QueueEvidence::identifier_at(Walk const& walk, Hop const& hop) const {
     auto const identifier = hop.ending == Ending::delivered
-                                ? current_.database({hop.server, hop.database}).service_broker_guid
+                                ? estate_.database({hop.server, hop.database}).service_broker_guid
                                 : walk.addressee(hop).identifier;
     return identifier ? identifier->canonical() : "";
 }
@@ -92,14 +92,24 @@ std::vector<QueueEvidence::Key> QueueEvidence::keys_for(
     return keys;
 }
 
+// The script has moved these messages off the address that failed, but other routes may still use it.
+void QueueEvidence::examine_old_connection(Conversation const& waiting, Queues& queues) const {
+    constexpr auto symptom = Symptom::failed_connection;
+    auto const trip = trip_at_export(*estate_.baseline(), waiting);
+    if (is_explained_by(symptom, trip)) return;
+    for (auto const& hop : trip.outward().hops)
+        if (!hop.previous && hop.link)
+            queues.failures.try_emplace({{hop.link->address, {}, "", ""}, waiting.message.sent_by},
+                                        Failure{warning_about(waiting, symptom, trip), false, symptom});
+}
+
 void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
-    auto const trip = round_trip(estate_at_export(current_, waiting).value_or(current_), waiting);
-    bool const is_fixed =
-        !trip.is_blocked() &&
-        (uses_previewed_fix(current_, trip) ||
-         round_trip(estate_at_export(given_, waiting).value_or(given_), waiting).is_blocked());
-    if (is_fixed) return;
-    auto const symptom = symptom_of(given_, waiting);
+    auto const symptom = symptom_of(estate_, waiting);
+    if (status_predates_script(estate_, waiting)) {
+        if (symptom == Symptom::failed_connection) examine_old_connection(waiting, queues);
+        return;
+    }
+    auto const trip = trip_at_export(estate_, waiting);
     Failure const failure{warning_about(waiting, symptom, trip), is_explained_by(symptom, trip), symptom};
     auto const record = [&](Key const& key) {
         auto const [known, is_new] = queues.failures.try_emplace({key, waiting.message.sent_by}, failure);
@@ -107,7 +117,7 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
     };
     // A known cause, such as a missing master key, says nothing about the same service in another database.
     bool const has_known_cause =
-        failure.is_explained || any_of(check_dialog(current_, waiting, trip),
+        failure.is_explained || any_of(check_dialog(estate_, waiting, trip),
                                        [](Diagnostic const& one) { return one.severity == Severity::error; });
     auto const& service = waiting.message.to_service_name.text();
     for (auto const& hop : trip.outward().hops) {
@@ -125,7 +135,7 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
 
 Diagnostic QueueEvidence::warning_about(Conversation const& waiting, Symptom symptom,
                                         RoundTrip const& trip) const {
-    if (symptom == Symptom::backlog) return unexplained_backlog(given_, waiting);
+    if (symptom == Symptom::backlog) return unexplained_backlog(estate_, waiting);
     auto const status = waiting.transmission_status.value_or("");
     auto const meaning = is_blank_status(status)
                              ? StatusMeaning{"They have no status, and may be slow or stuck.",
@@ -139,12 +149,12 @@ Diagnostic QueueEvidence::warning_about(Conversation const& waiting, Symptom sym
     return {
         .kind = Kind::reported_by_the_server,
         .severity = Severity::warning,
-        .server = given_.server(waiting.server).name,
+        .server = estate_.server(waiting.server).name,
         .database = origin.value_or(""),
         .message = fmt::format("{} are waiting. {}{}", subject, meaning.sentence, destination_sentence(trip)),
         .advice = is_explained_by(symptom, trip) ? "" : meaning.advice,
         .place = waiting.place,
-        .notes = {backlog_sentence(given_, waiting)}};
+        .notes = {backlog_sentence(estate_, waiting)}};
 }
 
 }  // namespace ssbroute::diagnosis

@@ -25,8 +25,8 @@ public:
         Symptom symptom = Symptom::unknown;
     };
 
-    /// `current` differs from `given` in a preview. Both must outlive this object.
-    QueueEvidence(Estate const& given, Estate const& current);
+    /// The estate must outlive this object.
+    explicit QueueEvidence(Estate const& estate);
 
     /// The strongest evidence on any server of the trip; nullptr if there is none. It is a failed connection
     /// to the next server, or a failure or delay of messages for the same next server, service and
@@ -50,12 +50,12 @@ private:
     [[nodiscard]] std::string identifier_at(Walk const& walk, Hop const& hop) const;
     [[nodiscard]] std::vector<Key> keys_for(Walk const& walk, Hop const& hop,
                                             std::optional<ServiceName> const& from_service) const;
+    void examine_old_connection(Conversation const& waiting, Queues& queues) const;
     void examine(Conversation const& waiting, Queues& queues) const;
     [[nodiscard]] Diagnostic warning_about(Conversation const& waiting, Symptom symptom,
                                            RoundTrip const& trip) const;
 
-    Estate const& given_;
-    Estate const& current_;
+    Estate const& estate_;
     std::map<ServerId, Queues> queues_;
 };
 

@@ -20,6 +20,20 @@ void add_names(ServerNames& names, diagnosis::Server const& server) {
         names.add(ServerIdentity::parse(server.connection_name()), server.name);
 }
 
+// Only waiting messages have a status that can predate a script.
+diagnosis::Estate with_baseline(diagnosis::Estate const& estate, std::vector<diagnosis::Server> servers,
+                                std::vector<diagnosis::Alias> const& aliases) {
+    auto waiting = estate.index().conversations;
+    std::erase_if(waiting, [](diagnosis::Conversation const& one) { return !one.is_waiting(); });
+    auto const lacks_origin = [&](diagnosis::Conversation const& one) {
+        return servers[one.server].instance.database(one.message.origin_database.value_or("msdb")) == nullptr;
+    };
+    if (waiting.empty() || diagnosis::any_of(waiting, lacks_origin)) return estate;
+    auto const baseline =
+        diagnosis::Estate::create(std::move(servers), std::move(waiting), aliases, estate.now());
+    return baseline ? estate.changed_from(*baseline) : estate;
+}
+
 }  // namespace
 
 formats::ImportOptions with_aliases(formats::ImportOptions options,
@@ -59,7 +73,6 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
         for (auto const& server : source.servers) {
             auto const id = ids.find(ascii::lower(server));
             if (id == ids.end()) continue;
-            if (source.is_fix_script) servers[id->second].fix_scripts.insert(source.file);
             if (source.is_dispensable && import.sources.size() > 1)
                 servers[id->second].dispensable_scripts.insert(source.file);
             if (!source.is_script) servers[id->second].has_only_scripts = false;
@@ -91,8 +104,16 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
         return !used.find(ServerIdentity::parse(alias.host)).empty() &&
                ids.contains(ascii::lower(alias.server));
     });
-    return diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
-                                     import.scenario_time.value_or(now));
+    auto before = import.baselines.empty() ? std::vector<diagnosis::Server>() : servers;
+    for (auto& [name, baseline] : import.baselines) {
+        auto& server = before[ids.at(ascii::lower(name))];
+        server.instance = std::move(baseline.instance);
+        server.background = std::move(baseline.background);
+    }
+    auto estate = diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
+                                            import.scenario_time.value_or(now));
+    if (!estate || before.empty()) return estate;
+    return with_baseline(*estate, std::move(before), resolved);
 }
 
 std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,

@@ -15,9 +15,9 @@
 #include "diagnosis/checks/probes.hpp"
 #include "diagnosis/checks/return_route_checks.hpp"
 #include "diagnosis/estate/copies.hpp"
-#include "diagnosis/fixes/preview.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/moves.hpp"
+#include "diagnosis/preview.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/doubts.hpp"
@@ -308,7 +308,7 @@ private:
             first_outcomes(*Scenario::create(estate_.targets(one.server), one.message, estate_.now()));
         if (!outcomes) return;
         auto const status =
-            check_status({estate_, one, trip, *outcomes, problems, uses_previewed_fix(estate_, trip)});
+            check_status({estate_, one, trip, *outcomes, problems, status_predates_script(estate_, one)});
         if (status.diagnostic) report(index, *status.diagnostic);
     }
 
@@ -318,9 +318,8 @@ private:
         auto const waiting = waiting_of(estate_, one);
         if (!waiting || waiting->state == Waiting::State::copy) return;
         bool const is_backlog = waiting->state == Waiting::State::backlog;
-        if (is_backlog &&
-            (is_ignored(Kind::message_backlog) ||
-             (can_be_released(waiting->symptom) && uses_previewed_fix(estate_, round_trip(estate_, one)))))
+        if (is_backlog && (is_ignored(Kind::message_backlog) ||
+                           (can_be_released(waiting->symptom) && status_predates_script(estate_, one))))
             return;
         if (auto const outage = outages_.find(index); outage != outages_.end()) {
             auto& blocked = blocked_.try_emplace(outage->second.fault, Blocked{index}).first->second;

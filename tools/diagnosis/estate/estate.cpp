@@ -244,6 +244,7 @@ std::string conversation_key(Conversation const& one) {
     append(one.from_service ? one.from_service->text() : "");
     append(one.dialog.contract.value_or(""));
     append(one.dialog.notification);
+    append(one.dialog.exported_at ? one.dialog.exported_at->text() : "");
     if (one.transmission_status) append(*one.transmission_status);
     return key;
 }
@@ -302,6 +303,12 @@ Estate Estate::with(std::map<ServerId, Server> changed) const {
         nodes[one.first] = std::make_shared<Node const>(one.first, std::move(one.second), *index_);
     auto copy = *this;
     copy.nodes_ = std::make_shared<Nodes const>(std::move(nodes));
+    return copy;
+}
+
+Estate Estate::changed_from(Estate const& earlier) const {
+    auto copy = *this;
+    copy.baseline_ = earlier.baseline_ ? earlier.baseline_ : std::make_shared<Estate const>(earlier);
     return copy;
 }
 

@@ -107,6 +107,11 @@ public:
     /// A copy in which route lifetimes are evaluated at another time. Takes constant time.
     [[nodiscard]] Estate at(UtcTime time) const;
 
+    /// A copy that previews changes to `earlier`, which must have the same servers.
+    [[nodiscard]] Estate changed_from(Estate const& earlier) const;
+    /// In a preview, the configuration that the exported statuses describe. Otherwise null.
+    [[nodiscard]] Estate const* baseline() const { return baseline_.get(); }
+
     [[nodiscard]] std::size_t size() const { return nodes_->size(); }
     [[nodiscard]] UtcTime now() const { return now_; }
     [[nodiscard]] EstateIndex const& index() const { return *index_; }
@@ -140,6 +145,7 @@ private:
     std::shared_ptr<Nodes const> nodes_;
     std::shared_ptr<EstateIndex const> index_;
     std::shared_ptr<NameIndex const> service_names_;
+    std::shared_ptr<Estate const> baseline_;
     using Misspellings = std::unordered_map<std::string, std::vector<std::string_view>>;
     std::shared_ptr<Misspellings> misspellings_ = std::make_shared<Misspellings>();
 };

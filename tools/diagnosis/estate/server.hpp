@@ -23,8 +23,6 @@ struct Server {
     Background background = {};
     /// The server was just queried under this name, so a client can connect by it.
     bool is_live = false;
-    /// The generated fix scripts that were applied to it, by file name.
-    std::set<std::string> fix_scripts = {};
     /// Only scripts and projects describe it, so the user may have no server to export.
     bool has_only_scripts = false;
     /// The databases whose broker identifier was given. The estate fills this in.

@@ -96,6 +96,7 @@ auto json_members(DialogFacts const&) {
                       json_member("notification", &DialogFacts::notification),
                       json_member("enqueue_time", &DialogFacts::enqueue_time),
                       json_member("newest_enqueue_time", &DialogFacts::newest_enqueue_time),
+                      json_member("exported_at", &DialogFacts::exported_at),
                       json_member("is_after_export", &DialogFacts::is_after_export));
 }
 

@@ -17,13 +17,14 @@
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/assignment.hpp"
 #include "diagnosis/import/sets/assumed_names.hpp"
+#include "diagnosis/import/sets/baselines.hpp"
 #include "diagnosis/import/sets/default_database.hpp"
+#include "diagnosis/import/sets/export_sequence.hpp"
 #include "diagnosis/import/sets/independent_scripts.hpp"
 #include "diagnosis/import/sets/inputs.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
 #include "diagnosis/import/sets/undone_scripts.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
-#include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
@@ -58,10 +59,10 @@ public:
 private:
     void declare_servers(std::vector<InputGroup> const& groups);
     std::optional<Error> read(InputGroup& group);
-    std::optional<Error> read(InputFile& input, std::string const& instance, ScriptVariables& variables);
+    std::optional<Error> read(InputFile& input, InputGroup const& group, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
-    std::optional<Error> read_export(Export& rows, std::vector<std::string> const& servers,
-                                     std::string const& instance);
+    std::optional<Error> read_export(InputFile& input, InputGroup const& group);
+    void apply_export(ServerExport const& exported, Server& server);
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
     void add_script(ScriptResult script, std::string const& server);
@@ -74,7 +75,7 @@ private:
     // Null if the file was only included.
     [[nodiscard]] ImportedSource const* source_at(Place const& place) const;
     [[nodiscard]] std::string cleanup_advice(Place const& place) const;
-    // The remark on a message that a later statement discarded, or whose source it removed.
+    // The remark on a message that was discarded or replaced later, or whose source was removed.
     std::optional<Reported> removal(ImportedMessage const& message, std::size_t index);
     // Leaves out the messages whose database or sender was removed.
     void leave_out_lost_messages();
@@ -94,8 +95,12 @@ private:
     std::unordered_set<std::string> given_names_;
     // When the configuration of each server in a saved import was exported.
     std::map<std::string, std::optional<UtcTime>> saved_times_;
+    // The same, even if the import has only a part of the configuration.
+    std::map<std::string, std::optional<UtcTime>> partly_saved_times_;
     std::size_t projects_ = 0;
     std::size_t unread_exports_ = 0;
+    ExportSequence sequence_;
+    Baselines baselines_;
     UndoneScripts undone_;
     std::span<InputFile const> unread_;  // the rest of the current group
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
@@ -114,6 +119,13 @@ private:
 
 std::string name_or_local(std::string const& instance) {
     return instance.empty() ? std::string(local_server) : instance;
+}
+
+// The time of each server's newest export.
+std::unordered_map<std::string, std::optional<UtcTime>> clocks_of(Import const& import) {
+    std::unordered_map<std::string, std::optional<UtcTime>> clocks;
+    for (auto const& one : import.instances) clocks[one.name] = one.background.facts.exported_at;
+    return clocks;
 }
 
 // The `now` of the scenarios, if they agree. It says nothing about the routes of an export or a saved import.
@@ -147,6 +159,7 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     if (!assignment) return std::move(assignment.error());
     assignment_ = std::move(*assignment);
     declare_servers(*groups);
+    sequence_.schedule(*groups, binding());
     if (options_.prefers_scenario_time) result_.scenario_time = scenario_time(*groups, result_.reported);
     options_.now = result_.scenario_time.value_or(options_.now);
     for (auto const& group : *groups)
@@ -193,19 +206,19 @@ std::optional<Error> Importer::read(InputGroup& group) {
                                    .is_by_default = group.server.empty(),
                                    .folder = input.source->folder});
         if (!group.server.empty()) servers_.binding().use(group.server, {input.source->name});
-        if (auto fault = read(input, group.server, variables))
-            return in_source(*input.source, std::move(*fault));
+        if (auto fault = read(input, group, variables)) return in_source(*input.source, std::move(*fault));
         current().is_by_default = current().is_by_default && !current().servers.empty();
         if (current().is_script) script = Place{current().folder.empty() ? current().file : current().folder};
         is_group_idle_ = is_group_idle_ && (current().is_script || current().is_skipped);
     }
+    baselines_.end_group();
     if (is_group_idle_ && script)
         report({{*script, Severity::warning, "found no statement that affects routing"}});
     return std::nullopt;
 }
 
-std::optional<Error> Importer::read(InputFile& input, std::string const& instance,
-                                    ScriptVariables& variables) {
+std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, ScriptVariables& variables) {
+    auto const& instance = group.server;
     auto const& file = input.source->name;
     if (auto const* skipped = std::get_if<Skipped>(&input.content)) {
         if (skipped->kind != Skipped::Kind::routine)
@@ -217,8 +230,9 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
     }
     if (auto const* json = std::get_if<Json>(&input.content)) return read_json(file, *json, instance);
     load_given_instances();
-    if (auto* rows = std::get_if<Export>(&input.content)) return read_export(*rows, input.servers, instance);
+    if (std::holds_alternative<Export>(input.content)) return read_export(input, group);
     servers_.take_used();
+    baselines_.save();
     auto const* project = std::get_if<Project>(&input.content);
     auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
     if (script.refusal) return script.refusal;
@@ -238,8 +252,10 @@ std::optional<Error> Importer::read(InputFile& input, std::string const& instanc
     }
     if (!script.definitions.empty()) folder_scripts_.push_back({file, std::move(script.definitions)});
     add_script(std::move(script), input.servers.front());
-    for (auto const& server : current().servers)
+    for (auto const& server : current().servers) {
         undone_.add_script({file, current().folder, instance}, servers_.named(server));
+        baselines_.add_script(servers_.named(server));
+    }
     return std::nullopt;
 }
 
@@ -260,7 +276,6 @@ ScriptResult Importer::read_script_file(InputFile& input, ScriptVariables& varia
     Source const script{input.source->name, std::move(std::get<ScriptText>(input.content).text)};
     auto const& server = input.servers.front();
     current().read_as = "T-SQL";
-    current().is_fix_script = sql::is_fix_script(script.text);
     auto const scoped = scoped_database(options_, server, script.name);
     auto const database_on = [&](std::string const& connected) {
         connected_.insert(ascii::lower(connected));
@@ -290,12 +305,17 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
         auto import = read_import(json);
         if (!import) return std::move(import.error());
         current().is_by_default = false;
+        auto clocks = clocks_of(*import);
         bool const is_renamed = import->instances.size() == 1 && !instance.empty();
         if (is_renamed) import->instances.front().name = instance;
         for (auto& one : import->instances)
             if (auto fault = add(std::move(one))) return fault;
         for (auto& message : import->messages) {
+            if (auto& dialog = message.dialog;
+                message.is_waiting() && !dialog.exported_at && !dialog.is_after_export)
+                dialog.exported_at = clocks[message.instance];
             if (is_renamed) message.instance = instance;
+            if (message.is_waiting()) baselines_.add_waiting_messages();
             message.place = {file};
             result_.messages.push_back(std::move(message));
         }
@@ -342,19 +362,30 @@ bool has_databases_routes_and_services(ServerFacts const& facts) {
     });
 }
 
+bool has_any_configuration(ServerFacts const& facts) {
+    return facts.endpoint.exists ||
+           std::any_of(facts.databases.begin(), facts.databases.end(), [](auto const& one) {
+               return one.second.broker || !one.second.routes.empty() || one.second.has_service_list;
+           });
+}
+
 void Importer::load_given_instances() {
     for (auto const& [name, instance, background] : given_) {
         auto& server = servers_.named(name);
         for (auto& complaint : server.load(instance, background))
             result_.reported.push_back({{name}, complaint.severity, std::move(complaint.message)});
+        baselines_.add_export(server);
+        if (background.facts.exported_at) sequence_.add_databases(server, 0);
+        if (has_any_configuration(background.facts))
+            partly_saved_times_[server.name()] = background.facts.exported_at;
         if (has_databases_routes_and_services(background.facts))
             saved_times_[server.name()] = background.facts.exported_at;
     }
     given_.clear();
 }
 
-std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string> const& servers,
-                                           std::string const& instance) {
+std::optional<Error> Importer::read_export(InputFile& input, InputGroup const& group) {
+    auto& rows = std::get<Export>(input.content);
     --unread_exports_;
     std::vector<std::string_view> views;
     views.reserve(rows.views.size());
@@ -362,33 +393,54 @@ std::optional<Error> Importer::read_export(Export& rows, std::vector<std::string
     current().read_as = rows.servers.front().is_whole ? "a result of the collection query"
                                                       : fmt::format("rows of {}", fmt::join(views, ", "));
     if (!rows.servers.front().name().empty()) current().is_by_default = false;
-    report(std::move(rows.reported));
-    for (std::size_t i = 0; i < servers.size(); ++i) {
-        if (servers[i].empty()) continue;
-        auto& server = servers_.named(servers[i]);
-        if (auto warning = outdated_export(current().file, rows.servers[i], saved_times_[server.name()],
-                                           "an earlier file")) {
-            report({std::move(*warning)});
-            continue;
-        }
-        current().servers.push_back(server.name());
-        auto reported =
-            undone_.apply_export({current().file, current().folder, instance}, rows.servers[i], server);
-        if (auto fault = unreadable_row(reported, options_.strictness, options_.option_names)) return fault;
-        report(std::move(reported));
-        bool const may_give_roles = !rows.servers[i].databases.empty() || !rows.servers[i].listeners.empty();
-        if (may_give_roles && !server.facts().listeners.empty())
-            servers_.binding().add_listeners(server.name(), server.background().facts);
-        report(settle_enqueue_times(rows.servers[i].messages,
-                                    rows.servers[i].properties.utc_time.value_or(options_.now)));
-        if (result_.messages.empty()) result_.messages.reserve(rows.servers[i].messages.size());
-        for (auto& one : rows.servers[i].messages)
-            result_.messages.push_back({server.name(), std::move(one.message),
-                                        std::move(one.transmission_status), std::move(one.place),
-                                        std::move(one.from_service_name), std::move(one.dialog)});
-        rows.servers[i] = {};
+    for (std::size_t i = 0; i < input.servers.size(); ++i) {
+        if (input.servers[i].empty()) continue;
+        auto& server = servers_.named(input.servers[i]);
+        for (auto const& due : sequence_.take_due({group, input, i}, server)) apply_export(due, server);
+        if (!input.servers[i].empty()) current().servers.push_back(server.name());
+        rows.servers[i] = {.is_applied = true};  // frees the rows
     }
+    if (auto fault = unreadable_row(rows.reported, options_.strictness, options_.option_names)) return fault;
+    report(std::move(rows.reported));
     return std::nullopt;
+}
+
+// The remarks stay with the export until its file has its turn.
+void Importer::apply_export(ServerExport const& exported, Server& server) {
+    auto& rows = exported.rows();
+    auto const& file = *exported.input.source;
+    auto const time = rows.properties.utc_time;
+    auto const remark = [&](std::vector<Reported> more) {
+        std::move(more.begin(), more.end(), std::back_inserter(exported.content().reported));
+    };
+    if (auto warning = outdated_export(file.name, rows, saved_times_[server.name()], "an earlier file")) {
+        exported.input.servers[exported.index].clear();
+        return remark({std::move(*warning)});
+    }
+    if (time && time < partly_saved_times_[server.name()])
+        remark(
+            {{.place = {file.name},
+              .severity = Severity::warning,
+              .message = "this export is applied after a newer saved import, and may overwrite parts of it; "
+                         "give the original exports instead of the import",
+              .is_advisory = true}});
+    sequence_.replace_older(exported, server);
+    auto const known = time ? server.databases().size() : 0;
+    remark(undone_.apply_export({file.name, file.folder, exported.group.server}, rows, server));
+    if (time) sequence_.add_databases(server, known);
+    baselines_.add_export(server);
+    if (!rows.messages.empty()) baselines_.add_waiting_messages();
+    bool const may_give_roles = !rows.databases.empty() || !rows.listeners.empty();
+    if (may_give_roles && !server.facts().listeners.empty())
+        servers_.binding().add_listeners(server.name(), server.background().facts);
+    remark(settle_enqueue_times(rows.messages, time.value_or(options_.now)));
+    if (result_.messages.empty()) result_.messages.reserve(rows.messages.size());
+    for (auto& one : rows.messages) {
+        one.dialog.exported_at = time;
+        result_.messages.push_back({server.name(), std::move(one.message), std::move(one.transmission_status),
+                                    std::move(one.place), std::move(one.from_service_name),
+                                    std::move(one.dialog)});
+    }
 }
 
 ScriptResult Importer::read_project(Project const& project, InputFile const& input) {
@@ -492,9 +544,12 @@ std::string Importer::cleanup_advice(Place const& place) const {
 std::optional<Reported> Importer::removal(ImportedMessage const& message, std::size_t index) {
     auto const senders = senders_.find(index);
     if (senders == senders_.end()) {
-        if (!message.transmission_status && message.dialog.source != MessageSource::transmission_queue)
-            return std::nullopt;
+        if (!message.is_waiting()) return std::nullopt;
         auto const origin = message.message.origin_database.value_or("");
+        if (auto const* newer = sequence_.replacement_of(message))
+            return omission(message.place, Severity::note,
+                            fmt::format("skipped the waiting messages of '{}', because {} has a newer queue",
+                                        origin, *newer));
         auto const renewal = renewals_.find({ascii::lower(message.instance), origin});
         if (renewal == renewals_.end() || index >= renewal->second) return std::nullopt;
         return omission(message.place, Severity::note,
@@ -543,13 +598,15 @@ void Importer::leave_out_lost_messages() {
     messages.erase(std::remove_if(messages.begin(), messages.end(), is_lost), messages.end());
 }
 
-// A file with a message that was sent after its server's export was saved later than that export.
-void mark_later_queues(Import& import) {
-    std::unordered_map<std::string, std::optional<UtcTime>> clocks;
-    for (auto const& one : import.instances) clocks[one.name] = one.background.facts.exported_at;
+// A message keeps its own export time only if that is not its server's. A file with a message that was sent
+// after that time was saved later, so its time is unknown.
+void settle_export_times(Import& import) {
+    auto clocks = clocks_of(import);
     std::set<std::pair<std::string_view, std::string_view>> later;  // by server and file
-    for (auto const& one : import.messages) {
-        auto const& clock = clocks[one.instance];
+    for (auto& one : import.messages) {
+        auto clock = clocks[one.instance];
+        if (one.dialog.exported_at == clock) one.dialog.exported_at.reset();
+        if (one.dialog.exported_at) clock = one.dialog.exported_at;
         auto const& sent = one.dialog.enqueue_time;
         if (clock && sent && !one.dialog.is_after_export && !message_age(*sent, *clock))
             later.emplace(one.instance, one.place.file);
@@ -581,7 +638,9 @@ Expected<Import> Importer::take() {
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
     record_assumed_names(servers_, assignment_.complete, options_, result_);
     result_.used_names.assign(binding().seen().used.begin(), binding().seen().used.end());
-    mark_later_queues(result_);
+    result_.baselines = baselines_.take();
+    sequence_.add_queues(result_.messages);
+    settle_export_times(result_);
     leave_out_lost_messages();
     return std::move(result_);
 }

@@ -39,6 +39,10 @@ struct ImportedMessage {
     /// The service that sends it, where that was read.
     std::optional<ServiceName> from_service_name = std::nullopt;
     DialogFacts dialog = {};
+
+    [[nodiscard]] bool is_waiting() const {
+        return transmission_status || dialog.source == MessageSource::transmission_queue;
+    }
 };
 
 /// What a source was taken for.
@@ -56,8 +60,6 @@ struct ImportedSource {
     std::string part_of = {};
     /// As in Source.
     std::string folder = {};
-    /// A script from `--fix` that was applied.
-    bool is_fix_script = false;
     /// A script or a project, as opposed to an export or JSON.
     bool is_script = false;
     /// A script that is not part of the Service Broker setup, so the rest can be checked without it.
@@ -77,6 +79,8 @@ struct Import {
     std::optional<UtcTime> scenario_time = {};
     /// The server names under which files were applied. The JSON of an import does not keep them.
     std::vector<std::string> used_names = {};
+    /// The instances before the scripts that follow the exports, by name. The JSON of an import omits them.
+    std::map<std::string, ImportedInstance> baselines = {};
 };
 
 /// Where there are no files: the Error of each.

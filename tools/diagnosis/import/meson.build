@@ -24,6 +24,7 @@ import_library = static_library(
         'sets/assignment.cpp',
         'sets/assumed_names.cpp',
         'sets/default_database.cpp',
+        'sets/export_sequence.cpp',
         'sets/independent_scripts.cpp',
         'sets/inputs.cpp',
         'sets/one_server.cpp',

@@ -132,7 +132,7 @@ struct ServerFacts {
     ByName<DatabaseFacts> databases = {};
     /// The availability group of each listener, where the export gives it.
     ByName<std::string> listener_groups = {};
-    /// The server's UTC time when it was exported.
+    /// The server's UTC time in its newest export.
     std::optional<UtcTime> exported_at = {};
     /// Unset if sys.transmission_queue was not exported. False if it had rows, or if rows may be missing.
     std::optional<bool> are_queues_empty = {};
@@ -190,10 +190,12 @@ struct DialogFacts {
     std::string notification = {};
     /// When the oldest of the waiting messages was sent.
     std::optional<UtcTime> enqueue_time = {};
-    /// Its file has rows that are later than the server's `exported_at`, so that time does not apply.
+    /// Its file has rows that are later than the time of the export, so that time does not apply.
     bool is_after_export = false;
     /// When the newest of the waiting messages was sent, if the input says.
     std::optional<UtcTime> newest_enqueue_time = {};
+    /// The server's time in the message's own export. If unset, the server's `exported_at` applies.
+    std::optional<UtcTime> exported_at = {};
 
     friend bool operator==(DialogFacts const&, DialogFacts const&) = default;
 };

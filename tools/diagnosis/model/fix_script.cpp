@@ -14,6 +14,8 @@ namespace ssbroute::sql {
 namespace {
 
 constexpr auto fix_title = "Service Broker fixes. Review them before you run this script.";
+constexpr auto wrong_server =
+    "This is not the server that the fixes are for, so nothing was changed here. If it is, edit this check.";
 
 // The steps for one server. They form one batch.
 struct ServerPart {
@@ -78,16 +80,13 @@ void write_step(Script& script, FixStep const& step, UtcTime now) {
 }
 
 void write_check(Script& script, ServerCheck const& check) {
-    constexpr auto message =
-        "This is not the server that the fixes are for, so nothing was changed here. If it is, edit this "
-        "check.";
     if (!check.names.empty()) {
         script.comment("Stop unless this is the right server. SELECT @@SERVERNAME shows its name.");
-        return script.stop_unless_on(check.names, message);
+        return script.stop_unless_on(check.names, wrong_server);
     }
     script.comment("The input does not give the server's name, so this checks only its databases.");
     for (auto const& database : check.databases)
-        script.stop_if(fmt::format("DB_ID({}) IS NULL", safe_string(database)), message);
+        script.stop_if(fmt::format("DB_ID({}) IS NULL", safe_string(database)), wrong_server);
 }
 
 void write_batch(Script& script, ServerPart const& part, UtcTime now) {
@@ -175,7 +174,8 @@ std::size_t count_executable(FixPlan const& plan) {
 }
 
 bool is_fix_script(std::string_view text) {
-    return text.substr(0, text.find('\n')).find(fix_title) != std::string_view::npos;
+    return text.substr(0, text.find('\n')).find(fix_title) != std::string_view::npos ||
+           text.find(wrong_server) != std::string_view::npos;
 }
 
 }  // namespace ssbroute::sql

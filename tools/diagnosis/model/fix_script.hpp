@@ -71,7 +71,7 @@ std::string fix_script(FixPlan const& plan, UtcTime now, Login const& login = {}
 /// How many steps that script executes. The others are commented out.
 std::size_t count_executable(FixPlan const& plan);
 
-/// Whether the text has the heading of such a script.
+/// Whether the text has the heading of such a script, or its check of the server.
 bool is_fix_script(std::string_view text);
 
 }  // namespace ssbroute::sql

@@ -19,7 +19,18 @@ endforeach
 # Doubt and unused input, from the files to the verdict.
 script_properties = executable(
     'script-properties',
-    files('scripts/branches_test.cpp', 'scripts/changes_test.cpp', 'scripts/examples_test.cpp', 'scripts/findings_test.cpp', 'scripts/liquibase_test.cpp', 'scripts/names_test.cpp', 'scripts/omissions_test.cpp', 'scripts/queues_test.cpp'),
+    files(
+        'scripts/branches_test.cpp',
+        'scripts/changes_test.cpp',
+        'scripts/examples_test.cpp',
+        'scripts/export_order_test.cpp',
+        'scripts/findings_test.cpp',
+        'scripts/liquibase_test.cpp',
+        'scripts/names_test.cpp',
+        'scripts/omissions_test.cpp',
+        'scripts/previews_test.cpp',
+        'scripts/queues_test.cpp',
+    ),
     dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
     override_options: 'optimization=0',
 )

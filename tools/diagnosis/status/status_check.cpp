@@ -83,7 +83,8 @@ StatusCheck check_against_routes(WaitingMessage const& waiting, Waiting const& r
     auto const status = compare_status(text, waiting.outcomes);
     bool const is_outdated = status.agreement == Agreement::disagrees &&
                              waiting.trip.outward().hops.front().ending != Ending::undecided;
-    if (waiting.predates_fix && (is_outdated || is_blank_status(text))) return {};
+    bool const is_old_connection = waiting.predates_fix && row.symptom == Symptom::failed_connection;
+    if (waiting.predates_fix && !is_old_connection && (is_outdated || is_blank_status(text))) return {};
     auto const& server = waiting.estate.server(conversation.server);
     auto const origin = conversation.message.origin_database.value_or("");
     bool const is_normal = row.symptom == Symptom::none ||
@@ -95,6 +96,13 @@ StatusCheck check_against_routes(WaitingMessage const& waiting, Waiting const& r
                      .database = origin,
                      .message = status.sentence,
                      .place = conversation.place};
+    if (is_old_connection) {
+        found.kind = Kind::reported_by_the_server;
+        found.message =
+            "The connection error of these messages predates the script, which changes the address or "
+            "repairs an endpoint. Only a later export can show whether they leave.";
+        return {std::nullopt, std::move(found)};
+    }
     if (!is_outdated) report_meaning(waiting, row, status, found);
     return {comparison, std::move(found)};
 }

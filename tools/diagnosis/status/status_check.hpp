@@ -18,7 +18,7 @@ struct WaitingMessage {
     std::span<ExplainedOutcome const> outcomes;
     /// Its problems outside routing.
     std::span<Diagnostic const> problems;
-    /// A fix has changed the trip since SQL Server wrote the status.
+    /// A previewed script has removed the reason for the status (preview.hpp).
     bool predates_fix = false;
 
     [[nodiscard]] std::string status() const { return conversation.transmission_status.value_or(""); }

@@ -470,9 +470,18 @@ guide=$BATS_TEST_DIRNAME/../../../../docs/guide
     [[ $output != *"cannot tell"* ]]
 }
 
+@test "a fix script needs no comments to be previewed, even after --instance" {
+    local servers=(--instance "SALES01=$guide/exports/sales01.json" --instance "PARTS01=$guide/exports/parts01.json")
+    where --fix fix.sql "${servers[@]}"
+    sed 's/--.*//' fix.sql >bare.sql
+    where --check "${servers[@]}" bare.sql
+    contains "arrives:"
+}
+
 @test "a blank status is not blamed on a return route that works" {
     echo "USE Parts CREATE ROUTE Back WITH SERVICE_NAME = 'OrderEntry', ADDRESS = 'TCP://SALES01:4022'" >back.sql
-    where --check "$guide/exports" --instance PARTS01=back.sql
+    ssbroute import "$guide/exports" --instance PARTS01=back.sql >saved.json
+    where --check saved.json
     contains "cannot tell" "work in both directions"
 }
 

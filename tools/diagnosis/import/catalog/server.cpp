@@ -454,6 +454,11 @@ void Server::set_database(std::string_view database, std::optional<BrokerIdentif
     set_state(entry, std::move(service_broker_guid), broker);
 }
 
+void Server::forget_database(std::string_view database) {
+    if (auto* entry = databases_.find(database)) set_state(*entry, std::nullopt, Broker::disabled);
+    databases_.remove(database);
+}
+
 void Server::mark_incomplete(std::string_view database) {
     auto& entry = database_or_new(database);
     entry.knows_routes = entry.facts.has_service_list = knows_databases_ = false;

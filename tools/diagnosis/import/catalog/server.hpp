@@ -245,6 +245,8 @@ public:
     /// sys.databases.
     void set_database(std::string_view database, std::optional<BrokerIdentifier> service_broker_guid,
                       Broker broker);
+    /// Removes a database that a newer export no longer lists.
+    void forget_database(std::string_view database);
     /// sys.routes, whole: AutoCreatedLocal is there only if it is a row. Definitions are not checked, the
     /// server has them; of two routes of one name the second is left out.
     Complaints set_routes(std::string_view database, std::vector<Route> routes);

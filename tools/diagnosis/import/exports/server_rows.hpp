@@ -57,6 +57,8 @@ struct ServerRows {
     bool has_queue = false;
     /// The file is damaged, or has an error from the server.
     bool may_lack_rows = false;
+    /// Can be set before the file has its turn, because a server's older exports are applied first.
+    bool is_applied = false;
 
     /// Empty if the rows do not name their server.
     [[nodiscard]] std::string name() const {

@@ -300,7 +300,7 @@ Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, Serve
 std::optional<Reported> outdated_export(std::string const& file, ServerRows const& rows,
                                         std::optional<UtcTime> other_time, std::string const& other_file) {
     auto const& time = rows.properties.utc_time;
-    if (!rows.is_whole || !time || !other_time || *time >= *other_time) return std::nullopt;
+    if (!time || !other_time || *time >= *other_time) return std::nullopt;
     return Reported{
         {file},
         Severity::warning,

@@ -32,7 +32,7 @@ struct ServerAssignment {
 Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
                                           OptionNames const& option_names, std::vector<Reported>& reported);
 
-/// The warning for a complete export that is older than another one of its server, and so must be skipped.
+/// The warning for an export that is older than a complete one of its server, and so must be skipped.
 std::optional<Reported> outdated_export(std::string const& file, ServerRows const& rows,
                                         std::optional<UtcTime> other_time, std::string const& other_file);
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <rapidcheck.h>
 #include <set>
+#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -140,20 +141,24 @@ Deployment with_all_fixes(Deployment const& deployment, sql::FixPlan plan) {
     return updated(deployment, run_script(deployment, plan));
 }
 
-bool has_service_in_several_databases(Deployment const& deployment) {
-    std::set<ServiceName> seen;
-    for (auto const& database : deployment.databases)
-        for (auto const& service : database.services)
-            if (!seen.insert(service).second) return true;
-    return false;
+bool is_in_several_databases(Deployment const& deployment, ServiceName const& service) {
+    return std::count_if(deployment.databases.begin(), deployment.databases.end(),
+                         [&](auto const& one) { return diagnosis::is_one_of(service, one.services); }) > 1;
 }
 
-// Rules 1 and 2 of the fix policy. Where several databases have a service, a route may lead to another one.
+// Rules 1 and 2 of the fix policy. Starting an endpoint also opens the links of other conversations. Where
+// several databases have a service, one of those links may not be established.
 bool may_withhold(Deployment const& deployment, sql::Fix const& fix) {
     using diagnosis::Condition;
     bool const doubts_link =
         fix.failed_condition == Condition::established || fix.failed_condition == Condition::unambiguous;
-    return deployment.needs_decision || (doubts_link && has_service_in_several_databases(deployment));
+    auto const has_several_targets = [&](delivery::Conversation const& one) {
+        return is_in_several_databases(deployment, one.to_service_name);
+    };
+    return deployment.needs_decision ||
+           (std::holds_alternative<sql::StartEndpoint>(fix.change) && doubts_link &&
+            (diagnosis::any_of(deployment.waiting, has_several_targets) ||
+             diagnosis::any_of(deployment.idle, has_several_targets)));
 }
 
 TEST(Estates, TheScriptFixesTheFault) {
@@ -304,14 +309,20 @@ TEST(Estates, TheScriptSendsNothingToAnotherTenantOrFromACopy) {
         auto const omitted = some_omission(before);
         // Once a fault has removed the routes to an omitted original, nothing tells its copy from it.
         RC_PRE(!has_faults || !omits_original(before, omitted));
-        auto const plan = diagnose_exports(before, omitted).plan;
-        auto const after = updated(before, run_script(before, plan));
-        for (auto const& one : before.waiting)
-            RC_ASSERT(
-                stays_within(simulate(after, one), simulate(healthy, one).targets, simulate(before, one)));
-        for (auto const& one : before.copied)
-            for (auto const& target : simulate(after, one).targets)
-                RC_ASSERT(target.starts_with("staging/") || simulate(before, one).targets.contains(target));
+        // The manual advises a second run, in which the first one's fixes count as evidence.
+        auto after = before;
+        for (int run = 0; run < 2; ++run) {
+            auto const plan = diagnose_exports(after, omitted).plan;
+            after = updated(after, run_script(after, plan));
+            for (auto const& one : before.waiting)
+                RC_ASSERT(stays_within(simulate(after, one), simulate(healthy, one).targets,
+                                       simulate(before, one)));
+            for (auto const& one : before.copied)
+                for (auto const& target : simulate(after, one).targets)
+                    RC_ASSERT(target.starts_with("staging/") ||
+                              simulate(before, one).targets.contains(target));
+            if (!changes_something(plan)) break;
+        }
     }));
 }
 
@@ -350,6 +361,49 @@ TEST(Estates, ASecondRunRepeatsNoFixAndFindsNothingAfterACompleteScript) {
             for (auto const& step : second.steps)
                 RC_ASSERT(!is_executable(done) || done.server != step.server ||
                           !is_same_fix(done.fix.change, step.fix.change));
+    }));
+}
+
+// The exports, with every waiting message a day old and in this status.
+Files exports_with_backlog(Deployment const& deployment, std::string const& status) {
+    auto files = exports_of(deployment);
+    for (auto& server : files) {
+        auto& file = server.sources.front();
+        auto views = formats::Json::parse(file.text);
+        if (views.contains("sys.transmission_queue"))
+            for (auto& row : views["sys.transmission_queue"])
+                row.update({{"transmission_status", status}, {"enqueue_time", "2025-12-31T00:00:00"}});
+        file.text = views.dump();
+        log_file(file);
+    }
+    return files;
+}
+
+std::string without_comments(std::string const& script) {
+    std::string statements;
+    std::istringstream lines(script);
+    for (std::string line; std::getline(lines, line);) statements += line.substr(0, line.find("--")) + '\n';
+    return statements;
+}
+
+TEST(Estates, APreviewDependsOnWhatTheScriptChangesAndNotOnItsComments) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_faults(healthy_deployment());
+        auto const plan = diagnose_exports(deployment).plan;
+        RC_PRE(changes_something(plan));
+        std::string const status = *rc::gen::element("", "No route matches", "Connection attempt failed");
+        auto const preview = [&](std::string const& script) {
+            auto files = exports_with_backlog(deployment, status);
+            log_file(files.back().sources.emplace_back(formats::Source{"fix.sql", script}));
+            return diagnose_import(import_files(files));
+        };
+        auto const generated = preview(sql::fix_script(plan, now()));
+        auto const pasted = preview(without_comments(sql::fix_script(plan, now())));
+        for (auto const& one : deployment.waiting) {
+            RC_ASSERT(verdict_on(one, pasted) == verdict_on(one, generated));
+            // The script cannot have fixed the backlog of a conversation whose routes were right.
+            if (simulate(deployment, one).works) RC_ASSERT(verdict_on(one, generated) != Verdict::arrives);
+        }
     }));
 }
 
