@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that each erratum is complete, links to Microsoft's pages, and shows the routes of its golden cases. Prints TAP.
 
-tools/docs/check_examples.py runs the commands.
+Each rule in the first paragraph of its resolution must link back to it. tools/docs/check_examples.py runs the commands.
 """
 import json
 import pathlib
@@ -30,8 +30,18 @@ def routes_in_script(entry: str) -> list[Route]:
     return list(routes.values())
 
 
+def missing_backlinks(identifier: str, entry: str) -> Iterator[str]:
+    resolution = entry.partition("**Resolution")[2].partition("\n\n")[0]
+    resolved = re.findall(r"\(routing\.md#([A-Z]+-\d+)\)", resolution)
+    if not resolved:
+        yield "the resolution links to no rule"
+    rules = dict(re.findall(r"^### ([A-Z]+-\d+)\n(.*?)(?=^#)", (SPEC / "routing.md").read_text(encoding="utf-8"), re.M | re.S))
+    yield from (f"{rule} does not link to this erratum" for rule in resolved if f"(errata.md#{identifier})" not in rules[rule])
+
+
 def faults(identifier: str, entry: str) -> Iterator[str]:
     yield from (f"no part '{part}'" for part in PARTS if f"**{part}" not in entry)
+    yield from missing_backlinks(identifier, entry)
     passages = re.findall(r"^- .*", entry.partition("**Reproduction")[0], re.M)
     if not passages or any("](https://learn.microsoft.com/" not in passage for passage in passages):
         yield "each passage must link to Microsoft's page"

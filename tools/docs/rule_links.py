@@ -14,7 +14,7 @@ LABEL = "- **Code and tests:** "
 ENTRY = re.compile(r"^### ([A-Z]+-\d+)\n(?:(?!- \*\*|#).*\n)*(?:.+\n)+", re.M)
 # The first line of a class or a function.
 DEFINITION = re.compile(r" *(?:(?:class|struct) (\w+)|(?!return )\w[\w:<>&*, ]*[\w>&*] ([\w:]+)\()")
-# Each case is required, and a router without the rule fails it under every reading. test_rule_links.py checks that.
+# Each case is required, and catches the one bug that test_rule_links.py plants in its rule, under every reading.
 CASES = {
     "SCOPE-1": "examples/6-message-forwarding-for-a-specific-service/outgoing-elsewhere-service-absent",
     "SCOPE-2": "rules/scope/incoming",
@@ -34,7 +34,7 @@ CASES = {
     "MATCH-5": "examples/1-default-configuration/outgoing-service-here",
     "MATCH-6": "rules/matching/outgoing-step-6",
     "MATCH-7": "rules/matching/outgoing-step-6-no-identifier",
-    # This rule changes only the odds of an outcome, so no single case can fail.
+    # Under the preferred answers, this rule changes only the odds of an outcome, so no single case can fail.
     "CHOOSE-0": "choices/identical-routes/outgoing-names-differ",
     "CHOOSE-1": "rules/choosing-valid-routes/outgoing-mirrored-before-local",
     "CHOOSE-2": "examples/4-network-route-to-all-external-services/outgoing-service-here",
@@ -50,7 +50,7 @@ CASES = {
     # A broker without a forward limit follows a reading, so this case tests the lifetime.
     "LOOP-2": "timelines/example-6-forwarding-a-service/over-its-lifetime",
     "LOCATE-1": "rules/locating/outgoing-identifier-of-the-conversation",
-    "LOCATE-2": "examples/1-default-configuration/outgoing-service-here-and-in-another-database",
+    "LOCATE-2": "rules/locating/outgoing-sender-behind-others-with-the-service",
     "LOCATE-3": "examples/1-default-configuration/outgoing-service-in-two-other-databases",
     "LOCATE-4": "choices/going-back/outgoing-unknown-identifier",
     "ORDER-1": "timelines/order/early-message-is-held-back",

@@ -60,7 +60,7 @@ plant("CHOOSE-5", "A route is requested.", choose_5=lambda self, rule: router.de
 plant("TRANSPORT-1", "TRANSPORT is an ordinary address.", is_transport=no)
 plant("TRANSPORT-2", "Any service name is an address.", transport_1=lambda self, rule: rule() or self.message.to_service_name)
 plant("FORWARD-1", "Forwarding is always enabled.", is_forwarding_active=lambda self, rule: True)
-plant("LOCATE-2", "The last database with the service wins.", locate_2=lambda self, rule: self.databases_with_service()[-1])
+plant("LOCATE-2", "The first database with the service wins.", locate_2=lambda self, rule: self.databases_with_service()[0])
 plant("LOCATE-4", "An unknown identifier is ignored.", locate_4=lambda self, rule: router.deliver(self.locate_3()))
 plant("MIRROR-1", "Mirrored routes are matched first.",
       match=lambda self, rule, table: rule([route for route in table if route.mirror_address] or table))
