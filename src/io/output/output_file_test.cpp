@@ -151,23 +151,26 @@ TEST_F(OutputFile, LockTakesOverALeftoverFileAndDeletesItOnlyIfEmpty) {
 }
 
 #ifdef __linux__
-int flock_error = 0;
+int& flock_error() {
+    static int error = 0;
+    return error;
+}
 
 // Replaces the C library's function, so that a test can act as another file system.
 extern "C" int flock(int descriptor, int operation) {
-    if (flock_error == 0) return static_cast<int>(syscall(SYS_flock, descriptor, operation));
-    errno = flock_error;
+    if (flock_error() == 0) return static_cast<int>(syscall(SYS_flock, descriptor, operation));
+    errno = flock_error();
     return -1;
 }
 
 TEST_F(OutputFile, ARefusedLockNeverDeletesTheHoldersFile) {
     auto const held = lock_output(path, never_cancelled).value();
     for (int const error : {EBADF, EIO, ENOLCK}) {
-        flock_error = error;
+        flock_error() = error;
         EXPECT_EQ(lock_output(path, never_cancelled, {}).has_value(), error == ENOLCK);
         EXPECT_TRUE(fs::exists(path + ".ssbroute.lock"));
     }
-    flock_error = 0;
+    flock_error() = 0;
 }
 #endif
 

@@ -44,7 +44,7 @@ Source any_export(int hour) {
     auto const maybe = [] { return *rc::gen::arbitrary<bool>(); };
     bool const is_shop = maybe();
     auto made = is_shop ? shop_at(hour) : depot_at(hour);
-    if (maybe() && maybe()) made.complete();
+    if (*rc::gen::element(false, false, true)) made.complete();
     if (maybe()) made.views.erase("sys.transmission_queue");
     if (maybe()) made.routes_to(*rc::gen::element("", "depot:4022", "shop:4022"));
     if (maybe()) made.endpoint(maybe() ? "STARTED" : "STOPPED");
