@@ -28,8 +28,7 @@ struct SenderConnections {
     std::set<Address> broken;
 };
 
-// The status does not name the address. Unless the configuration shows which one failed, any of them may
-// have.
+// The status names no address, so any may have failed, unless the configuration shows which one did.
 bool is_failed_connection_gone(SenderConnections const& before, SenderConnections const& after) {
     auto const& failed = before.broken.empty() ? before.all : before.broken;
     auto const& remaining = before.broken.empty() ? after.all : after.broken;

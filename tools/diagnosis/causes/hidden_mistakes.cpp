@@ -20,22 +20,12 @@ Route const* catch_all_taken(Decision const& decision) {
     return route && is_network_catch_all(*route) ? &*route : nullptr;
 }
 
-// A catch-all route exists so that a service elsewhere needs no route of its own.
+// A catch-all route exists so that a service elsewhere needs no route of its own. Without it, a forwarder
+// can also look like a dead end, and the route to it like a wrong address.
 bool is_mere_absence(TripHop const& at, Kind cause) {
-    return cause == Kind::route_missing || cause == Kind::service_missing ||
+    return cause == Kind::route_missing || cause == Kind::route_in_another_database ||
+           cause == Kind::service_missing || cause == Kind::route_with_wrong_address ||
            (cause == Kind::message_to_another_identifier && at.estate.sites_with(at.service()).empty());
-}
-
-// The hop as it ends in another estate. The message reaches its server as before.
-Hop decided_again(Estate const& estate, Walk const& walk, Hop const& hop, Limits const& limits) {
-    Walk rest{walk.message, walk.intended, walk.leg, walk.answered_hop};
-    if (hop.previous) {
-        rest.message.origin_database.reset();
-        rest.message.to_broker_instance = hop.decision.identifier;
-    }
-    auto again = walk_from(estate, hop.server, std::move(rest), limits).hops.front();
-    again.previous = hop.previous;
-    return again;
 }
 
 }  // namespace
@@ -67,7 +57,7 @@ std::vector<Diagnostic> hidden_mistakes(Estate const& without, Conversation cons
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
             auto const* route = catch_all_taken(hop.decision);
-            if (route == nullptr) continue;
+            if (route == nullptr || hop.doubt) continue;
             auto const blocked = decided_again(without, walk, hop, limits);
             if (blocked.ending != Ending::not_routed) continue;
             TripHop const at{without, conversation, trip, walk, blocked};

@@ -20,7 +20,17 @@ public:
     }
 };
 
-TEST_F(BehindCatchAll, AnAbsentRouteIsNoMistake) { EXPECT_EQ(result(), "blocked; route-missing hub"); }
+TEST_F(BehindCatchAll, AnAbsentRouteIsNoMistake) {
+    EXPECT_EQ(result(), "blocked; route-missing hub");
+    hosts["shop"].databases["Other"].routes = {route_via("Stock", "depot")};
+    EXPECT_EQ(result(), "blocked; route-missing hub");
+}
+
+TEST_F(BehindCatchAll, TheRouteToAForwarderWithForwardingOffIsNoMistake) {
+    hosts["hub"].forwards = false;
+    hosts["hub"].databases["msdb"].routes = {catch_all_to("depot")};
+    EXPECT_EQ(result(), "blocked; forwarding-disabled hub Rest");
+}
 
 TEST_F(BehindCatchAll, AnExpiredRouteIsAWarningThatStaysOutOfTheScript) {
     sales.routes.push_back(expired("Stock", "depot"));
@@ -58,6 +68,12 @@ TEST_F(BehindCatchAll, AMistakeOnAForwarderIsNamed) {
     hosts["relay"].forwards = true;
     hosts["hub"].databases["msdb"].routes = {catch_all_to("relay"), expired("Stock", "depot")};
     EXPECT_EQ(result(), "blocked; route-missing relay; route-expired hub ToStock");
+}
+
+TEST_F(BehindCatchAll, AMistakeOnAForwarderOfTheReturnPathIsNamed) {
+    hosts["relay"].forwards = true;
+    add_hub() = {route_via("Stock", "depot"), catch_all_to("relay"), expired("Orders", "shop")};
+    EXPECT_EQ(result(), "blocked; route-missing relay; route-expired hub ToOrders");
 }
 
 TEST_F(BehindCatchAll, NothingIsAddedUnlessTheMessageIsBlockedOrStuck) {

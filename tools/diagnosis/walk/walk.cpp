@@ -79,6 +79,11 @@ public:
         }
     }
 
+    Hop repeat(Hop const& hop) {
+        enter(hop.server, hop.previous);
+        return walk_.hops[path_.back().next_hop];
+    }
+
 private:
     struct Visit {
         ServerId server;
@@ -260,6 +265,10 @@ Walk walk_from(Estate const& estate, ServerId start, Walk walk, Limits const& li
     Walker(estate, walk, limits).run(start);
     apply_doubts(estate, walk);
     return walk;
+}
+
+Hop decided_again(Estate const& estate, Walk walk, Hop const& hop, Limits const& limits) {
+    return Walker(estate, walk, limits).repeat(hop);
 }
 
 }  // namespace ssbroute::diagnosis
