@@ -51,6 +51,7 @@ conformance_library = static_library(
         'reports/report_junit.cpp',
         'reports/report_tap.cpp',
         'reports/scenario_text.cpp',
+        'results/caveats.cpp',
         'results/contested_cases.cpp',
         'results/excused_answers.cpp',
         'results/json_members.cpp',

@@ -139,7 +139,7 @@ bool passes(std::vector<ShapeResult> const& results, bool is_strict) {
                         [&](auto const& one) { return is_failed(one, is_strict); });
 }
 
-std::string results_text(std::vector<ShapeResult> const& results, bool is_strict) {
+std::string results_text(std::vector<ShapeResult> const& results, bool is_strict, std::string_view caveats) {
     std::string text;
     std::size_t passed = 0;
     std::size_t failed = 0;
@@ -163,6 +163,7 @@ std::string results_text(std::vector<ShapeResult> const& results, bool is_strict
     }
     if (failed == 0 && !passes(results, is_strict))
         return text + "failed: no shape was measured for CHOOSE-0; the test needs single outcomes\n";
+    if (failed == 0) text += caveats;
     return text + fmt::format("{} of {} shapes passed, {} failed, {} skipped{}\n", passed, shapes.size(),
                               failed, shapes.size() - passed - failed - warned,
                               warned == 0 ? "" : ", " + counted(warned, "warning"));

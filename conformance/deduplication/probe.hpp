@@ -38,7 +38,8 @@ bool is_warning(ShapeResult const& result);
 /// Whether a shape was measured and none failed. If `is_strict`, an unsupported shape fails.
 bool passes(std::vector<ShapeResult> const& results, bool is_strict);
 
-/// A line for each shape, the details of the first failure or warning, and the totals.
-std::string results_text(std::vector<ShapeResult> const& results, bool is_strict);
+/// A line for each shape, the details of the first failure or warning, a pass's `caveats`, and the totals.
+std::string results_text(std::vector<ShapeResult> const& results, bool is_strict,
+                         std::string_view caveats = {});
 
 }  // namespace ssbroute::conformance::deduplication

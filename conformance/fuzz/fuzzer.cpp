@@ -66,6 +66,7 @@ public:
         auto [judgement, evidence] = drawn.assess(options_.declared, answer);
         if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;
         if (judgement.verdict == Verdict::differs) ++result_.tolerated;
+        if (judgement.verdict == Verdict::contested) ++result_.contested;
         if (evidence) note_evidence(number, std::move(*evidence));
         if (is_failure(judgement.verdict))
             disagree({std::move(drawn), std::move(judgement), answer ? "" : answer.error().error_tail});

@@ -51,6 +51,7 @@ struct FuzzResult {
     std::size_t asked = 0;
     std::size_t unsupported = 0;
     std::size_t tolerated = 0;
+    std::size_t contested = 0;
     /// Answers with the verdict of a failure, shown below or not.
     std::size_t wrong = 0;
     /// One for each verdict and set of rules: those that a scenario passes, or the one that a history breaks.

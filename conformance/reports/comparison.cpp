@@ -8,6 +8,7 @@
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/html.hpp"
 #include "conformance/reports/question_html.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
 #include "text/escape.hpp"
@@ -35,6 +36,15 @@ std::vector<std::string> parameter_lines(std::span<Report const> reports) {
     for (auto const& report : reports)
         if (auto const parameters = parameters_text(report); !parameters.empty())
             lines.push_back(fmt::format("declared parameters of {}: {}", name_of(report), parameters));
+    return lines;
+}
+
+// The lines below the totals: the parameters, and the caveats of each implementation that passes.
+std::vector<std::string> closing_lines(std::span<Report const> reports) {
+    auto lines = parameter_lines(reports);
+    for (auto const& report : reports)
+        for (auto const& caveat : pass_caveats(report, summarize(report)))
+            lines.push_back(fmt::format("{}: {}", visible(report.command), caveat));
     return lines;
 }
 
@@ -141,7 +151,7 @@ std::string comparison_text(std::span<Report const> reports) {
         }
         text += padded_line.substr(0, padded_line.find_last_not_of(' ') + 1) + "\n";
     }
-    for (auto const& line : parameter_lines(reports)) text += line + "\n";
+    for (auto const& line : closing_lines(reports)) text += line + "\n";
     return text;
 }
 
@@ -170,13 +180,13 @@ std::string comparison_html(std::span<Report const> reports) {
     }
     rows += "<tr><td></td>";
     for (auto const& report : reports) rows += fmt::format("<td>{}</td>", counts(report));
-    std::string parameters;
-    for (auto const& line : parameter_lines(reports)) parameters += fmt::format("<p>{}</p>\n", escaped(line));
+    std::string closing;
+    for (auto const& line : closing_lines(reports)) closing += fmt::format("<p>{}</p>\n", escaped(line));
     std::vector<std::string> warnings;
     for (auto const& report : reports)
         for (auto const& warning : all_warnings(report)) warnings.push_back(name_of(report) + ": " + warning);
     return page("Implementations compared", "<h1>Implementations compared</h1>\n" + table(rows + "</tr>\n") +
-                                                parameters + bullet_section("Warnings", warnings) +
+                                                closing + bullet_section("Warnings", warnings) +
                                                 "<h2>Cases</h2>\n" + sections);
 }
 

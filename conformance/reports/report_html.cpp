@@ -14,7 +14,7 @@
 #include "conformance/reports/html.hpp"
 #include "conformance/reports/question_html.hpp"
 #include "conformance/reports/scenario_text.hpp"
-#include "conformance/results/contested_cases.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "text/phrases.hpp"
@@ -34,10 +34,10 @@ std::string heading(Report const& report, Summary const& summary) {
                      : "";
     if (auto const parameters = parameters_text(report); !parameters.empty())
         level += fmt::format("<p>Declared parameters: <code>{}</code></p>\n", escaped(parameters));
-    auto caveat = passes(report, summary) ? pass_caveat(contested_answers(report), report.declared) : "";
-    if (!caveat.empty()) caveat = fmt::format("<p>{}</p>\n", escaped(caveat));
+    std::string caveats;
+    for (auto const& one : pass_caveats(report, summary)) caveats += fmt::format("<p>{}</p>\n", escaped(one));
     return fmt::format("<h1>{} {} {}</h1>\n{}{}", escaped(report.implementation.name),
-                       escaped(report.implementation.version), result, caveat, level);
+                       escaped(report.implementation.version), result, caveats, level);
 }
 
 std::string about(Report const& report) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "conformance/results/caveats.hpp"
 #include "formats/json/object_reader.hpp"
 #include "model/match.hpp"
 #include "text/escape.hpp"
@@ -47,6 +48,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
                          {"verdict", id(one.verdict)}, {"explanation", printable(one.explanation)}};
     if (one.known == Known::yes) value["known"] = true;
     if (is_failure(one.verdict) && one.some_reading_permits) value["some_reading_permits"] = true;
+    if (one.needs_profile) value["needs_profile"] = true;
     if (!one.convention.empty()) value["optional"] = one.convention;
     if (!one.transcribes.empty()) value["transcribes"] = one.transcribes;
     if (!one.departure.empty()) value["departure"] = one.departure;
@@ -136,6 +138,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
             {{"check", check.id}, {"held", check.held == Held::yes}, {"text", printable(check.text)}});
     value["known_failures"] = report.ratchet;
     if (auto const warnings = all_warnings(report); !warnings.empty()) value["warnings"] = warnings;
+    if (auto const caveats = run_caveats(report); !caveats.empty()) value["caveats"] = caveats;
     if (!report.notes.empty()) value["notes"] = report.notes;
     value["cases"] = OrderedJson::array();
     for (auto const& one : report.cases) value["cases"].push_back(write_case(one, report.suite));
@@ -260,7 +263,8 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                                 "violated_rule",
                                 "optional",
                                 "transcribes",
-                                "departure"});
+                                "departure",
+                                "needs_profile"});
     CaseReport one{reader.made("position", reader.require("position"), read_count).value_or(0),
                    reader.required_text("id"),
                    reader.required_text("title"),
@@ -278,6 +282,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
     one.some_reading_permits = reader.flag("some_reading_permits", false);
+    one.needs_profile = reader.flag("needs_profile", false);
     one.transcribes = reader.text("transcribes").value_or("");
     one.departure = reader.text("departure").value_or("");
     one.convention = reader.text("optional").value_or("");
@@ -346,7 +351,8 @@ Expected<Report> read_report(Json const& value) {
                                 "parameters",
                                 "warnings",
                                 "requires_optional",
-                                "notes"});
+                                "notes",
+                                "caveats"});
     reader.made("ssbroute_report", reader.require("ssbroute_report"), read_report_version);
     Report report;
     report.suite = reader.made("about", reader.require("about"), read_suite).value_or(Suite::decisions);
@@ -378,6 +384,10 @@ Expected<Report> read_report(Json const& value) {
     report.checks = reader.list("checks", reader.require("checks"), read_check);
     report.ratchet = reader.list("known_failures", reader.require("known_failures"), formats::read_string);
     report.warnings = reader.list("warnings", reader.find("warnings"), formats::read_string);
+    report.caveats = reader.list("caveats", reader.find("caveats"), formats::read_string);
+    // Older reports have only the warnings.
+    if (report.caveats.empty())
+        for (auto const& warning : report.warnings) add_caveat(report, warning.substr(0, warning.find('\n')));
     report.notes = reader.list("notes", reader.find("notes"), formats::read_string);
     report.cases = reader.list("cases", reader.require("cases"),
                                [&](Json const& one) { return read_case(one, report.suite); });

@@ -42,7 +42,7 @@ ContestedAnswers contested_answers(Report const& report) {
     return found;
 }
 
-std::string pass_caveat(ContestedAnswers const& answers, PartialProfile const& declared) {
+std::string contested_caveat(ContestedAnswers const& answers, PartialProfile const& declared) {
     if (answers.count == 0) return "";
     auto text = "This pass depends on " + counted(answers.count, "contested answer");
     text += declared.fixed == 0 ? ", which --profile preferred would fail."

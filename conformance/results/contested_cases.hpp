@@ -24,6 +24,6 @@ struct ContestedAnswers {
 ContestedAnswers contested_answers(Report const& report);
 
 /// The sentences that qualify a pass with such answers. Empty if there are none.
-std::string pass_caveat(ContestedAnswers const& answers, PartialProfile const& declared);
+std::string contested_caveat(ContestedAnswers const& answers, PartialProfile const& declared);
 
 }  // namespace ssbroute::conformance

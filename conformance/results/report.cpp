@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/results/likely_cause.hpp"
 #include "conformance/results/majority.hpp"
@@ -321,6 +322,7 @@ Expected<Report> merge(std::vector<Report> shards) {
         std::move(one->cases.begin(), one->cases.end(), std::back_inserter(result.cases));
         std::move(one->ratchet.begin(), one->ratchet.end(), std::back_inserter(result.ratchet));
         std::move(one->notes.begin(), one->notes.end(), std::back_inserter(result.notes));
+        for (auto& caveat : run_caveats(*one)) add_caveat(result, std::move(caveat));
         for (auto& warning : all_warnings(*one))
             if (std::find(result.warnings.begin(), result.warnings.end(), warning) == result.warnings.end())
                 result.warnings.push_back(std::move(warning));

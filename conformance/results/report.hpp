@@ -71,6 +71,8 @@ struct CaseReport {
     std::string optional_value = {};
     /// Whether the failure in `explanation` would pass under other readings.
     bool some_reading_permits = false;
+    /// Whether an answer to a user's case passes only because the profile replaces the listed outcomes.
+    bool needs_profile = false;
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -132,6 +134,8 @@ struct Report {
     bool is_partial = false;
     /// Observations that do not fail the run.
     std::vector<std::string> warnings;
+    /// One line for each kind of warning or note that qualifies a pass (caveats.hpp).
+    std::vector<std::string> caveats;
     /// Remarks on known failures and excused answers. They do not fail the run.
     std::vector<std::string> notes;
     /// How the processes failed to exit cleanly, if they did. The terminal shows this on standard error, and

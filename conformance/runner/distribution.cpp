@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/results/caveats.hpp"
+
 namespace ssbroute::conformance {
 namespace {
 
@@ -61,17 +63,17 @@ std::optional<int> sent_to_first(Implementation& implementation, std::string con
 
 }  // namespace
 
-std::vector<std::string> alternation_warnings(Implementation& implementation) {
-    std::vector<std::string> warnings;
+void warn_of_fixed_picks(Report& report, Implementation& implementation) {
     for (auto const& pair : balanced_pairs) {
         auto const even = sent_to_first(implementation, balanced_scenario(pair));
         if (!even) continue;
         if (*even == 0 || *even == messages_per_sample)
-            warnings.push_back(
+            add_warning(
+                report,
                 fmt::format("balanced routes never alternate: with {}, all {} messages took the same route",
-                            pair.description, messages_per_sample));
+                            pair.description, messages_per_sample),
+                "Some balanced routes never alternate.");
     }
-    return warnings;
 }
 
 std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Implementation& implementation) {
@@ -87,24 +89,25 @@ std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Imple
     return results;
 }
 
-std::vector<std::string> deduplication_warnings(Implementation& implementation) {
+void warn_of_raised_shares(Report& report, Implementation& implementation) {
     auto const results = probe_deduplication(implementation);
-    if (!results) return {};
-    std::vector<std::string> warnings;
+    if (!results) return;
+    constexpr auto caveat = "Copies of a route attract extra messages; run `conform --deduplication`.";
     std::vector<std::string_view> raised;
     for (auto const& result : *results) {
         if (result.finding != deduplication::Finding::raised_share) continue;
         if (result.only_warns)
-            warnings.push_back(result.summary);
+            add_warning(report, result.summary, caveat);
         else
             raised.push_back(result.shape);
     }
     if (!raised.empty())
-        warnings.push_back(fmt::format(
-            "copies of a route raise its share, although identical routes count as one (CHOOSE-0), in these "
-            "shapes: {}. `conform --deduplication` shows the table and the counts",
-            fmt::join(raised, ", ")));
-    return warnings;
+        add_warning(report,
+                    fmt::format("copies of a route raise its share, although identical routes count as one "
+                                "(CHOOSE-0), in these "
+                                "shapes: {}. `conform --deduplication` shows the table and the counts",
+                                fmt::join(raised, ", ")),
+                    caveat);
 }
 
 }  // namespace ssbroute::conformance

@@ -37,6 +37,8 @@ void add_reply(CaseReport& report, SuiteCase const& asked, OrFault<Response> con
             report.was_asked = reply.error().was_asked;
         }
     }
+    if (asked.is_users_own && reply && judgement.verdict <= Verdict::differs)
+        report.needs_profile |= asked.needs_profile(*reply, judgement.verdict);
     report.seen.push_back({recorded_json(reply), 1, judgement.wrong_step});
     auto const evidence = reply ? asked.evidence(*reply) : std::nullopt;
     if (evidence &&

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/majority.hpp"
 #include "conformance/runner/asking.hpp"
 #include "conformance/runner/distribution.hpp"
@@ -157,14 +158,17 @@ std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<st
     return places;
 }
 
-void warn_of_wrong_cases(Report& report, std::span<SelectedCase const> cases) {
+void warn_of_wrong_cases(std::span<Report> reports, std::span<SelectedCase const> cases) {
     std::vector<std::string_view> ids;
     for (auto const& one : cases)
         if (one.suite_case->contradicts_oracle()) ids.emplace_back(one.id);
     if (ids.empty()) return;
-    report.warnings.push_back(fmt::format("{} an answer that the oracle allows under no reading{} {}",
-                                          counted(ids.size(), "case permits", "cases permit"),
-                                          ids.size() == 1 ? ":" : "; the first is", ids.front()));
+    reports.front().warnings.push_back(
+        fmt::format("{} an answer that the oracle allows under no reading{} {}",
+                    counted(ids.size(), "case permits", "cases permit"),
+                    ids.size() == 1 ? ":" : "; the first is", ids.front()));
+    for (auto& report : reports)
+        add_caveat(report, "The cases permit an answer that the oracle allows under no reading.");
 }
 
 Report stopped_report(std::string check, std::string reason) {
@@ -205,10 +209,8 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
                     [](CaseReport const& one) { return one.verdict == Verdict::conforms; });
     if (options.suite != Suite::decisions || !is_complete || !has_right_answers) return report;
     Implementation implementation(options.command, options.limits, stop);
-    if (options.repeat > 1) report.warnings = alternation_warnings(implementation);
-    if (options.probes_deduplication)
-        for (auto& warning : deduplication_warnings(implementation))
-            report.warnings.push_back(std::move(warning));
+    if (options.repeat > 1) warn_of_fixed_picks(report, implementation);
+    if (options.probes_deduplication) warn_of_raised_shares(report, implementation);
     return report;
 }
 

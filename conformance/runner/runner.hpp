@@ -76,6 +76,7 @@ Report replay(std::span<SelectedCase const> cases, RunOptions const& options,
               std::function<Response(SelectedCase const&)> const& recorded);
 
 /// Adds one warning for the cases that contradict the oracle, because a router with the same mistake passes.
-void warn_of_wrong_cases(Report& report, std::span<SelectedCase const> cases);
+/// Only the first report gets the warning, but each gets its caveat.
+void warn_of_wrong_cases(std::span<Report> reports, std::span<SelectedCase const> cases);
 
 }  // namespace ssbroute::conformance

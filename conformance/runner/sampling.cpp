@@ -8,6 +8,7 @@
 #include <string>
 
 #include "conformance/derived/derived_id.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/known_failures.hpp"
 #include "conformance/runner/asking.hpp"
 #include "conformance/runner/recording.hpp"
@@ -89,10 +90,11 @@ void sample(Report& report, std::span<SelectedCase const> cases, Sampled sampled
     if (stop.requested()) report.ending = Ending::interrupted;
     if (!has_varied(status_of(report))) return;
     settle(report, cases, options);
-    if (sampled == Sampled::all_cases && !stop.requested())
-        report.notes.push_back(fmt::format(
-            "the answers vary, so the cases were repeated in {} rounds; a rarer failure can be missed",
-            sampling_rounds));
+    if (sampled != Sampled::all_cases || stop.requested()) return;
+    add_caveat(report, "The answers vary, so the list of known failures can miss a rare one.");
+    report.notes.push_back(fmt::format(
+        "the answers vary, so the cases were repeated in {} rounds; a rarer failure can be missed",
+        sampling_rounds));
 }
 
 }  // namespace ssbroute::conformance

@@ -38,6 +38,12 @@ CaseReport report_of(Golden const& golden) {
     return report;
 }
 
+std::vector<Outcome> listed_outcomes(formats::GoldenCase const& golden) {
+    auto outcomes = golden.permitted;
+    for (auto const& one : golden.contested) outcomes.push_back(one.outcome);
+    return outcomes;
+}
+
 OrderedJson write_histories(std::vector<delivery::History> const& histories) {
     auto value = OrderedJson::array();
     for (auto const& one : histories)
@@ -101,11 +107,18 @@ void DecisionCase::explain_failure(CaseReport& report) const {
 }
 
 bool DecisionCase::contradicts_oracle() const {
-    auto accepted = golden_.permitted;
-    for (auto const& one : golden_.contested) accepted.push_back(one.outcome);
+    auto const accepted = listed_outcomes(golden_);
     return std::any_of(accepted.begin(), accepted.end(), [&](Outcome const& one) {
         return !expectation().tolerant_fit(OneOutcome{one}).can_be_right();
     });
+}
+
+bool DecisionCase::needs_profile(Response const& response, Verdict verdict) const {
+    if (declared_.fixed == 0) return false;
+    auto const as_listed = conformance::judge(golden_, expectation(), {}, response);
+    // An unlisted outcome passes as contested only while its reading is open.
+    return is_failure(as_listed.verdict) ||
+           (verdict == Verdict::conforms && !contains_all(listed_outcomes(golden_), as_listed.replied));
 }
 
 OrderedJson DecisionCase::permitted_with_traces() const {
@@ -170,6 +183,12 @@ bool TimelineCase::contradicts_oracle() const {
     return std::any_of(original_.permitted.begin(), original_.permitted.end(), [&](auto const& history) {
         return !reading_fit(original_.timeline, OneHistory{history}, timing_).can_be_right();
     });
+}
+
+bool TimelineCase::needs_profile(Response const& response, Verdict verdict) const {
+    if (declared_.answers == 0 || verdict == Verdict::differs) return false;
+    auto const as_listed = adapted(original_, parameters_, timing_);
+    return is_failure(conformance::judge(as_listed, response, declared_, timing_).verdict);
 }
 
 // ---- errors

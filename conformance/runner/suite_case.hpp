@@ -40,6 +40,13 @@ public:
     virtual void explain_failure(CaseReport& /*report*/) const {}
     /// Whether the case accepts an answer that the oracle allows under no reading.
     [[nodiscard]] virtual bool contradicts_oracle() const { return false; }
+    /// Whether a response has its passing verdict only because the profile replaces the listed outcomes.
+    [[nodiscard]] virtual bool needs_profile(Response const& /*response*/, Verdict /*verdict*/) const {
+        return false;
+    }
+
+    /// The case is not built in, so its outcomes are the user's expectation.
+    bool is_users_own = false;
 
     SuiteCase() = default;
     SuiteCase(SuiteCase const&) = delete;
@@ -64,6 +71,7 @@ public:
     [[nodiscard]] CaseReport report() const override;
     void explain_failure(CaseReport& report) const override;
     [[nodiscard]] bool contradicts_oracle() const override;
+    [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
 
 private:
     [[nodiscard]] Expectation const& expectation() const;
@@ -96,6 +104,7 @@ public:
     [[nodiscard]] CaseReport report() const override;
     void explain_failure(CaseReport& report) const override;
     [[nodiscard]] bool contradicts_oracle() const override;
+    [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
 
 private:
     formats::GoldenTimeline const& original_;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A pass names the contested answers and the wrong cases that it depends on.
+# A pass ends with its limits.
 
 load conform
 
@@ -62,10 +62,12 @@ line_above_passed() {
     for name in first second; do sed "s/delay/drop/; s/no-route/$name/" mine.json; done >wrong.json
     run -0 conform --cases wrong.json --impl "$drops"
     shows '^warning: 2 cases .*oracle.* mine/first$'
+    [[ $(line_above_passed) == *oracle* ]]
     run -1 conform --cases wrong.json --impl "$router"
     shows_not '\(\)'
     run -0 conform --cases wrong.json --impl "$drops" --impl "$drops"
-    [ "$(grep -c oracle <<<"$output")" -eq 1 ]
+    [ "$(grep -c 'warning.*oracle' <<<"$output")" -eq 1 ]
+    [[ ${lines[-2]} == *oracle* && ${lines[-1]} == "${lines[-2]}" ]]
 }
 
 @test "exported cases, and a case that follows another reading, get no warning" {
@@ -84,4 +86,97 @@ line_above_passed() {
     grep early-message-is-held-back all.jsonl | head -1 | sed 's/"permitted":\[/&[],/' >wrong.jsonl
     run conform --timelines --cases wrong.jsonl --impl "${SSBROUTE@Q} serve"
     shows '^warning: 1 case .*oracle'
+}
+
+@test "a raised share is named above the result, in the HTML report and after merging" {
+    local by_rows="python3 ${root@Q}/conformance/implementations/python/variants/invariant_deviations.py --deviate no-deduplication"
+    run -0 conform --no-derived --profile preferred --impl "$by_rows --pick random" --report html=report.html --report json=report.json
+    [[ $(line_above_passed) == *--deduplication* && ${lines[-3]} == *conforms ]]
+    grep -A1 '<h1>' report.html | grep -q -- --deduplication
+    sed '/^  "caveats"/,/^  \]/d' report.json >older.json
+    for report in report.json older.json; do
+        run -0 "$SSBROUTE" report merge "$report"
+        [[ $(line_above_passed) == *--deduplication* ]]
+    done
+    run -0 conform --no-derived --profile preferred --impl "$router --pick random"
+    [[ $(line_above_passed) == *conforms ]]
+}
+
+@test "fixed picks, varying answers and an unused filter each qualify a pass" {
+    two_outcomes
+    run -0 conform --cases corpus --repeat 2 --impl "$router --pick first"
+    [[ $(line_above_passed) == *'never alternate'* && ${lines[-3]} == *conforms ]]
+    run -0 conform --no-derived --update-known known.txt --impl "$router --pick random"
+    [[ $(line_above_passed) == *vary* ]]
+    run -0 conform --cases corpus --filter two --filter '<typo>' --impl "$router" --report html=report.html
+    [[ $(line_above_passed) == *'<typo>'* ]]
+    grep -A1 '<h1>' report.html | grep -q '&lt;typo'
+}
+
+@test "an unclean exit qualifies a pass in every mode" {
+    local mode words sampler="${SSBROUTE@Q} serve --sample 1" implementation
+    for mode in 'conform --transcribed' 'conform --errors' 'conform --exhaustive --every 20000' 'conform --deduplication' \
+        'conform --laws' 'fuzz --cases 5'; do
+        read -ra words <<<"$mode"
+        implementation=$sampler
+        [[ $mode != *laws ]] || implementation="${SSBROUTE@Q} serve"
+        run -0 --separate-stderr "$SSBROUTE" "${words[@]}" --impl "$implementation; exit 3"
+        [[ ${lines[*]: -2} == *'exit cleanly'* ]]
+        run -0 "$SSBROUTE" "${words[@]}" --impl "$implementation"
+        shows_not cleanly
+    done
+    run -1 conform --transcribed --impl "$drops; exit 3"
+    shows_not cleanly
+}
+
+@test "a comparison ends with the limits of each pass" {
+    absent
+    run -0 conform --cases corpus --impl "$router" --impl "$router --reading absent-service-incoming=delay" --report html=both.html
+    [[ ${lines[-1]} == *'=delay: '*'1 contested answer'* && ${lines[-2]} == *conform ]]
+    grep -q '1 contested answer' both.html
+}
+
+@test "answers that pass only because a profile replaces their outcomes are counted across shards" {
+    conform --help | sed -n '/"id": "mine/,/^$/p' >mine.json
+    for name in first second; do sed "s/delay/drop/; s/no-route/$name/" mine.json; done >pinned.json
+    for shard in 1 2; do
+        conform --cases mine.json --cases pinned.json --profile preferred --impl "$router" --shard "$shard/2" --report "json=$shard.json"
+    done
+    run -0 "$SSBROUTE" report merge 1.json 2.json
+    [[ $(line_above_passed) == '2 answers '*profile*mine/first ]]
+    check_report report 1.json
+}
+
+@test "a profile's own answer is counted unless the case lists it" {
+    echo '{"readings": {"absent-service-incoming": "delay"}}' >profile.json
+    local delaying=(--cases corpus --profile profile.json --impl "$router --reading absent-service-incoming=delay")
+    one_case '[{"outcome": "drop"}]' '[]'
+    run -0 conform "${delaying[@]}"
+    [[ $(line_above_passed) == '1 answer '*one/absent ]]
+    absent
+    run -0 conform "${delaying[@]}"
+    [[ $(line_above_passed) == *conforms ]]
+    "$SSBROUTE" cases >cases.jsonl
+    run -0 conform --cases cases.jsonl --profile preferred --impl "${SSBROUTE@Q} serve"
+    [[ $(line_above_passed) == *conforms ]]
+}
+
+@test "a profile that replaces a timeline's histories qualifies the pass" {
+    echo '{"readings": {"unroutable-forward": "error"}}' >profile.json
+    "$SSBROUTE" cases --timelines --filter '*/early-message-is-held-back' >right.jsonl
+    sed 's/"permitted":.*/"permitted":[[]]}/' right.jsonl >wrong.jsonl
+    run -0 conform --timelines --cases wrong.jsonl --profile profile.json --impl "${SSBROUTE@Q} serve"
+    [[ $(line_above_passed) == *replaces* ]]
+    run -0 conform --timelines --cases right.jsonl --profile profile.json --impl "${SSBROUTE@Q} serve"
+    shows_not replaces
+}
+
+@test "fuzz counts contested answers below its summary" {
+    local fuzz=("$SSBROUTE" fuzz --cases 300 --seed 1) delays="$router --reading absent-service-incoming=delay"
+    run -0 "${fuzz[@]}" --impl "$delays"
+    [[ ${lines[-2]} == *' 0 answers wrong'* && ${lines[-1]} == *'contested answer'*'--profile preferred'* ]]
+    run -1 "${fuzz[@]}" --impl "$delays" --profile preferred --first
+    shows_not 'This pass'
+    run -0 "${fuzz[@]}" --impl "$router"
+    [[ ${lines[-1]} == *' 0 answers wrong'* ]]
 }

@@ -17,11 +17,6 @@ bool contains(std::span<Outcome const> outcomes, Outcome const& wanted) {
                        [&](Outcome const& one) { return same(one, wanted); });
 }
 
-bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted) {
-    return std::all_of(wanted.begin(), wanted.end(),
-                       [&](Outcome const& one) { return contains(outcomes, one); });
-}
-
 std::string expected(GoldenCase const& golden) {
     return fmt::format("expected {}{}", golden.permitted.size() > 1 ? "one of " : "",
                        text(std::span<Outcome const>(golden.permitted)));
@@ -145,6 +140,11 @@ Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectati
 }
 
 }  // namespace
+
+bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted) {
+    return std::all_of(wanted.begin(), wanted.end(),
+                       [&](Outcome const& one) { return contains(outcomes, one); });
+}
 
 std::optional<Verdict> verdict_with_id(std::string_view wanted) {
     auto const found = std::find(verdicts.begin(), verdicts.end(), wanted);

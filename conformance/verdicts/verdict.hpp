@@ -68,6 +68,8 @@ struct Judgement {
     bool some_reading_permits = false;
 };
 
+bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted);
+
 /// Turns a failure into `differs` if a convention makes the case optional.
 Judgement excused(Judgement judgement, std::string_view convention);
 

@@ -82,7 +82,7 @@ A file for --cases has one or more cases like this. `ssbroute cases` prints more
 )"},
     CommandHelp{"fuzz", for_implementers,
                 "Compare your router with the oracle for a minute\n"
-                "--impl 'python3 router.py' --time 60"},
+                "--profile preferred --impl 'python3 router.py' --time 60"},
     CommandHelp{"serve", for_implementers,
                 "Answer the requests in a file\n"
                 "< requests.jsonl",

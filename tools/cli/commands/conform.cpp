@@ -30,6 +30,7 @@
 #include "conformance/derived/edition.hpp"
 #include "conformance/fingerprint.hpp"
 #include "conformance/reports/comparison.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/excused_answers.hpp"
 #include "conformance/review/passages.hpp"
 #include "conformance/runner/error_case.hpp"
@@ -220,7 +221,10 @@ Conform::Conform(CLI::App& program)
     command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
     command_->add_flag("--optional", optional_,
                        "Also require the optional cases, and fail on tolerated replies");
-    command_->add_option("--profile", profile_, profile_help("other answers fail"))->type_name("FILE");
+    command_
+        ->add_option("--profile", profile_,
+                     profile_help("other answers fail. A profile replaces the outcomes that a case lists"))
+        ->type_name("FILE");
     command_
         ->add_option("--results", results_,
                      "Judge the output of the `cases --format tsql` script on SQL Server")
@@ -309,7 +313,8 @@ std::optional<Error> Conform::contradiction() const {
                : std::optional(Error{"--report", "only html reports can compare several implementations"});
 }
 
-Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids) const {
+Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids,
+                                                   std::vector<std::string>& caveats) const {
     if (ids.empty() && !transcribed_)
         return tl::unexpected(Error{"--cases", timelines_
                                                    ? "no timelines found; omit --timelines to run decisions"
@@ -320,9 +325,11 @@ Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> cons
             Error{"", fmt::format("no cases selected; check {}--cases, --filter and --shard",
                                   transcribed_ ? "--transcribed, " : "")});
     // Otherwise a mistyped filter would be hidden by the others.
-    for (auto const& glob : globs_)
-        if (conformance::select(ids, {glob}, {}).empty())
-            complain({"--filter " + glob, "warning: no case matches this filter"});
+    for (auto const& glob : globs_) {
+        if (!conformance::select(ids, {glob}, {}).empty()) continue;
+        complain({"--filter " + glob, "warning: no case matches this filter"});
+        caveats.push_back(fmt::format("Nothing was tested for --filter '{}'.", visible(glob)));
+    }
     return places;
 }
 
@@ -330,7 +337,8 @@ template <typename Case>
 ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto const ids = ids_of(corpus);
     auto const eligible = eligible_places(corpus, transcribed_);
-    auto const selected = select(elements_at(ids, eligible));
+    std::vector<std::string> caveats;
+    auto const selected = select(elements_at(ids, eligible), caveats);
     if (!selected) return stop(selected.error());
     auto const places = elements_at(eligible, *selected);
     if (list_) {
@@ -351,6 +359,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     cases.reserve(places.size());
     for (auto const place : places)
         cases.push_back({place, corpus[place].id, suite_case(corpus[place], *options, reports_)});
+    for (auto const& one : cases) one.suite_case->is_users_own = !paths_.empty();
 
     std::vector<Report> reports;
     if constexpr (std::is_same_v<Case, GoldenCase>) {
@@ -372,6 +381,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     }
     for (auto& report : reports) {
         report.shard = shard();
+        for (auto const& caveat : caveats) add_caveat(report, caveat);
         // Merging shards compares their selections.
         if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus, eligible)};
         report.is_strict = strict_;
@@ -383,7 +393,7 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
             conformance::report_excused_answers(report,
                                                 strict_ && known_.empty() && known_to_update_.empty());
     }
-    if (!paths_.empty() && !stop_on_interrupt().requested()) warn_of_wrong_cases(reports.front(), cases);
+    if (!paths_.empty() && !stop_on_interrupt().requested()) warn_of_wrong_cases(reports, cases);
     if (reports.size() > 1) return compare(reports);
     auto& report = reports.front();
     if (auto const applied = apply_known(report, {ids.begin(), ids.end()}); !applied)

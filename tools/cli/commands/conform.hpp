@@ -31,8 +31,9 @@ private:
     [[nodiscard]] conformance::Report stopped_report(std::string check, std::string reason,
                                                      std::string const& implementation) const;
     [[nodiscard]] conformance::Report stopped_report(std::string reason) const;
-    /// The positions of the ids that --filter and --shard select.
-    [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids) const;
+    /// The positions of the ids that --filter and --shard select. Adds a caveat for each unused filter.
+    [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids,
+                                                            std::vector<std::string>& caveats) const;
     [[nodiscard]] bool is_filtered() const { return transcribed_ || !globs_.empty(); }
     [[nodiscard]] ExitStatus run_exhaustive() const;
     [[nodiscard]] ExitStatus run_deduplication() const;

@@ -1,6 +1,7 @@
 // ssbroute conform --deduplication.
 #include "cli/commands/conform.hpp"
 #include "cli/interrupts.hpp"
+#include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/runner/distribution.hpp"
@@ -19,7 +20,8 @@ ExitStatus Conform::run_deduplication() const {
             return complain_of(command, started.error());
         if (implementations_.size() > 1) output.line(printable(command) + ":");
         auto const results = conformance::probe_deduplication(implementation);
-        output.write(results ? results_text(*results, strict_) : "failed: the run was interrupted\n");
+        output.write(results ? results_text(*results, strict_, exit_caveat_line(*exits_, command))
+                             : "failed: the run was interrupted\n");
         output.flush();
         if (!results || !passes(*results, strict_)) status = ExitStatus::failure;
     }

@@ -6,6 +6,7 @@
 
 #include "cli/commands/conform.hpp"
 #include "cli/interrupts.hpp"
+#include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/exhaustive/exhaustive_run.hpp"
@@ -30,7 +31,8 @@ ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size
 }
 
 ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
-                               conformance::PartialProfile const& declared, bool is_strict) {
+                               conformance::PartialProfile const& declared, bool is_strict,
+                               std::string const& caveat_lines) {
     auto const& progress = result.progress;
     auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
     auto const differing = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::differs)];
@@ -45,8 +47,9 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
     }
     output.write(readings_text(conformance::decision_readings, result.profile));
     output.write(counts_text(result.implementation, result.by_verdict, progress.all));
+    if (passed) output.write(caveat_lines);
     if (passed && result.contested_required_cases > 0)
-        output.line(conformance::pass_caveat({result.contested_required_cases}, declared));
+        output.line(conformance::contested_caveat({result.contested_required_cases}, declared));
     output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     return passed ? ExitStatus::done : ExitStatus::failure;
@@ -60,7 +63,8 @@ ExitStatus Conform::run_exhaustive() const {
     std::vector<std::string> ids;
     ids.reserve(slice.size());
     for (auto const number : slice) ids.push_back(scope.id(number));
-    auto numbers = select(ids);
+    std::vector<std::string> caveats;
+    auto numbers = select(ids, caveats);
     if (!numbers) return complain(numbers.error());
     for (auto& selected : *numbers) selected = slice[selected];
     if (list_) return list_scenarios(scope, *numbers);
@@ -70,7 +74,9 @@ ExitStatus Conform::run_exhaustive() const {
     options->command = implementations_.front();
     if (!options->most_failures) options->most_failures = most_exhaustive_failures;
     auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), progress_line());
-    return result ? conclude_exhaustive(*result, options->declared, strict_)
+    auto caveat_lines = exit_caveat_line(*exits_, options->command);
+    for (auto const& caveat : caveats) caveat_lines += caveat + "\n";
+    return result ? conclude_exhaustive(*result, options->declared, strict_, caveat_lines)
                   : complain_of(options->command, result.error());
 }
 

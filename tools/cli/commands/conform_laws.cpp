@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <span>
 
+#include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "conformance/derived/request_json.hpp"
 #include "conformance/laws/law_check.hpp"
@@ -33,9 +34,14 @@ void print_counterexample(conformance::Law const& law, conformance::Counterexamp
         for (auto const& related : example.related) output.line("  " + scenario_line(related));
 }
 
+struct LawsResult {
+    bool passes = false;
+    std::string summary;
+};
+
 // The run fails if no law could be tested.
-Expected<bool> obeys_laws(conformance::AskForReply const& ask, Profile const& profile, bool is_strict,
-                          conformance::Conventions conventions, Output& output) {
+Expected<LawsResult> test_each_law(conformance::AskForReply const& ask, Profile const& profile,
+                                   bool is_strict, conformance::Conventions conventions, Output& output) {
     std::size_t passed = 0;
     std::size_t failed = 0;
     std::size_t held = 0;
@@ -57,31 +63,30 @@ Expected<bool> obeys_laws(conformance::AskForReply const& ask, Profile const& pr
         }
         output.flush();
     }
-    output.write(fmt::format("{} laws passed, {} failed", passed, failed));
+    auto summary = fmt::format("{} laws passed, {} failed", passed, failed);
     auto const checks = held + skipped + tolerated + failed;
-    if (skipped > 0) output.write(fmt::format("; {} of {} checks skipped as unsupported", skipped, checks));
+    if (skipped > 0) summary += fmt::format("; {} of {} checks skipped as unsupported", skipped, checks);
     if (tolerated > 0)
-        output.write(fmt::format("; {} of {} checks skipped for a tolerated reply", tolerated, checks));
-    output.write("\n");
-    return failed == 0 && passed > 0 && (!is_strict || skipped == 0);
+        summary += fmt::format("; {} of {} checks skipped for a tolerated reply", tolerated, checks);
+    return LawsResult{failed == 0 && passed > 0 && (!is_strict || skipped == 0), summary};
 }
 
-Expected<bool> passes_laws(conformance::Implementation& implementation, bool is_strict,
-                           conformance::Conventions conventions, Output& output) {
+Expected<LawsResult> test_controls_and_laws(conformance::Implementation& implementation, bool is_strict,
+                                            conformance::Conventions conventions, Output& output) {
     auto const ask = conformance::asking(implementation);
     auto const failed = conformance::failed_controls(ask);
     if (!failed) return tl::unexpected(failed.error());
     if (failed->empty())
         return conformance::probe_readings(ask, conventions).and_then([&](Profile const& profile) {
-            return obeys_laws(ask, profile, is_strict, conventions, output);
+            return test_each_law(ask, profile, is_strict, conventions, output);
         });
     for (auto const& control : *failed)
         output.line(
             fmt::format("control case: expected {} for\n{}",
                         conformance::text(conformance::Response(conformance::OneOutcome{control.outcome})),
                         scenario_line(control.scenario)));
-    output.line(fmt::format("failed {} of the control cases; the laws were not tested", failed->size()));
-    return false;
+    return LawsResult{
+        false, fmt::format("failed {} of the control cases; the laws were not tested", failed->size())};
 }
 
 }  // namespace
@@ -92,9 +97,12 @@ ExitStatus check_laws(std::vector<std::string> const& implementations, conforman
     Output output;
     for (auto const& command : implementations) {
         conformance::Implementation implementation(command, options.limits, stop);
-        auto const passed = passes_laws(implementation, is_strict, options.conventions(), output);
-        if (!passed) return complain({command, passed.error().message});
-        if (!*passed) status = ExitStatus::failure;
+        auto const result = test_controls_and_laws(implementation, is_strict, options.conventions(), output);
+        if (!result) return complain({command, result.error().message});
+        implementation.end();
+        if (result->passes) output.write(exit_caveat_line(*options.limits.exits, command));
+        output.line(result->summary);
+        if (!result->passes) status = ExitStatus::failure;
     }
     auto const written = output.finish();
     return written == ExitStatus::done ? status : written;

@@ -17,6 +17,7 @@
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
+#include "conformance/results/contested_cases.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "io/output/output_file.hpp"
 #include "text/escape.hpp"
@@ -157,11 +158,16 @@ ExitStatus Fuzz::run() const {
     output.line(totals_text(*result, options.subject, timing_));
     bool const passed =
         result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
+    bool const was_interrupted = interrupt.requested();
+    if (passed && !was_interrupted) {
+        output.write(exit_caveat_line(*options.limits.exits, implementation_));
+        if (result->contested > 0)
+            output.line(conformance::contested_caveat({result->contested}, options.declared));
+    }
     bool const is_untested = result->asked > 0 && result->unsupported + result->tolerated == result->asked;
     if (!passed || is_untested)
         output.line(
             result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));
-    bool const was_interrupted = interrupt.requested();
     if (was_interrupted) output.line(styled("failed: the run was interrupted", Style::bad));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);

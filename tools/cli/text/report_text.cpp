@@ -15,6 +15,7 @@
 #include "cli/text/progress.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/scenario_text.hpp"
+#include "conformance/results/caveats.hpp"
 #include "conformance/results/contested_cases.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/results/likely_cause.hpp"
@@ -355,9 +356,7 @@ std::string report_text(Report const& report, Summary const& summary) {
                         conformance::timing_text(report.timing));
     if (auto const parameters = parameters_text(report); !parameters.empty())
         text += fmt::format("declared parameters: {}\n", parameters);
-    if (auto const caveat = pass_caveat(contested_answers(report), report.declared);
-        !caveat.empty() && passes(report, summary))
-        text += caveat + "\n";
+    for (auto const& caveat : pass_caveats(report, summary)) text += caveat + "\n";
     text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
                         report.cases.size(), summary.count(Verdict::differs));
     text += failed_checks_text(report);
