@@ -52,6 +52,7 @@ public:
         auto const later_trip =
             trip_.is_blocked() ? round_trip(fixed, conversation_, question_.limits) : trip_;
         auto others = check_dialog(later, conversation_, later_trip);
+        for (auto& one : later_message_gaps(estate_, conversation_, trip_)) others.push_back(std::move(one));
         for (auto const& one : others)
             if (one.severity == Severity::error) report(one);
         if (answer_.waiting) {
@@ -59,6 +60,8 @@ public:
                 check_status({estate_, conversation_, trip_, answer_.outcomes, others, predates_script_});
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));
+            if (predates_script_ && answer_.waiting->symptom >= Symptom::unknown)
+                evidence.add_preview_assumption(conversation_.server, answer_.assumptions);
         }
         // The message will not be routed again, so it has no path to diagnose.
         if (answer_.waiting && answer_.waiting->symptom == Symptom::ended) {
@@ -81,7 +84,7 @@ public:
             answer_.waiting->state = Waiting::State::delayed;
         if (auto const* failure = answer_.verdict == Verdict::arrives ||
                                           (answer_.verdict == Verdict::cannot_tell && question_.message)
-                                      ? evidence.against(conversation_, trip_)
+                                      ? evidence.against(conversation_, trip_, answer_.assumptions)
                                       : nullptr) {
             report(failure->warning);
             if (!failure->is_explained) answer_.verdict = Verdict::cannot_tell;
@@ -139,6 +142,8 @@ private:
         for (auto& one : assumptions_about_omitted_input(estate_, at.walk, hop))
             add_once(answer_.assumptions, std::move(one));
         for (auto& one : assumptions_of(estate_, hop)) add_once(answer_.assumptions, std::move(one));
+        if (at.server().discarded.contains(at.table().database))
+            add_once(answer_.assumptions, discard_assumption(at.server(), at.table().database));
         answer_.path.push_back(std::move(shown));
     }
 
@@ -186,7 +191,7 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
                        Question const& question) {
     PlanOptions const options{question.limits, question.progress};
     Diagnosis found{question.after_fixes
-                        ? plan_fixes(estate, conversations, options).fixed.changed_from(estate)
+                        ? plan_fixes(estate, conversations, options).fixed.previewing({estate})
                         : estate};
     auto plan = plan_fixes(found.estate, conversations, options);
     note_backlogs(found.estate, plan, conversations);

@@ -6,16 +6,25 @@
 #include <string>
 #include <utility>
 
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/planner/planner.hpp"
+#include "diagnosis/preview.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
 constexpr std::size_t most_similar_groups = 4;
 
+// A summary shows only an example of each group, which must not hide that a preview sets messages aside.
+std::string preview_key(MessageAnswer const& answer) {
+    return any_of(answer.assumptions, [](Assumed const& one) { return one.id == script_not_run; })
+               ? "preview "
+               : "";
+}
+
 // Equal for answers that differ only in the names of servers, databases, services and routes.
 std::string result_key(MessageAnswer const& answer) {
-    auto key = std::to_string(static_cast<int>(answer.verdict));
+    auto key = preview_key(answer) + std::to_string(static_cast<int>(answer.verdict));
     for (auto const& one : answer.diagnostics) {
         key += fmt::format("\n{} {} {}", id(one.kind), id(one.leg), one.server == answer.server);
         // The advice tells the errors inside one status apart.
@@ -46,7 +55,7 @@ std::vector<MessageGroup> merged_groups(std::vector<MessageGroup> const& groups,
 }  // namespace
 
 std::string cause_key(MessageAnswer const& answer) {
-    auto key = answer.server;
+    auto key = preview_key(answer) + answer.server;
     for (auto const& one : answer.diagnostics) key += '\0' + problem_key(one);
     if (answer.verdict != Verdict::blocked)
         for (auto const& one : answer.outcomes) key += '\0' + canonical(one.outcome);

@@ -1,23 +1,38 @@
 #include "diagnosis/preview.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
+#include "diagnosis/planner/planner.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/export_time.hpp"
+#include "formats/status/known_status.hpp"
+#include "model/ascii.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
 
 // The addresses to which the sending server connects.
 struct SenderConnections {
-    explicit SenderConnections(RoundTrip const& trip) {
+    SenderConnections(Estate const& estate, Conversation const& waiting) {
+        auto const trip = trip_at_export(estate, waiting);
         for (auto const& hop : trip.outward().hops) {
             auto const& looped = hop.decision.looped;
             if (hop.previous || (!hop.link && !looped)) continue;
             auto const& address = hop.link ? hop.link->address : looped->route->address;
             all.insert(address);
+            auto [host, port] = host_and_port(address.text());
+            if (!hop.link || hop.link->to) {
+                auto const& server = estate.server(hop.link ? hop.link->to->server : hop.server);
+                host = server.name;
+                if (hop.link && hop.link->to->has_port && server.port()) port = server.port();
+            }
+            endpoints.emplace(ascii::lower(host), port.value_or(usual_broker_port));
             if (hop.ending == Ending::bad_address || hop.ending == Ending::wrong_port ||
                 hop.ending == Ending::no_endpoint_here || hop.ending == Ending::no_endpoint_there)
                 broken.insert(address);
@@ -26,6 +41,8 @@ struct SenderConnections {
 
     std::set<Address> all;
     std::set<Address> broken;
+    // By server and port, so that the names and port mappings of one endpoint are equal.
+    std::set<std::pair<std::string, int>> endpoints;
 };
 
 // The status names no address, so any may have failed, unless the configuration shows which one did.
@@ -41,15 +58,69 @@ bool configuration_blocks(Estate const& estate, Conversation const& waiting) {
                                        [](Diagnostic const& one) { return one.severity == Severity::error; });
 }
 
+// Like `where`, this looks for the fault on the path that the message takes after the verified fixes.
+bool is_master_key_repaired(Estate const& baseline, Estate const& estate, Conversation const& waiting) {
+    auto const routed =
+        round_trip(baseline, waiting).is_blocked() ? plan_fixes(baseline, {&waiting, 1}, {}).fixed : baseline;
+    return any_of(check_dialog(routed, waiting, round_trip(routed, waiting)), [&](Diagnostic const& one) {
+        auto const& facts = estate.server(estate.index().servers.at(one.server)).facts(one.database);
+        return (one.kind == Kind::master_key_missing || one.kind == Kind::master_key_not_openable) &&
+               one.severity == Severity::error && is_known_to_be(facts.has_master_key, true) &&
+               !is_known_to_be(facts.can_open_master_key, false);
+    });
+}
+
+std::string not_run_sentence(std::vector<std::string> const& scripts, std::uint64_t messages) {
+    constexpr std::size_t most_named = 3;
+    return fmt::format("{} had not run when {} waiting (if {} had, export again and leave it out)",
+                       scripts.size() > most_named
+                           ? fmt::format("{} scripts, starting with {},", scripts.size(), scripts.front())
+                           : fmt::to_string(fmt::join(scripts, " and ")),
+                       counted(messages, "message was", "messages were"), scripts.size() == 1 ? "it" : "one");
+}
+
 }  // namespace
 
-bool status_predates_script(Estate const& estate, Conversation const& waiting) {
-    auto const* baseline = estate.baseline();
-    if (baseline == nullptr || !waiting.is_waiting()) return false;
-    if (symptom_of(estate, waiting) == Symptom::failed_connection)
-        return is_failed_connection_gone(SenderConnections(trip_at_export(*baseline, waiting)),
-                                         SenderConnections(trip_at_export(estate, waiting)));
-    return configuration_blocks(*baseline, waiting) && !configuration_blocks(estate, waiting);
+Estate const* repaired_baseline(Estate const& estate, Conversation const& waiting) {
+    auto const* preview = estate.preview();
+    if (preview == nullptr || !waiting.is_waiting()) return nullptr;
+    auto const is_repaired = [&](Estate const& before) {
+        if (symptom_of(estate, waiting) == Symptom::failed_connection)
+            return is_failed_connection_gone({before, waiting}, {estate, waiting});
+        return configuration_blocks(before, waiting) && !configuration_blocks(estate, waiting);
+    };
+    if (is_repaired(preview->baseline) &&
+        (!preview->before_folder_scripts || is_repaired(*preview->before_folder_scripts)))
+        return &preview->baseline;
+    return preview->before_fix && is_repaired(*preview->before_fix) ? &*preview->before_fix : nullptr;
+}
+
+bool security_fault_remains(Estate const& baseline, Estate const& estate, Conversation const& waiting) {
+    auto const fault = security_fault(waiting.transmission_status.value_or(""));
+    if (fault == SecurityFault::none) return false;
+    if (symptom_of(estate, waiting) != Symptom::failed_connection)
+        return fault != SecurityFault::master_key || !is_master_key_repaired(baseline, estate, waiting);
+    auto const used = SenderConnections(estate, waiting).endpoints;
+    return fault != SecurityFault::handshake || any_of(SenderConnections(baseline, waiting).endpoints,
+                                                       [&](auto const& one) { return used.contains(one); });
+}
+
+std::map<ServerId, Assumed> preview_assumptions(Estate const& estate) {
+    if (estate.preview() == nullptr || estate.preview()->scripts.empty()) return {};
+    std::map<ServerId, std::uint64_t> counts;
+    for (auto const& one : estate.index().conversations)
+        if (symptom_of(estate, one) >= Symptom::unknown && status_predates_script(estate, one))
+            counts[one.server] += one.dialog.count;
+    std::map<ServerId, Assumed> found;
+    for (auto const& [server, count] : counts)
+        found[server] = {script_not_run, estate.server(server).name, "",
+                         not_run_sentence(estate.preview()->scripts, count)};
+    return found;
+}
+
+Assumed discard_assumption(Server const& server, std::string const& database) {
+    auto const& discarded = server.discarded.at(database);
+    return {script_not_run, server.name, database, not_run_sentence({discarded.script}, discarded.count)};
 }
 
 }  // namespace ssbroute::diagnosis

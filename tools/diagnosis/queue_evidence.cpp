@@ -31,15 +31,26 @@ std::vector<std::string> holding_databases(Walk const& walk, Hop const& hop) {
     return names;
 }
 
+// A routing fault does not account for a security error.
+bool routes_explain(Conversation const& waiting, Symptom symptom, RoundTrip const& trip) {
+    return is_explained_by(symptom, trip) &&
+           security_fault(waiting.transmission_status.value_or("")) == SecurityFault::none;
+}
+
 }  // namespace
 
-QueueEvidence::QueueEvidence(Estate const& estate) : estate_(estate) {
+QueueEvidence::QueueEvidence(Estate const& estate)
+    : estate_(estate), preview_assumptions_(preview_assumptions(estate)) {
     for (auto const& one : estate.index().conversations)
         if (symptom_of(estate, one) >= Symptom::unknown) queues_[one.server].unexamined.push_back(&one);
 }
 
-QueueEvidence::Failure const* QueueEvidence::against(Conversation const& conversation,
-                                                     RoundTrip const& trip) {
+void QueueEvidence::add_preview_assumption(ServerId server, std::vector<Assumed>& assumptions) const {
+    if (preview_assumptions_.contains(server)) add_once(assumptions, preview_assumptions_.at(server));
+}
+
+QueueEvidence::Failure const* QueueEvidence::against(Conversation const& conversation, RoundTrip const& trip,
+                                                     std::vector<Assumed>& assumptions) {
     Failure const* worst = nullptr;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
@@ -47,9 +58,11 @@ QueueEvidence::Failure const* QueueEvidence::against(Conversation const& convers
             for (auto const* waiting : std::exchange(queues.unexamined, {})) examine(*waiting, queues);
             auto const consider = [&](Key const& key, bool needs_same_side) {
                 for (auto const side : {SentBy::initiator, SentBy::target}) {
+                    if (needs_same_side && side != walk.message.sent_by) continue;
+                    if (queues.set_aside.contains({key, side}))
+                        add_preview_assumption(hop.server, assumptions);
                     auto const one = queues.failures.find({key, side});
-                    if (one == queues.failures.end() || (needs_same_side && side != walk.message.sent_by))
-                        continue;
+                    if (one == queues.failures.end()) continue;
                     if (worst == nullptr || is_weaker_evidence(*worst, one->second)) worst = &one->second;
                 }
             };
@@ -93,9 +106,10 @@ std::vector<QueueEvidence::Key> QueueEvidence::keys_for(
 }
 
 // The script has moved these messages off the address that failed, but other routes may still use it.
-void QueueEvidence::examine_old_connection(Conversation const& waiting, Queues& queues) const {
+void QueueEvidence::examine_old_connection(Estate const& baseline, Conversation const& waiting,
+                                           Queues& queues) const {
     constexpr auto symptom = Symptom::failed_connection;
-    auto const trip = trip_at_export(*estate_.baseline(), waiting);
+    auto const trip = trip_at_export(baseline, waiting);
     if (is_explained_by(symptom, trip)) return;
     for (auto const& hop : trip.outward().hops)
         if (!hop.previous && hop.link)
@@ -105,20 +119,26 @@ void QueueEvidence::examine_old_connection(Conversation const& waiting, Queues& 
 
 void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
     auto const symptom = symptom_of(estate_, waiting);
-    if (status_predates_script(estate_, waiting)) {
-        if (symptom == Symptom::failed_connection) examine_old_connection(waiting, queues);
-        return;
-    }
+    auto const* baseline = repaired_baseline(estate_, waiting);
+    if (baseline != nullptr && symptom == Symptom::failed_connection)
+        examine_old_connection(*baseline, waiting, queues);
+    bool const is_set_aside = baseline != nullptr && !security_fault_remains(*baseline, estate_, waiting);
     auto const trip = trip_at_export(estate_, waiting);
-    Failure const failure{warning_about(waiting, symptom, trip), is_explained_by(symptom, trip), symptom};
+    Failure const failure{warning_about(waiting, symptom, trip), routes_explain(waiting, symptom, trip),
+                          symptom};
     auto const record = [&](Key const& key) {
+        if (is_set_aside) {
+            queues.set_aside.emplace(key, waiting.message.sent_by);
+            return;
+        }
         auto const [known, is_new] = queues.failures.try_emplace({key, waiting.message.sent_by}, failure);
         if (!is_new && is_weaker_evidence(known->second, failure)) known->second = failure;
     };
     // A known cause, such as a missing master key, says nothing about the same service in another database.
-    bool const has_known_cause =
-        failure.is_explained || any_of(check_dialog(estate_, waiting, trip),
-                                       [](Diagnostic const& one) { return one.severity == Severity::error; });
+    bool const has_known_cause = is_explained_by(symptom, trip) ||
+                                 any_of(check_dialog(estate_, waiting, trip), [](Diagnostic const& one) {
+                                     return one.severity == Severity::error;
+                                 });
     auto const& service = waiting.message.to_service_name.text();
     for (auto const& hop : trip.outward().hops) {
         if (hop.previous) continue;
@@ -152,7 +172,7 @@ Diagnostic QueueEvidence::warning_about(Conversation const& waiting, Symptom sym
         .server = estate_.server(waiting.server).name,
         .database = origin.value_or(""),
         .message = fmt::format("{} are waiting. {}{}", subject, meaning.sentence, destination_sentence(trip)),
-        .advice = is_explained_by(symptom, trip) ? "" : meaning.advice,
+        .advice = routes_explain(waiting, symptom, trip) ? "" : meaning.advice,
         .place = waiting.place,
         .notes = {backlog_sentence(estate_, waiting)}};
 }

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -31,8 +32,12 @@ public:
     /// The strongest evidence on any server of the trip; nullptr if there is none. It is a failed connection
     /// to the next server, or a failure or delay of messages for the same next server, service and
     /// identifier. Those must wait in a database of the trip, or come from the same service without a known
-    /// cause.
-    Failure const* against(Conversation const& conversation, RoundTrip const& trip);
+    /// cause. Evidence that a preview sets aside adds to `assumptions` instead.
+    Failure const* against(Conversation const& conversation, RoundTrip const& trip,
+                           std::vector<Assumed>& assumptions);
+
+    /// Adds the assumption under which scripts set waiting messages of the server aside, if they do.
+    void add_preview_assumption(ServerId server, std::vector<Assumed>& assumptions) const;
 
 private:
     // Where a hop leads: nowhere, to a given server under any of its names, or to another address.
@@ -44,18 +49,20 @@ private:
     struct Queues {
         std::vector<Conversation const*> unexamined = {};
         std::map<std::pair<Key, SentBy>, Failure> failures = {};
+        std::set<std::pair<Key, SentBy>> set_aside = {};
     };
 
     static Next next_of(Hop const& hop);
     [[nodiscard]] std::string identifier_at(Walk const& walk, Hop const& hop) const;
     [[nodiscard]] std::vector<Key> keys_for(Walk const& walk, Hop const& hop,
                                             std::optional<ServiceName> const& from_service) const;
-    void examine_old_connection(Conversation const& waiting, Queues& queues) const;
+    void examine_old_connection(Estate const& baseline, Conversation const& waiting, Queues& queues) const;
     void examine(Conversation const& waiting, Queues& queues) const;
     [[nodiscard]] Diagnostic warning_about(Conversation const& waiting, Symptom symptom,
                                            RoundTrip const& trip) const;
 
     Estate const& estate_;
+    std::map<ServerId, Assumed> preview_assumptions_;
     std::map<ServerId, Queues> queues_;
 };
 

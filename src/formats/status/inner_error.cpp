@@ -30,24 +30,28 @@ constexpr std::array inner_errors = {
                "the sender's security context cannot access the target database",
                "Set up dialog security with certificates and a remote service binding. Setting TRUSTWORTHY "
                "ON in the sending database also works, but lets its administrators act with its owner's "
-               "permissions across the server."},
+               "permissions across the server.",
+               SecurityFault::credential},
     InnerError{
         15581, "please create a master key", "a database master key is missing or cannot be opened",
         "Run CREATE MASTER KEY in the sending or target database that has none. After a restore on another "
-        "server, open the existing key and run ALTER MASTER KEY ADD ENCRYPTION BY SERVICE MASTER KEY."},
+        "server, open the existing key and run ALTER MASTER KEY ADD ENCRYPTION BY SERVICE MASTER KEY.",
+        SecurityFault::master_key},
     InnerError{15517, "cannot execute as the database principal",
                "a database principal cannot be impersonated, usually because the database has no valid owner",
-               set_a_valid_owner},
+               set_a_valid_owner, SecurityFault::credential},
     InnerError{15404, "could not obtain information about windows nt",
                "a Windows account, usually the database owner, cannot be looked up",
                "Check that the account exists and that the SQL Server service account can query its domain, "
-               "or make a SQL login the database owner."},
+               "or make a SQL login the database owner.",
+               SecurityFault::credential},
     InnerError{33009, "owner sid recorded in the master database differs",
                "the owner recorded in the database differs from the owner recorded in master",
-               set_a_valid_owner},
+               set_a_valid_owner, SecurityFault::credential},
     InnerError{33019, "cannot create implicit user", "a special login such as sa has no user in the database",
                "Check that dbo in sys.database_principals has the SID of the database owner. If it does not, "
-               "reassign the owner with ALTER AUTHORIZATION ON DATABASE."},
+               "reassign the owner with ALTER AUTHORIZATION ON DATABASE.",
+               SecurityFault::credential},
 
     // Inside 28012: the target broker is unavailable.
     InnerError{std::nullopt, "broker is administratively disabled",
@@ -65,28 +69,32 @@ constexpr std::array inner_errors = {
 
     // Inside a failed handshake or certificate lookup.
     InnerError{std::nullopt, "certificate expired", "an endpoint certificate has expired",
-               replace_the_endpoint_certificate},
+               replace_the_endpoint_certificate, SecurityFault::handshake},
     InnerError{std::nullopt, "the certificate has expired", "an endpoint certificate has expired",
-               replace_the_endpoint_certificate},
+               replace_the_endpoint_certificate, SecurityFault::handshake},
     InnerError{std::nullopt, "certificate not yet valid", "an endpoint certificate is not valid yet",
-               check_the_start_date},
+               check_the_start_date, SecurityFault::handshake},
     InnerError{std::nullopt, "the certificate is not yet valid", "an endpoint certificate is not valid yet",
-               check_the_start_date},
+               check_the_start_date, SecurityFault::handshake},
     InnerError{std::nullopt, "certificate not found", "an endpoint certificate is not installed",
                "Check that master on each server has its own endpoint certificate and the public key of the "
-               "other server's."},
+               "other server's.",
+               SecurityFault::handshake},
     InnerError{std::nullopt, "while initializing the private key",
                "the private key of the endpoint certificate cannot be opened",
                "Check that master has a database master key that is encrypted by the service master key, and "
-               "read the error log."},
+               "read the error log.",
+               SecurityFault::credential},
     InnerError{std::nullopt, "there is no compatible",
                "the endpoints have no authentication or encryption setting in common",
                "Compare connection_auth_desc and encryption_algorithm_desc in sys.service_broker_endpoints "
-               "on both servers."},
+               "on both servers.",
+               SecurityFault::handshake},
     InnerError{std::nullopt, "an os call failed",
                "the operating system could not authenticate the connection",
                "With Windows authentication, check both service accounts, their SPNs, and access to a domain "
-               "controller. With certificates, check the endpoint certificates."},
+               "controller. With certificates, check the endpoint certificates.",
+               SecurityFault::handshake},
 
     // Windows network errors.
     InnerError{10061, "actively refused", "nothing is listening at the route's host and port",

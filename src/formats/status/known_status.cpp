@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 #include <vector>
 
-#include "formats/status/inner_error.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute {
@@ -96,9 +95,9 @@ constexpr std::array known_statuses = {
                 "the Service Broker transport is unavailable", check_the_endpoint,
                 StatusKind::failed_connection},
     KnownStatus{9751, "authentication failed with error", GoesWith::network, "endpoint authentication failed",
-                grant_connect, StatusKind::failed_connection},
+                grant_connect, StatusKind::failed_connection, SecurityFault::handshake},
     KnownStatus{9752, "connection was refused", GoesWith::network, "the connection was refused",
-                grant_connect, StatusKind::failed_connection},
+                grant_connect, StatusKind::failed_connection, SecurityFault::handshake},
     KnownStatus{9754, "connection attempt failed", GoesWith::network, "the connection attempt failed",
                 check_the_network, StatusKind::failed_connection},
     KnownStatus{9755, "error occurred while receiving data", GoesWith::network,
@@ -113,25 +112,25 @@ constexpr std::array known_statuses = {
                 StatusKind::failed_connection},
     KnownStatus{9758, "login protocol negotiation", GoesWith::network, "login negotiation failed",
                 "Give both endpoints compatible AUTHENTICATION and ENCRYPTION settings.",
-                StatusKind::failed_connection},
+                StatusKind::failed_connection, SecurityFault::handshake},
     KnownStatus{9759, "error occurred while sending data", GoesWith::network,
                 "the connection failed while sending", check_the_network, StatusKind::failed_connection},
     KnownStatus{28034, "does not have connect permission on the endpoint", GoesWith::network,
                 "a login lacks CONNECT permission on the endpoint", grant_connect,
-                StatusKind::failed_connection},
+                StatusKind::failed_connection, SecurityFault::handshake},
     KnownStatus{28035, "certificate used by the peer is invalid", GoesWith::network,
                 "the peer's endpoint certificate is invalid", check_endpoint_certificates,
-                StatusKind::failed_connection},
+                StatusKind::failed_connection, SecurityFault::handshake},
     KnownStatus{28036, "certificate used by this endpoint was not found", GoesWith::network,
                 "the endpoint has no usable certificate", check_endpoint_certificates,
-                StatusKind::failed_connection},
+                StatusKind::failed_connection, SecurityFault::credential},
     KnownStatus{std::nullopt, "connection handshake failed", GoesWith::network,
                 "the connection handshake failed",
                 "Compare the AUTHENTICATION and ENCRYPTION settings and the certificates of both endpoints.",
-                StatusKind::failed_connection},
+                StatusKind::failed_connection, SecurityFault::handshake},
     KnownStatus{std::nullopt, "public key certificate associated with this sql server", GoesWith::network,
                 "the endpoint has no usable certificate", check_endpoint_certificates,
-                StatusKind::failed_connection},
+                StatusKind::failed_connection, SecurityFault::credential},
     KnownStatus{
         9783, "dns lookup failed", GoesWith::network, "the host name cannot be resolved",
         "Check the spelling of the host in the route's address, and that the sending server can resolve it.",
@@ -163,36 +162,44 @@ constexpr std::array known_statuses = {
     KnownStatus{28056, "does not have control permission on the service", GoesWith::any,
                 "a user lacks CONTROL permission on the service",
                 "Check that the dialog's certificate belongs to the intended user, and that this user owns "
-                "the service or has CONTROL permission on it."},
+                "the service or has CONTROL permission on it.",
+                StatusKind::other, SecurityFault::credential},
 
     // Dialog security.
     KnownStatus{9727, "no remote service binding", GoesWith::any,
-                "dialog security needs a remote service binding", set_up_dialog_security},
+                "dialog security needs a remote service binding", set_up_dialog_security, StatusKind::other,
+                SecurityFault::credential},
     KnownStatus{9731, "no security certificate bound", GoesWith::any,
-                "dialog security needs a certificate for a database user", replace_the_user_certificate},
+                "dialog security needs a certificate for a database user", replace_the_user_certificate,
+                StatusKind::other, SecurityFault::credential},
     KnownStatus{9733, "no private key for the security certificate", GoesWith::any,
-                "a user's certificate has no private key", replace_the_user_certificate},
+                "a user's certificate has no private key", replace_the_user_certificate, StatusKind::other,
+                SecurityFault::credential},
     KnownStatus{9737, "is password protected", GoesWith::any,
                 "the private key of a user's certificate is password-protected",
                 "Protect the key with the database master key instead: ALTER CERTIFICATE ... WITH PRIVATE "
-                "KEY (DECRYPTION BY PASSWORD = '...')."},
+                "KEY (DECRYPTION BY PASSWORD = '...').",
+                StatusKind::other, SecurityFault::credential},
     KnownStatus{
         9767, "disabled for use with begin dialog", GoesWith::any,
         "a user's certificate is not active for dialogs",
-        "If the certificate should be in use, run ALTER CERTIFICATE ... WITH ACTIVE FOR BEGIN_DIALOG = ON."},
-    KnownStatus{
-        28024, "is not yet valid. either wait", GoesWith::any, "a user's certificate is not valid yet",
-        "Wait until the certificate's start_date, which is in UTC, or install one that is valid now."},
+        "If the certificate should be in use, run ALTER CERTIFICATE ... WITH ACTIVE FOR BEGIN_DIALOG = ON.",
+        StatusKind::other, SecurityFault::credential},
+    KnownStatus{28024, "is not yet valid. either wait", GoesWith::any,
+                "a user's certificate is not valid yet",
+                "Wait until the certificate's start_date, which is in UTC, or install one that is valid now.",
+                StatusKind::other, SecurityFault::credential},
     KnownStatus{28025, "has expired. create or install", GoesWith::any, "a user's certificate has expired",
-                replace_the_user_certificate},
+                replace_the_user_certificate, StatusKind::other, SecurityFault::credential},
     KnownStatus{std::nullopt, "dialog security is", GoesWith::any, "dialog security is unavailable",
-                set_up_dialog_security},
+                set_up_dialog_security, StatusKind::other, SecurityFault::credential},
     KnownStatus{std::nullopt, "security certificate", GoesWith::any, "a user's certificate cannot be used",
-                replace_the_user_certificate},
+                replace_the_user_certificate, StatusKind::other, SecurityFault::credential},
     KnownStatus{std::nullopt, "master key", GoesWith::any,
                 "a database master key is missing or cannot be opened",
                 "Check that both databases have a master key that is encrypted by the service master key "
-                "(is_master_key_encrypted_by_server in sys.databases)."},
+                "(is_master_key_encrypted_by_server in sys.databases).",
+                StatusKind::other, SecurityFault::master_key},
 
     // The server as a whole.
     KnownStatus{9771, "manager is disabled in single-user mode", GoesWith::any,
@@ -247,6 +254,13 @@ StatusKind status_kind(std::string_view transmission_status) {
     if (status == nullptr)
         return quotes_system_error(transmission_status) ? StatusKind::failed_connection : StatusKind::other;
     return status->kind;
+}
+
+SecurityFault security_fault(std::string_view transmission_status) {
+    auto const fault_of = [](auto const* one) {
+        return one != nullptr ? one->security : SecurityFault::none;
+    };
+    return std::max(fault_of(known_status(transmission_status)), fault_of(inner_error(transmission_status)));
 }
 
 std::string summarize_status(std::string_view transmission_status) {

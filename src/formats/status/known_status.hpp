@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "formats/status/inner_error.hpp"
+
 namespace ssbroute {
 
 /// The outcomes that are consistent with a status.
@@ -43,6 +45,7 @@ struct KnownStatus {
     /// The next steps, in full sentences.
     std::string_view advice;
     StatusKind kind = StatusKind::other;
+    SecurityFault security = SecurityFault::none;
 };
 
 /// The sender gets this status whatever keeps the destination from accepting the message.
@@ -55,6 +58,8 @@ KnownStatus const* known_status(std::string_view transmission_status);
 bool is_blank_status(std::string_view transmission_status);
 
 StatusKind status_kind(std::string_view transmission_status);
+
+SecurityFault security_fault(std::string_view transmission_status);
 
 /// The most specific known meaning, as a clause with its error numbers. Empty if the status is unknown.
 std::string summarize_status(std::string_view transmission_status);

@@ -20,18 +20,29 @@ void add_names(ServerNames& names, diagnosis::Server const& server) {
         names.add(ServerIdentity::parse(server.connection_name()), server.name);
 }
 
+std::vector<diagnosis::Server> with_instances(std::vector<diagnosis::Server> servers,
+                                              formats::ImportedPreview::Instances const& instances) {
+    for (auto& server : servers)
+        if (auto const found = instances.find(server.name); found != instances.end()) {
+            server.instance = found->second.instance;
+            server.background = found->second.background;
+        }
+    return servers;
+}
+
 // Only waiting messages have a status that can predate a script.
-diagnosis::Estate with_baseline(diagnosis::Estate const& estate, std::vector<diagnosis::Server> servers,
-                                std::vector<diagnosis::Alias> const& aliases) {
+std::optional<diagnosis::Estate> earlier_estate(diagnosis::Estate const& estate,
+                                                std::vector<diagnosis::Server> servers,
+                                                std::vector<diagnosis::Alias> const& aliases) {
     auto waiting = estate.index().conversations;
     std::erase_if(waiting, [](diagnosis::Conversation const& one) { return !one.is_waiting(); });
     auto const lacks_origin = [&](diagnosis::Conversation const& one) {
         return servers[one.server].instance.database(one.message.origin_database.value_or("msdb")) == nullptr;
     };
-    if (waiting.empty() || diagnosis::any_of(waiting, lacks_origin)) return estate;
-    auto const baseline =
+    if (waiting.empty() || diagnosis::any_of(waiting, lacks_origin)) return std::nullopt;
+    auto const earlier =
         diagnosis::Estate::create(std::move(servers), std::move(waiting), aliases, estate.now());
-    return baseline ? estate.changed_from(*baseline) : estate;
+    return earlier ? std::optional(*earlier) : std::nullopt;
 }
 
 }  // namespace
@@ -68,6 +79,7 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
         bool const is_live = live_servers.contains(one.name);
         servers.push_back({std::move(one.name), std::move(one.instance), std::move(one.background), is_live});
         servers.back().has_only_scripts = true;
+        servers.back().discarded = std::move(one.discarded);
     }
     for (auto const& source : import.sources)
         for (auto const& server : source.servers) {
@@ -104,16 +116,20 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
         return !used.find(ServerIdentity::parse(alias.host)).empty() &&
                ids.contains(ascii::lower(alias.server));
     });
-    auto before = import.baselines.empty() ? std::vector<diagnosis::Server>() : servers;
-    for (auto& [name, baseline] : import.baselines) {
-        auto& server = before[ids.at(ascii::lower(name))];
-        server.instance = std::move(baseline.instance);
-        server.background = std::move(baseline.background);
-    }
+    auto const& preview = import.preview;
+    auto const before = preview.scripts.empty() ? std::vector<diagnosis::Server>()
+                                                : with_instances(servers, preview.baseline);
     auto estate = diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
                                             import.scenario_time.value_or(now));
     if (!estate || before.empty()) return estate;
-    return with_baseline(*estate, std::move(before), resolved);
+    auto const baseline = earlier_estate(*estate, before, resolved);
+    if (!baseline) return estate;
+    auto const variant = [&](formats::ImportedPreview::Instances const& instances) {
+        return instances.empty() ? std::nullopt
+                                 : earlier_estate(*estate, with_instances(before, instances), resolved);
+    };
+    return estate->previewing(
+        {*baseline, variant(preview.before_folder_scripts), variant(preview.before_fix), preview.scripts});
 }
 
 std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,

@@ -5,6 +5,7 @@
 
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/topics.hpp"
 #include "routing/route_definition.hpp"
 
@@ -276,9 +277,12 @@ void check_refusals(Table const& table, Route const& route, UtcTime now, Finding
         auto const number =
             refusal.message_number ? fmt::format(" (message {})", *refusal.message_number) : std::string();
         auto& finding = findings.add(kind, table, {&route},
-                                     fmt::format("SQL Server would reject route {}: {}{}.",
+                                     fmt::format("Route {} does not have the documented form: {}{}.",
                                                  in_quotes(route.name), refusal.message, number),
                                      std::string(found.advice));
+        if (refusal.rule == DefinitionRule::define_6 &&
+            any_of(network_addresses_of(route), [](Address const& one) { return is_portless(one.text()); }))
+            finding.notes.emplace_back(portless_note);
         // These rules apply to several options.
         if (is_one_of(refusal.rule, std::array{DefinitionRule::define_1, DefinitionRule::define_2,
                                                DefinitionRule::define_6}))

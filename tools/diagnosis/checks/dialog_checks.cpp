@@ -15,6 +15,7 @@
 #include "diagnosis/model/built_in_services.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/topics.hpp"
+#include "diagnosis/walk/cannot_tell.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "model/ascii.hpp"
@@ -195,6 +196,16 @@ BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OF
     },
 };
 
+constexpr auto affects_later_messages =
+    "This affects a dialog's later messages, which carry the target's broker identifier.";
+
+std::set<Site> receiving_databases(RoundTrip const& trip) {
+    std::set<Site> targets;
+    for (auto const& hop : trip.outward().hops)
+        if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
+    return targets;
+}
+
 class DialogCheck {
 public:
     DialogCheck(Estate const& estate, Conversation const& conversation, RoundTrip const& trip)
@@ -207,9 +218,7 @@ public:
         auto const& origin = conversation_.message.origin_database;
         auto const& hops = trip_.outward().hops;
         bool const is_remote = any_of(hops, [](Hop const& hop) { return hop.link.has_value(); });
-        std::set<Site> targets;
-        for (auto const& hop : hops)
-            if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
+        auto const targets = receiving_databases(trip_);
         if (origin) check_brackets({conversation_.server, *origin});
         if (origin && conversation_.from_service) check_sending_service({conversation_.server, *origin});
         if (origin && (is_remote || !targets.empty()))
@@ -469,8 +478,7 @@ private:
             if (!hop.is_blocked()) continue;
             auto& one = found_.emplace_back(cause_of({estate_, conversation_, trip_, *later, hop}));
             one.severity = Severity::warning;
-            one.notes.emplace_back(
-                "This affects a dialog's later messages, which carry the target's broker identifier.");
+            one.notes.emplace_back(affects_later_messages);
             if (one.fix)
                 grade(*one.fix,
                       Objection{Condition::needs_no_decision, "The first message arrives without it."});
@@ -510,6 +518,22 @@ std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& c
                                      RoundTrip const& trip) {
     if (symptom_of(estate, conversation) == Symptom::ended) return {};
     return DialogCheck(estate, conversation, trip).run();
+}
+
+std::vector<Diagnostic> later_message_gaps(Estate const& estate, Conversation const& conversation,
+                                           RoundTrip const& trip) {
+    if (trip.is_blocked()) return {};
+    std::vector<Diagnostic> found;
+    for (auto const& target : receiving_databases(trip)) {
+        auto walk = walk_of_later_messages(estate, conversation, target);
+        if (!walk) continue;
+        // The return path is the same as for the first message.
+        RoundTrip const later{{std::move(*walk)}};
+        for (auto& one : cannot_tell_reasons(estate, conversation, later))
+            found.emplace_back(std::move(one))
+                .notes.push_back(affects_later_messages + destination_sentence(later));
+    }
+    return found;
 }
 
 std::optional<Diagnostic> use_of_master(Server const& server, Database const& database) {

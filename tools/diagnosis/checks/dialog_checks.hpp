@@ -15,6 +15,10 @@ namespace ssbroute::diagnosis {
 std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& conversation,
                                      RoundTrip const& trip);
 
+/// Why the path of the dialog's later messages cannot be followed. Empty if the trip is blocked.
+std::vector<Diagnostic> later_message_gaps(Estate const& estate, Conversation const& conversation,
+                                           RoundTrip const& trip);
+
 /// A warning if the service's queue is known to be disabled.
 std::optional<Diagnostic> disabled_queue(Server const& server, std::string const& database,
                                          ServiceName const& service);

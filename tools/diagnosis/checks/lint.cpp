@@ -8,6 +8,7 @@
 #include "diagnosis/checks/faults.hpp"
 #include "diagnosis/checks/path_checks.hpp"
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/preview.hpp"
 #include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 
@@ -56,6 +57,7 @@ void add_unseen_tables(Server const& server, std::vector<Assumed>& unseen) {
         if (lacks_routes || one.unknown == Unknown::statement || one.unknown == Unknown::host_name)
             unseen.push_back(assumed_on(server, one));
     }
+    for (auto const& one : server.discarded) unseen.push_back(discard_assumption(server, one.first));
 }
 
 void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
@@ -95,6 +97,7 @@ LintReport lint(Estate const& estate, LintOptions const& options) {
     if (paths.other_waiting.count > 0) report.waiting = describe(paths.other_waiting);
 
     for (ServerId id = 0; id < estate.size(); ++id) add_unseen_tables(estate.server(id), report.unseen);
+    for (auto const& one : preview_assumptions(estate)) report.unseen.push_back(one.second);
     if (estate.size() > 1) add_unseen_servers(estate, report.unseen);
     std::vector<Diagnostic const*> problems;
     for (auto const& one : report.findings)

@@ -49,6 +49,7 @@ command_tests += files(
     'tests/lint.bats',
     'tests/live_servers.bats',
     'tests/output_files.bats',
+    'tests/previews.bats',
     'tests/where.bats',
     'tests/where_verdicts.bats',
 )

@@ -306,9 +306,9 @@ Estate Estate::with(std::map<ServerId, Server> changed) const {
     return copy;
 }
 
-Estate Estate::changed_from(Estate const& earlier) const {
+Estate Estate::previewing(Preview preview) const {
     auto copy = *this;
-    copy.baseline_ = earlier.baseline_ ? earlier.baseline_ : std::make_shared<Estate const>(earlier);
+    if (!preview_) copy.preview_ = std::make_shared<Preview const>(std::move(preview));
     return copy;
 }
 

@@ -94,6 +94,8 @@ struct EstateIndex {
     std::optional<UtcTime> last_expiry = {};
 };
 
+struct Preview;
+
 /// Immutable. Copies share their data and a cache, so use them from one thread.
 class Estate {
 public:
@@ -107,10 +109,10 @@ public:
     /// A copy in which route lifetimes are evaluated at another time. Takes constant time.
     [[nodiscard]] Estate at(UtcTime time) const;
 
-    /// A copy that previews changes to `earlier`, which must have the same servers.
-    [[nodiscard]] Estate changed_from(Estate const& earlier) const;
-    /// In a preview, the configuration that the exported statuses describe. Otherwise null.
-    [[nodiscard]] Estate const* baseline() const { return baseline_.get(); }
+    /// A copy that previews changes. If this estate already does, the copy keeps its preview.
+    [[nodiscard]] Estate previewing(Preview preview) const;
+    /// Null unless the estate previews changes.
+    [[nodiscard]] Preview const* preview() const { return preview_.get(); }
 
     [[nodiscard]] std::size_t size() const { return nodes_->size(); }
     [[nodiscard]] UtcTime now() const { return now_; }
@@ -145,9 +147,20 @@ private:
     std::shared_ptr<Nodes const> nodes_;
     std::shared_ptr<EstateIndex const> index_;
     std::shared_ptr<NameIndex const> service_names_;
-    std::shared_ptr<Estate const> baseline_;
+    std::shared_ptr<Preview const> preview_;
     using Misspellings = std::unordered_map<std::string, std::vector<std::string_view>>;
     std::shared_ptr<Misspellings> misspellings_ = std::make_shared<Misspellings>();
+};
+
+/// The configuration that the exported statuses describe. Each estate has the same servers as the final one.
+struct Preview {
+    Estate baseline;
+    /// The scripts in the queue's folder may not have run, so a status must predate the previews without them
+    /// too.
+    std::optional<Estate> before_folder_scripts = {};
+    /// An alternative to the baseline. Servers that only scripts describe are as a generated fix found them.
+    std::optional<Estate> before_fix = {};
+    std::vector<std::string> scripts = {};
 };
 
 /// The indexes of the known conversations that have the same origin and target service as this one.

@@ -31,6 +31,8 @@ struct Server {
     std::set<std::string> dispensable_scripts = {};
     /// Its read-only or restoring copies of databases on other servers. The estate fills this in.
     std::set<std::string, std::less<>> standby_copies = {};
+    /// By database.
+    ByName<DiscardedMessages> discarded = {};
 
     [[nodiscard]] EndpointFacts const& endpoint() const { return background.facts.endpoint; }
     /// All facts are unknown for an object that the input does not describe.

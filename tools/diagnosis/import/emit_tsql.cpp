@@ -239,8 +239,8 @@ void InstanceWriter::write_route(sql::CreateRoute const& change) {
                               route.lifetime->text()));
     auto const statement = sql::statement(change, now_);
     for (auto const& violation : refusals(definition_of(route)))
-        script_.comment(fmt::format("SQL Server rejects the next statement ({}: {}).", id(violation.rule),
-                                    violation.message));
+        script_.comment(fmt::format("The next route does not have the documented form ({}: {}).",
+                                    id(violation.rule), violation.message));
     if (!sql::has_placeholder(change)) return script_.add(statement);
     leave_out(fmt::format("route '{}' needs a broker GUID that was not given", route.name));
     script_.commented_out([&] { script_.add(statement); });

@@ -248,7 +248,7 @@ TEST(WriteTsql, ARouteThatTheServerRejectsIsKeptWithAWarning) {
         {local, test::route("R").to("X").at("nowhere").mirrored_at("LOCAL")})});
     auto const script = write_tsql(instances, now);
     EXPECT_TRUE(script.left_out.empty());
-    EXPECT_THAT(script.text, HasSubstr("-- SQL Server rejects the next statement (DEFINE-"));
+    EXPECT_THAT(script.text, HasSubstr("-- The next route does not have the documented form (DEFINE-"));
     EXPECT_THAT(script.text, HasSubstr("\nCREATE ROUTE R "));
 }
 

@@ -14,6 +14,7 @@
 #include "diagnosis/import/exports/enqueue_times.hpp"
 #include "diagnosis/import/exports/exports.hpp"
 #include "diagnosis/import/files/folders.hpp"
+#include "diagnosis/import/files/paths.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/assignment.hpp"
 #include "diagnosis/import/sets/assumed_names.hpp"
@@ -24,7 +25,9 @@
 #include "diagnosis/import/sets/inputs.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
 #include "diagnosis/import/sets/undone_scripts.hpp"
+#include "diagnosis/import/tsql/dialogs.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
@@ -37,6 +40,11 @@ struct UnrelatedFile {
     Source const* source;
     std::string server;  // if the caller named one
     Changes attempts;
+};
+
+struct Renewal {
+    std::size_t earlier_messages = 0;
+    DiscardedMessages discarded = {};
 };
 
 // Applies the selected inputs to their servers, in order.
@@ -58,7 +66,7 @@ public:
 
 private:
     void declare_servers(std::vector<InputGroup> const& groups);
-    std::optional<Error> read(InputGroup& group);
+    std::optional<Error> read(InputGroup& group, ScriptVariables& variables);
     std::optional<Error> read(InputFile& input, InputGroup const& group, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
     std::optional<Error> read_export(InputFile& input, InputGroup const& group);
@@ -66,6 +74,10 @@ private:
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
     void add_script(ScriptResult script, std::string const& server);
+    void add_waiting_messages(std::string const& folder);
+    // Whether the current script follows waiting messages only because of the names in their folder.
+    bool is_beside_queue();
+    void resolve_current_databases();
     bool is_created_later(std::string const& name);
     void report(std::vector<Reported> reported);
 
@@ -101,14 +113,17 @@ private:
     std::size_t unread_exports_ = 0;
     ExportSequence sequence_;
     Baselines baselines_;
+    std::set<std::string> queue_folders_;  // the folder arguments that had waiting messages so far
+    std::set<std::string> named_files_;
     UndoneScripts undone_;
     std::span<InputFile const> unread_;  // the rest of the current group
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
     // The senders of each message from a script, by its index in the result.
     std::map<std::size_t, std::vector<std::shared_ptr<Sender const>>> senders_;
-    // How many messages had been read at the last NEW_BROKER, by lowercase server name and database.
-    std::map<std::pair<std::string, std::string>, std::size_t> renewals_;
+    std::vector<std::size_t> for_current_database_;  // indexes of messages
+    // The last NEW_BROKER, by lowercase server name and database.
+    std::map<std::string, ByName<Renewal>> renewals_;
     bool is_group_idle_ = true;  // no file of the current group affects routing
     std::map<std::pair<std::string, Skipped::Kind>, std::vector<std::string>> skipped_;  // by folder and kind
     std::vector<UnrelatedFile> unrelated_;
@@ -166,9 +181,14 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
         for (auto const& input : group.inputs) {
             if (std::holds_alternative<Project>(input.content)) ++projects_;
             if (std::holds_alternative<Export>(input.content)) ++unread_exports_;
+            if (input.source->folder.empty()) named_files_.insert(paths::normalized(input.source->name));
         }
-    for (auto& group : *groups)
-        if (auto fault = read(group)) return fault;
+    // The files without a server can form two groups, which share their variables.
+    auto shared_variables = initial_variables(options_);
+    for (auto& group : *groups) {
+        auto variables = initial_variables(options_);
+        if (auto fault = read(group, group.server.empty() ? shared_variables : variables)) return fault;
+    }
     for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());
     return unused_database_scope(options_, sources_, connected_);
 }
@@ -193,8 +213,7 @@ void Importer::declare_servers(std::vector<InputGroup> const& groups) {
     binding.declare_all(std::move(names));
 }
 
-std::optional<Error> Importer::read(InputGroup& group) {
-    auto variables = initial_variables(options_);
+std::optional<Error> Importer::read(InputGroup& group, ScriptVariables& variables) {
     unread_ = group.inputs;
     last_creators_.reset();
     is_group_idle_ = true;
@@ -232,7 +251,8 @@ std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, S
     load_given_instances();
     if (std::holds_alternative<Export>(input.content)) return read_export(input, group);
     servers_.take_used();
-    baselines_.save();
+    baselines_.save(is_beside_queue());
+    if (input.is_fix && !is_beside_queue()) baselines_.save_before_fix(servers_);
     auto const* project = std::get_if<Project>(&input.content);
     auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
     if (script.refusal) return script.refusal;
@@ -254,9 +274,19 @@ std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, S
     add_script(std::move(script), input.servers.front());
     for (auto const& server : current().servers) {
         undone_.add_script({file, current().folder, instance}, servers_.named(server));
-        baselines_.add_script(servers_.named(server));
+        baselines_.add_script(servers_.named(server), known_as(file), is_beside_queue());
     }
     return std::nullopt;
+}
+
+void Importer::add_waiting_messages(std::string const& folder) {
+    baselines_.add_waiting_messages();
+    if (!folder.empty()) queue_folders_.insert(folder);
+}
+
+bool Importer::is_beside_queue() {
+    return queue_folders_.contains(current().folder) &&
+           !named_files_.contains(paths::normalized(current().file));
 }
 
 bool Importer::is_created_later(std::string const& name) {
@@ -315,7 +345,7 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
                 message.is_waiting() && !dialog.exported_at && !dialog.is_after_export)
                 dialog.exported_at = clocks[message.instance];
             if (is_renamed) message.instance = instance;
-            if (message.is_waiting()) baselines_.add_waiting_messages();
+            if (message.is_waiting()) add_waiting_messages(current().folder);
             message.place = {file};
             result_.messages.push_back(std::move(message));
         }
@@ -370,11 +400,11 @@ bool has_any_configuration(ServerFacts const& facts) {
 }
 
 void Importer::load_given_instances() {
-    for (auto const& [name, instance, background] : given_) {
+    for (auto const& [name, instance, background, discarded] : given_) {
         auto& server = servers_.named(name);
         for (auto& complaint : server.load(instance, background))
             result_.reported.push_back({{name}, complaint.severity, std::move(complaint.message)});
-        baselines_.add_export(server);
+        baselines_.add_export(server, has_any_configuration(background.facts));
         if (background.facts.exported_at) sequence_.add_databases(server, 0);
         if (has_any_configuration(background.facts))
             partly_saved_times_[server.name()] = background.facts.exported_at;
@@ -405,6 +435,10 @@ std::optional<Error> Importer::read_export(InputFile& input, InputGroup const& g
     return std::nullopt;
 }
 
+bool is_configuration(CatalogueView view) {
+    return view != CatalogueView::transmission_queue && view != CatalogueView::server_properties;
+}
+
 // The remarks stay with the export until its file has its turn.
 void Importer::apply_export(ServerExport const& exported, Server& server) {
     auto& rows = exported.rows();
@@ -428,8 +462,8 @@ void Importer::apply_export(ServerExport const& exported, Server& server) {
     auto const known = time ? server.databases().size() : 0;
     remark(undone_.apply_export({file.name, file.folder, exported.group.server}, rows, server));
     if (time) sequence_.add_databases(server, known);
-    baselines_.add_export(server);
-    if (!rows.messages.empty()) baselines_.add_waiting_messages();
+    baselines_.add_export(server, diagnosis::any_of(exported.content().views, is_configuration));
+    if (!rows.messages.empty()) add_waiting_messages(file.folder);
     bool const may_give_roles = !rows.databases.empty() || !rows.listeners.empty();
     if (may_give_roles && !server.facts().listeners.empty())
         servers_.binding().add_listeners(server.name(), server.background().facts);
@@ -470,7 +504,8 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
     source.servers = servers_.take_used();
     for (auto const& used : source.servers)
         for (auto const& database : servers_.named(used).take_renewed())
-            renewals_[{ascii::lower(used), database}] = result_.messages.size();
+            if (!is_beside_queue())
+                renewals_[ascii::lower(used)][database] = {result_.messages.size(), {known_as(source.file)}};
     source.is_by_default =
         source.is_by_default &&
         std::any_of(source.servers.begin(), source.servers.end(),
@@ -484,11 +519,23 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
     }
     is_group_idle_ = is_group_idle_ && !script.concerns_routing;
     for (auto& one : script.messages) {
+        if (one.is_for_current_database) for_current_database_.push_back(result_.messages.size());
         senders_[result_.messages.size()] = std::move(one.senders);
         result_.messages.push_back({std::move(one.server), std::move(one.message), std::nullopt,
                                     std::move(one.place), std::move(one.from_service_name),
                                     std::move(one.dialog)});
     }
+}
+
+void Importer::resolve_current_databases() {
+    Remarks remarks;
+    for (auto const index : for_current_database_) {
+        auto& one = result_.messages[index];
+        auto& server = servers_.named(one.instance);
+        if (auto const& origin = *one.message.origin_database; server.has_database(origin))
+            one.message.to_broker_instance = identifier_of(servers_, server, origin, one.place, remarks);
+    }
+    for (auto& one : remarks.take()) diagnosis::add_once(result_.reported, std::move(one));
 }
 
 std::set<Source const*> Importer::related_files() const {
@@ -550,8 +597,9 @@ std::optional<Reported> Importer::removal(ImportedMessage const& message, std::s
             return omission(message.place, Severity::note,
                             fmt::format("skipped the waiting messages of '{}', because {} has a newer queue",
                                         origin, *newer));
-        auto const renewal = renewals_.find({ascii::lower(message.instance), origin});
-        if (renewal == renewals_.end() || index >= renewal->second) return std::nullopt;
+        auto& renewal = renewals_[ascii::lower(message.instance)][origin];
+        if (index >= renewal.earlier_messages) return std::nullopt;
+        renewal.discarded.count += message.dialog.count;
         return omission(message.place, Severity::note,
                         fmt::format("NEW_BROKER discards the waiting messages of '{}'", origin));
     }
@@ -596,6 +644,9 @@ void Importer::leave_out_lost_messages() {
         return !is_here || removed;
     };
     messages.erase(std::remove_if(messages.begin(), messages.end(), is_lost), messages.end());
+    for (auto& one : result_.instances)
+        for (auto const& [database, renewal] : renewals_[ascii::lower(one.name)])
+            if (renewal.discarded.count > 0) one.discarded[database] = renewal.discarded;
 }
 
 // A message keeps its own export time only if that is not its server's. A file with a message that was sent
@@ -623,6 +674,7 @@ Expected<Import> Importer::take() {
     for (auto const& [key, files] : skipped_)
         result_.reported.push_back(skip_summary(key.first, key.second, files));
     report(undone_.warnings(options_.option_names));
+    resolve_current_databases();
     servers_.assume_ports();
     // If no file describes a server, it is as it is when it is new.
     if (servers_.all().empty() && given_.empty())
@@ -638,7 +690,7 @@ Expected<Import> Importer::take() {
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
     record_assumed_names(servers_, assignment_.complete, options_, result_);
     result_.used_names.assign(binding().seen().used.begin(), binding().seen().used.end());
-    result_.baselines = baselines_.take();
+    result_.preview = baselines_.take();
     sequence_.add_queues(result_.messages);
     settle_export_times(result_);
     leave_out_lost_messages();

@@ -25,6 +25,18 @@ struct ImportedInstance {
     Instance instance;
     /// What was assumed of it, and what else is known.
     Background background = {};
+    /// By database. The JSON of an import does not keep it.
+    ByName<DiscardedMessages> discarded = {};
+};
+
+/// The input of a diagnosis::Preview. `baseline` has the instances that may differ from the final ones, and
+/// the other maps have those that differ from the baseline.
+struct ImportedPreview {
+    using Instances = std::map<std::string, ImportedInstance>;
+    Instances baseline = {};
+    Instances before_folder_scripts = {};
+    Instances before_fix = {};
+    std::vector<std::string> scripts = {};
 };
 
 /// A message that a script would send, a row of sys.transmission_queue, or the message of a scenario.
@@ -79,8 +91,8 @@ struct Import {
     std::optional<UtcTime> scenario_time = {};
     /// The server names under which files were applied. The JSON of an import does not keep them.
     std::vector<std::string> used_names = {};
-    /// The instances before the scripts that follow the exports, by name. The JSON of an import omits them.
-    std::map<std::string, ImportedInstance> baselines = {};
+    /// The JSON of an import does not keep it.
+    ImportedPreview preview = {};
 };
 
 /// Where there are no files: the Error of each.
@@ -107,6 +119,8 @@ struct ImportOptions {
     std::vector<HostAlias> aliases = {};
     /// Whether the user can give aliases, so that a warning may recommend one.
     bool accepts_aliases = false;
+    /// Whether a script from --fix, and the scripts after it, are read after the files of named servers.
+    bool reads_fixes_last = false;
 };
 
 /// Files of one instance, in their order.

@@ -34,7 +34,7 @@ std::vector<std::string> names(Import const& import) {
 // `instance database: routes`, of databases that have other routes than AutoCreatedLocal.
 std::vector<std::string> routes(Import const& import) {
     std::vector<std::string> result;
-    for (auto const& [name, instance, background] : import.instances)
+    for (auto const& [name, instance, background, discarded] : import.instances)
         for (auto const& database : instance.databases()) {
             std::string line = name + " " + database.name + ":";
             for (auto const* route : database.routes.as_given())

@@ -23,6 +23,7 @@ import_library = static_library(
         'relevance.cpp',
         'sets/assignment.cpp',
         'sets/assumed_names.cpp',
+        'sets/baselines.cpp',
         'sets/default_database.cpp',
         'sets/export_sequence.cpp',
         'sets/independent_scripts.cpp',

@@ -60,6 +60,12 @@ struct ServiceOfDatabase {
     friend bool operator==(ServiceOfDatabase const&, ServiceOfDatabase const&) = default;
 };
 
+/// The waiting messages of a database, if a script's NEW_BROKER discards them.
+struct DiscardedMessages {
+    std::string script;
+    std::uint64_t count = 0;
+};
+
 struct Background {
     std::vector<Assumption> assumptions = {};
     /// These can only begin conversations. A message is routed to them and then rejected (CREATE SERVICE).

@@ -25,6 +25,7 @@ script_properties = executable(
         'scripts/examples_test.cpp',
         'scripts/export_order_test.cpp',
         'scripts/findings_test.cpp',
+        'scripts/identifiers_test.cpp',
         'scripts/liquibase_test.cpp',
         'scripts/names_test.cpp',
         'scripts/omissions_test.cpp',

@@ -57,9 +57,10 @@ bool are_created_together(TripHop const& at, std::string const& origin) {
            !is_one_of(file, facts.reconnecting_scripts);
 }
 
-// Scripts that name no server are read into one, which makes every service look local.
+// Scripts that name no server are read into one, which makes every service look local. The first message
+// settles that for the replies and later messages.
 std::optional<Gap> merged_scripts(TripHop const& at) {
-    if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.is_return()) return std::nullopt;
+    if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.intended) return std::nullopt;
     auto const& origin = *at.walk.message.origin_database;
     auto const& unnamed = at.server().background.facts.unnamed_scripts;
     auto const& from = at.server().facts(origin).place.file;

@@ -11,6 +11,7 @@
 #include "diagnosis/api/findings_json.hpp"
 #include "diagnosis/cli/options/fix_file.hpp"
 #include "diagnosis/cli/text/diagnostic_text.hpp"
+#include "diagnosis/preview.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::cli {
@@ -51,7 +52,8 @@ void print_list(Output& output) {
 // An assumption about a database without services or named routes cannot hide a finding, unless the
 // input is about that database alone.
 bool may_hide_finding(diagnosis::Estate const& estate, diagnosis::Assumed const& assumption) {
-    if (assumption.id == diagnosis::id(diagnosis::Kind::server_not_given) || assumption.database.empty())
+    if (assumption.id == diagnosis::id(diagnosis::Kind::server_not_given) ||
+        assumption.id == diagnosis::script_not_run || assumption.database.empty())
         return true;
     auto const& instance = estate.server(estate.index().servers.at(assumption.server)).instance;
     auto const* database = instance.database(assumption.database);

@@ -14,7 +14,6 @@
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
 #include "diagnosis/import/tsql/broker_text.hpp"
-#include "diagnosis/model/fix_script.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::cli {
@@ -109,20 +108,6 @@ void add_live_options(CLI::App& command, LiveOptions& live) {
         ->needs(server);
 }
 
-// Unnamed files are read first, but a fix script only makes sense after the files of the servers that it
-// changes.
-void apply_fixes_last(std::vector<formats::InstanceSources>& groups) {
-    auto& unnamed = groups.front().sources;
-    auto const fixes = std::stable_partition(unnamed.begin(), unnamed.end(), [](formats::Source const& one) {
-        return !one.folder.empty() || !sql::is_fix_script(one.text);
-    });
-    if (fixes == unnamed.end()) return;
-    formats::InstanceSources last{groups.front().name, {fixes, unnamed.end()}};
-    unnamed.erase(fixes, unnamed.end());
-    if (unnamed.empty()) groups.erase(groups.begin());
-    groups.push_back(std::move(last));
-}
-
 void print_remark(formats::Reported const& one) {
     bool const is_about_whole_file = one.is_advisory && one.place == Place{one.place.file};
     complain({is_about_whole_file ? one.place.file
@@ -191,6 +176,7 @@ Expected<NameAndValue> name_and_value(std::string_view option, std::string const
 Expected<formats::ImportOptions> ImportOptions::reading() const {
     formats::ImportOptions options{.now = UtcTime::from_unix_seconds(0)};
     options.database = database;
+    options.reads_fixes_last = true;
     options.strictness = lenient ? formats::Strictness::lenient : formats::Strictness::as_the_server;
     auto given = files;
     for (auto const& text : files_of_instances) given.push_back(text.substr(text.find('=') + 1));
@@ -242,7 +228,6 @@ Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
     for (auto const& pattern : groups.unused_exclusions())
         if (checks_exclusions)
             complain({"--exclude " + pattern, "warning: no input file matches this pattern"});
-    if (from_files.size() > 1 && from_files.front().name == local_instance) apply_fixes_last(from_files);
     if (live.servers.empty()) return from_files;
     auto all = export_servers(live);
     if (all) std::move(from_files.begin(), from_files.end(), std::back_inserter(*all));

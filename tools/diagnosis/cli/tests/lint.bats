@@ -297,3 +297,19 @@ END
     run -0 ssbroute lint mill.sql
     [[ $output != *"brackets are"* ]]
 }
+
+@test "only an address that lacks nothing but its port is said to be accepted by some servers" {
+    local address file notes
+    for address in TCP://parts tcp://parts/ TCP://parts,4022 'TCP://parts\one' parts; do
+        case $address in *//parts | */) notes=1 ;; *) notes=0 ;; esac
+        printf '%s\n' database_name\;name\;remote_service_name\;broker_instance\;address "Sales;Out;Stock;NULL;$address" >routes.csv
+        echo "USE Sales CREATE ROUTE Out WITH SERVICE_NAME = 'Stock', ADDRESS = '$address'" >routes.sql
+        for file in routes.csv routes.sql; do
+            run -1 ssbroute lint "$file"
+            [[ $output != *'would reject'* ]]
+            [ "$(grep -c 'reported to accept' <<<"$output")" -eq "$notes" ]
+            run -0 ssbroute where --from Sales --to Stock "$file"
+            [ "$(grep -c 'reported to accept' <<<"$output")" -eq "$notes" ]
+        done
+    done
+}

@@ -15,6 +15,7 @@
 #include "diagnosis/causes/expected_route.hpp"
 #include "diagnosis/cli/text/diagnostic_text.hpp"
 #include "diagnosis/groups.hpp"
+#include "diagnosis/preview.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
 
@@ -102,8 +103,14 @@ std::string headline(MessageAnswer const& answer) {
     return is_followed ? outcomes_text(answer) + ", then " + verdict : outcomes_text(answer);
 }
 
+bool is_shown_with(MessageAnswer const& answer, diagnosis::Assumed const& assumption) {
+    return assumption.id == diagnosis::script_not_run || !is_in_doubt(answer);
+}
+
 std::string answer_assumptions_text(diagnosis::Estate const& estate, MessageAnswer const& answer) {
-    return is_in_doubt(answer) ? "" : assumptions_text(estate, answer.assumptions);
+    auto shown = answer.assumptions;
+    std::erase_if(shown, [&](auto const& one) { return !is_shown_with(answer, one); });
+    return assumptions_text(estate, shown);
 }
 
 std::string_view label_of(Severity severity) {
@@ -279,7 +286,7 @@ std::string closing_text(diagnosis::Diagnosis const& found, std::vector<formats:
     bool lacks_server = false;
     for (auto const& answer : found.answers) {
         for (auto const& one : answer.assumptions)
-            (is_in_doubt(answer) && !is_about_statement(one) ? omitted : shown).push_back(one);
+            (is_shown_with(answer, one) || is_about_statement(one) ? shown : omitted).push_back(one);
         has_clean_answer |= answer.verdict != diagnosis::Verdict::blocked;
         for (auto const& one : answer.diagnostics) lacks_server |= !one.unknown_address.empty();
     }

@@ -26,6 +26,8 @@ struct InputFile {
     bool is_unrelated = false;
     /// It was given without a server, but also with one, which takes precedence.
     bool is_given_for_a_server = false;
+    /// A script that --fix wrote, even if it was edited since.
+    bool is_fix = false;
 };
 
 /// The files that were given for one server, or for none.

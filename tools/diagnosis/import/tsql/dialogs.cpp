@@ -77,7 +77,9 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
         identifier = BrokerIdentifier(broker.text);
     if (ascii::equal_without_case(origin, "master")) server.show_master();
 
-    auto const canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
+    bool const is_deferred = is_current && context.sender && dialog.source == MessageSource::dialog;
+    auto canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
+    if (is_deferred) canonical = "CURRENT DATABASE";
     auto const sender = from_service ? std::optional(from_service->text()) : std::nullopt;
     auto const* encryption = dialog.is_encrypted.value_or(false) ? "ON" : "OFF";
     auto const [position, is_new] = positions_.try_emplace(
@@ -85,8 +87,13 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
         messages_.size());
     Message const message{origin, SentBy::initiator, ServiceName(service.text), std::move(identifier)};
     if (is_new)
-        messages_.push_back(
-            {server.name(), message, context.place, std::move(from_service), std::move(dialog)});
+        messages_.push_back({server.name(),
+                             message,
+                             context.place,
+                             std::move(from_service),
+                             std::move(dialog),
+                             {},
+                             is_deferred});
     auto& senders = messages_[position->second].senders;
     if (senders.empty() || senders.back() != context.sender) senders.push_back(context.sender);
 }

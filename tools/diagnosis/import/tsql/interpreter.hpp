@@ -28,6 +28,8 @@ struct ScriptMessage {
     DialogFacts dialog = {};
     /// The definitions that send it. Null stands for a BEGIN DIALOG that the script runs itself.
     std::vector<std::shared_ptr<Sender const>> senders = {};
+    /// A procedure or trigger names 'CURRENT DATABASE', so the database's final identifier applies.
+    bool is_for_current_database = false;
 };
 
 /// Where a script starts, and what it sees.

@@ -92,11 +92,15 @@ private:
 inline TimedExport shop_at(int hour) { return {"shop", hour}; }
 inline TimedExport depot_at(int hour) { return {"depot", hour}; }
 
-/// The verdict on a new dialog from Orders.
-inline diagnosis::Verdict new_dialog_verdict(std::vector<Source> sources, std::string const& to = "Stock") {
+/// The answer for a new dialog from Orders.
+inline diagnosis::MessageAnswer new_dialog(std::vector<Source> sources, std::string const& to = "Stock") {
     auto const estate = api::estate_of(import_of(std::move(sources)), {}, script_time()).value();
     Message const message{"Sales", SentBy::initiator, ServiceName(to)};
-    return diagnosis::diagnose(estate, {message, ServiceName("Orders")}).value().answers.at(0).verdict;
+    return diagnosis::diagnose(estate, {message, ServiceName("Orders")}).value().answers.at(0);
+}
+
+inline diagnosis::Verdict new_dialog_verdict(std::vector<Source> sources, std::string const& to = "Stock") {
+    return new_dialog(std::move(sources), to).verdict;
 }
 
 }  // namespace ssbroute::scripts

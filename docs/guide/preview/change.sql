@@ -1,0 +1,4 @@
+:connect PARTS01
+USE Parts;
+CREATE ROUTE ToSales WITH SERVICE_NAME = 'OrderEntry', ADDRESS = 'TCP://SALES01:4022';
+GO

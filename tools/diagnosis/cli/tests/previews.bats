@@ -1,0 +1,61 @@
+#!/usr/bin/env bats
+# Previews of generated fixes, in each form of the command line.
+
+load ../../../cli/tests/commands
+
+# server NAME SERVICE PEER PEER_SERVICE ENDPOINT_STATE: writes NAME.sql and NAME-route.sql.
+server() {
+    printf '%s\n' ":connect $1" "CREATE ENDPOINT Gate STATE = $5 AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER" \
+        "CREATE DATABASE App USE App CREATE QUEUE Inbox CREATE SERVICE $2 ON QUEUE Inbox ([DEFAULT])" GO >"$1.sql"
+    printf '%s\n' ":connect $1" "USE App CREATE ROUTE Out WITH SERVICE_NAME = '$4', ADDRESS = 'TCP://$3:4022'" >"$1-route.sql"
+}
+
+stopped_target() {
+    server shop Orders depot Stock STARTED
+    server depot Stock shop Orders STOPPED
+    cat depot-route.sql >>depot.sql
+    printf '%s\n' database_name,to_service_name,from_service_name,transmission_status,message_count \
+        "App,Stock,Orders,Connection attempt failed with error: '10061(refused)'.,7" >queue.csv
+    input=(--instance shop=shop.sql --instance shop=shop-route.sql --instance shop=queue.csv --instance depot=depot.sql)
+}
+
+fix_unblocks() {
+    run -1 ssbroute where --check --fix fix.sql "$@"
+    run -0 ssbroute where --check "$@" fix.sql
+    contains 'cannot tell' 'fix.sql had not run when 7 messages'
+}
+
+@test "a generated fix is a preview for servers that only scripts describe" {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    fix_unblocks --instance shop=queue.csv --instance shop=shop.sql --instance shop=shop-route.sql --instance depot=depot.sql
+    fix_unblocks --instance shop=shop.sql --instance shop=queue.csv --instance shop=shop-route.sql --instance depot=depot.sql
+    mkdir shop
+    cp shop.sql shop/create.sql
+    cp queue.csv shop-route.sql shop
+    fix_unblocks --instance shop=shop --instance depot=depot.sql
+}
+
+@test "every form of the result states the assumption, which fails no check" {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    for command in 'where --summary' 'where --json' 'lint --fail-on warning' 'lint --json' 'lint --format sarif'; do
+        read -ra words <<<"$command"
+        run -0 ssbroute "${words[@]}" "${input[@]}" fix.sql
+        contains 'fix.sql had not run when 7 messages'
+    done
+}
+
+@test "the scripts after a generated fix are read after it, with their variables" {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    mkdir later
+    echo ':setvar State STOPPED' >variables.sql
+    printf '%s\n' ':connect depot' "ALTER ENDPOINT Gate STATE = \$(State)" >later/stop.sql
+    iconv -t UTF-16 fix.sql >resaved.sql
+    run -0 ssbroute where --check "${input[@]}" resaved.sql
+    for later in later/stop.sql later; do
+        run -1 ssbroute where --check "${input[@]}" variables.sql fix.sql "$later"
+        contains 'is stopped'
+    done
+}

@@ -1,0 +1,81 @@
+#include "diagnosis/import/sets/baselines.hpp"
+
+#include <utility>
+
+namespace ssbroute::formats {
+namespace {
+
+void save_state(Server const& server, ImportedPreview::Instances& states) {
+    if (auto instance = server.instance())
+        states.insert_or_assign(server.name(),
+                                ImportedInstance{server.name(), std::move(*instance), server.background()});
+}
+
+}  // namespace
+
+void Baselines::reset(Server const& server) {
+    unchanged_.insert(&server);
+    previews_.erase(&server);
+    saved_.baseline.erase(server.name());
+    saved_.before_folder_scripts.erase(server.name());
+    saved_.before_fix.erase(server.name());
+}
+
+bool Baselines::has_baseline(Server const& server) const {
+    return saved_.baseline.contains(server.name()) || saved_.before_fix.contains(server.name());
+}
+
+void Baselines::add_export(Server const& server, bool has_configuration) {
+    reset(server);
+    if (has_configuration) exported_.insert(&server);
+}
+
+void Baselines::add_waiting_messages() {
+    for (auto const* server : std::exchange(scripted_, {})) reset(*server);
+}
+
+// A folder can have thousands of scripts, so a server is copied only before the first and after the last.
+void Baselines::save(bool is_beside_queue) {
+    for (auto const* server : std::exchange(unchanged_, {})) {
+        if (is_beside_queue && saved_.before_folder_scripts.contains(server->name()))
+            unchanged_.insert(server);
+        else
+            save_state(*server, saved_.baseline);
+    }
+}
+
+void Baselines::save_before_fix(Servers const& servers) {
+    saved_.before_folder_scripts.clear();
+    for (auto const& server : servers.all())
+        if (!exported_.contains(&server) && !saved_.before_fix.contains(server.name()))
+            save_state(server, saved_.before_fix);
+}
+
+void Baselines::add_script(Server const& server, std::string const& file, bool is_beside_queue) {
+    scripted_.insert(&server);
+    if (!has_baseline(server)) return;
+    if (is_beside_queue) {
+        saved_.before_folder_scripts.insert(saved_.baseline.extract(server.name()));
+        saved_.before_fix.erase(server.name());
+        previews_.erase(&server);
+        unchanged_.insert(&server);
+    } else {
+        previews_[&server].insert(file);
+        scripts_.push_back(file);
+    }
+}
+
+void Baselines::end_group() {
+    std::erase_if(scripted_,
+                  [&](Server const* one) { return has_baseline(*one) || unchanged_.contains(one); });
+}
+
+ImportedPreview Baselines::take() {
+    std::set<std::string> previews;
+    for (auto& one : previews_) previews.merge(one.second);
+    for (auto const& file : scripts_)
+        if (previews.erase(file) > 0) saved_.scripts.push_back(file);
+    return std::move(saved_);
+}
+
+}  // namespace ssbroute::formats

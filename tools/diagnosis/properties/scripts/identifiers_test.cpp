@@ -1,0 +1,68 @@
+// Broker identifiers that a dialog gets only at run time.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <string>
+#include <vector>
+
+#include "diagnosis/properties/scripts/export_testing.hpp"
+
+namespace ssbroute::scripts::identifiers {
+namespace {
+
+using diagnosis::Verdict;
+using testing::HasSubstr;
+
+constexpr auto guid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
+
+// The verdicts of the given dialogs, without those of the working setup.
+std::string after_new_broker(std::string const& dialogs) {
+    auto const verdicts = verdicts_of({{"1.sql", working_setup + dialogs},
+                                       {"2.sql", ":connect store\nALTER DATABASE Store SET NEW_BROKER"}});
+    return verdicts.substr(3);
+}
+
+std::string dialog_to(std::string const& broker) {
+    return "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock', '" + broker +
+           "' WITH ENCRYPTION = OFF\nGO\n";
+}
+
+TEST(CurrentDatabase, IsTheFinalIdentifierInAProcedureOrTrigger) {
+    auto const dialog = dialog_to("current database");
+    EXPECT_EQ(after_new_broker("CREATE PROCEDURE Post AS " + dialog), "+");
+    EXPECT_EQ(after_new_broker("CREATE TRIGGER Post ON Sales AFTER INSERT AS " + dialog), "+");
+    EXPECT_EQ(after_new_broker(dialog + "CREATE PROCEDURE Post AS " + dialog), "-+");
+}
+
+TEST(CurrentDatabase, DoesNotUpdateALiteralOrAnEventNotification) {
+    EXPECT_NE(after_new_broker("CREATE PROCEDURE Post AS " + dialog_to(guid)), "+");
+    auto const import = import_of({{"1.sql",
+                                    "USE Store CREATE EVENT NOTIFICATION N ON DATABASE FOR CREATE_TABLE TO "
+                                    "SERVICE 'Stock', 'current database'\n"
+                                    "ALTER DATABASE Store SET NEW_BROKER"}});
+    EXPECT_NE(import.messages.at(0).message.to_broker_instance,
+              import.instances.at(0).instance.database("Store")->service_broker_guid);
+}
+
+// The first message takes the route by name, and later ones take a route by identifier to this host.
+diagnosis::MessageAnswer with_later_messages_to(std::string const& host) {
+    auto shop = shop_at(9).complete().route("ById", "Stock", host);
+    shop.views["sys.routes"].back()["broker_instance"] = guid;
+    auto depot = depot_at(9).complete();
+    depot.views["sys.databases"].back()["service_broker_guid"] = guid;
+    return new_dialog({shop, depot});
+}
+
+TEST(LaterMessages, PutTheDialogInDoubtIfTheyCannotBeFollowed) {
+    auto const answer = with_later_messages_to("retired:4022");
+    EXPECT_EQ(answer.verdict, Verdict::cannot_tell);
+    ASSERT_EQ(answer.diagnostics.size(), 1U);
+    auto const& reason = answer.diagnostics[0];
+    EXPECT_EQ(reason.kind, diagnosis::Kind::server_not_given);
+    EXPECT_THAT(reason.advice, HasSubstr("--alias retired"));
+    EXPECT_THAT(reason.notes, testing::ElementsAre(HasSubstr("route ById")));
+    EXPECT_FALSE(reason.fix);
+    EXPECT_EQ(with_later_messages_to("depot:4022").verdict, Verdict::arrives);
+}
+
+}  // namespace
+}  // namespace ssbroute::scripts::identifiers
