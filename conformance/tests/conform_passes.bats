@@ -106,7 +106,7 @@ line_above_passed() {
     two_outcomes
     run -0 conform --cases corpus --repeat 2 --impl "$router --pick first"
     [[ $(line_above_passed) == *'never alternate'* && ${lines[-3]} == *conforms ]]
-    run -0 conform --no-derived --update-known known.txt --impl "$router --pick random"
+    run -0 conform --no-derived --update-known known.txt --impl "$router --pick random --seed \$\$"
     [[ $(line_above_passed) == *vary* ]]
     run -0 conform --cases corpus --filter two --filter '<typo>' --impl "$router" --report html=report.html
     [[ $(line_above_passed) == *'<typo>'* ]]
