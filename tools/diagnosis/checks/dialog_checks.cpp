@@ -529,9 +529,10 @@ std::vector<Diagnostic> later_message_gaps(Estate const& estate, Conversation co
         if (!walk) continue;
         // The return path is the same as for the first message.
         RoundTrip const later{{std::move(*walk)}};
-        for (auto& one : cannot_tell_reasons(estate, conversation, later))
-            found.emplace_back(std::move(one))
-                .notes.push_back(affects_later_messages + destination_sentence(later));
+        for (auto& one : cannot_tell_reasons(estate, conversation, later)) {
+            one.notes.push_back(affects_later_messages + destination_sentence(later));
+            found.push_back(std::move(one));
+        }
     }
     return found;
 }
