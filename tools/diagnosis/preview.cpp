@@ -92,7 +92,10 @@ Estate const* repaired_baseline(Estate const& estate, Conversation const& waitin
     if (is_repaired(preview->baseline) &&
         (!preview->before_folder_scripts || is_repaired(*preview->before_folder_scripts)))
         return &preview->baseline;
-    return preview->before_fix && is_repaired(*preview->before_fix) ? &*preview->before_fix : nullptr;
+    // A fix gets no credit for the scripts after it, which may be part of the server's setup.
+    for (auto const& fix : preview->fixes)
+        if (is_repaired(fix.before) && !(fix.after && is_repaired(*fix.after))) return &fix.before;
+    return nullptr;
 }
 
 bool security_fault_remains(Estate const& baseline, Estate const& estate, Conversation const& waiting) {

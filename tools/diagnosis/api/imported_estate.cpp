@@ -117,19 +117,26 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
                ids.contains(ascii::lower(alias.server));
     });
     auto const& preview = import.preview;
-    auto const before = preview.scripts.empty() ? std::vector<diagnosis::Server>()
-                                                : with_instances(servers, preview.baseline);
+    auto const current = preview.scripts.empty() ? std::vector<diagnosis::Server>() : servers;
+    auto const before = with_instances(current, preview.baseline);
     auto estate = diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
                                             import.scenario_time.value_or(now));
     if (!estate || before.empty()) return estate;
     auto const baseline = earlier_estate(*estate, before, resolved);
     if (!baseline) return estate;
-    auto const variant = [&](formats::ImportedPreview::Instances const& instances) {
+    auto const variant = [&](std::vector<diagnosis::Server> const& base,
+                             formats::ImportedPreview::Instances const& instances) {
         return instances.empty() ? std::nullopt
-                                 : earlier_estate(*estate, with_instances(before, instances), resolved);
+                                 : earlier_estate(*estate, with_instances(base, instances), resolved);
     };
+    std::vector<diagnosis::Preview::FixStates> fixes;
+    for (auto const& fix : preview.fixes) {
+        auto const found = variant(before, fix.before);
+        auto const left = variant(current, fix.after);
+        if (found && (left || fix.after.empty())) fixes.push_back({*found, left});
+    }
     return estate->previewing(
-        {*baseline, variant(preview.before_folder_scripts), variant(preview.before_fix), preview.scripts});
+        {*baseline, variant(before, preview.before_folder_scripts), std::move(fixes), preview.scripts});
 }
 
 std::vector<formats::Reported> excusing_standbys(diagnosis::Estate const& estate,

@@ -158,8 +158,12 @@ struct Preview {
     /// The scripts in the queue's folder may not have run, so a status must predate the previews without them
     /// too.
     std::optional<Estate> before_folder_scripts = {};
-    /// An alternative to the baseline. Servers that only scripts describe are as a generated fix found them.
-    std::optional<Estate> before_fix = {};
+    /// Servers that only scripts describe, as a generated fix found them and as it left them.
+    struct FixStates {
+        Estate before;                // an alternative to the baseline
+        std::optional<Estate> after;  // if other scripts follow
+    };
+    std::vector<FixStates> fixes = {};
     std::vector<std::string> scripts = {};
 };
 

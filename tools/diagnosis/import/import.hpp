@@ -35,7 +35,11 @@ struct ImportedPreview {
     using Instances = std::map<std::string, ImportedInstance>;
     Instances baseline = {};
     Instances before_folder_scripts = {};
-    Instances before_fix = {};
+    struct FixStates {
+        Instances before;
+        Instances after;
+    };
+    std::vector<FixStates> fixes = {};
     std::vector<std::string> scripts = {};
 };
 

@@ -59,3 +59,25 @@ fix_unblocks() {
         contains 'is stopped'
     done
 }
+
+@test "a generated fix stays a preview among other scripts for its server" {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    printf '%s\n' ':connect depot' 'USE App CREATE QUEUE Spare' >spare.sql
+    sed '/ALTER ENDPOINT/s/STARTED/STOPPED/' fix.sql >ineffective.sql
+    run -1 ssbroute where --check "${input[@]}" ineffective.sql spare.sql
+    run -0 ssbroute where --check "${input[@]}" ineffective.sql spare.sql fix.sql
+    run -0 ssbroute where --check "${input[@]}" fix.sql spare.sql
+    contains 'shop: fix.sql had not run when 7 messages'
+}
+
+@test "a generated fix gets no credit for a repair by a later script" {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    server depot Stock shop Orders STARTED
+    printf '%s\n' database_name,to_service_name,from_service_name,transmission_status,enqueue_time \
+        'App,Stock,Orders,,2020-01-01 10:00:00' >queue.csv
+    run -0 ssbroute where "${input[@]}" fix.sql depot-route.sql
+    contains 'then cannot tell'
+    [[ $output != *'had not run'* ]]
+}

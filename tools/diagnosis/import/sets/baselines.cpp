@@ -18,11 +18,20 @@ void Baselines::reset(Server const& server) {
     previews_.erase(&server);
     saved_.baseline.erase(server.name());
     saved_.before_folder_scripts.erase(server.name());
-    saved_.before_fix.erase(server.name());
+    forget_fixes(server);
+}
+
+void Baselines::forget_fixes(Server const& server) {
+    fixed_.erase(&server);
+    for (auto& fix : saved_.fixes) {
+        fix.before.erase(server.name());
+        fix.after.erase(server.name());
+    }
 }
 
 bool Baselines::has_baseline(Server const& server) const {
-    return saved_.baseline.contains(server.name()) || saved_.before_fix.contains(server.name());
+    return saved_.baseline.contains(server.name()) ||
+           (!saved_.fixes.empty() && saved_.fixes.back().before.contains(server.name()));
 }
 
 void Baselines::add_export(Server const& server, bool has_configuration) {
@@ -36,6 +45,7 @@ void Baselines::add_waiting_messages() {
 
 // A folder can have thousands of scripts, so a server is copied only before the first and after the last.
 void Baselines::save(bool is_beside_queue) {
+    for (auto const* server : std::exchange(fixed_, {})) save_state(*server, saved_.fixes.back().after);
     for (auto const* server : std::exchange(unchanged_, {})) {
         if (is_beside_queue && saved_.before_folder_scripts.contains(server->name()))
             unchanged_.insert(server);
@@ -46,9 +56,12 @@ void Baselines::save(bool is_beside_queue) {
 
 void Baselines::save_before_fix(Servers const& servers) {
     saved_.before_folder_scripts.clear();
-    for (auto const& server : servers.all())
-        if (!exported_.contains(&server) && !saved_.before_fix.contains(server.name()))
-            save_state(server, saved_.before_fix);
+    auto& fix = saved_.fixes.emplace_back();
+    for (auto const& server : servers.all()) {
+        if (exported_.contains(&server)) continue;
+        save_state(server, fix.before);
+        fixed_.insert(&server);
+    }
 }
 
 void Baselines::add_script(Server const& server, std::string const& file, bool is_beside_queue) {
@@ -56,10 +69,10 @@ void Baselines::add_script(Server const& server, std::string const& file, bool i
     if (!has_baseline(server)) return;
     if (is_beside_queue) {
         saved_.before_folder_scripts.insert(saved_.baseline.extract(server.name()));
-        saved_.before_fix.erase(server.name());
+        forget_fixes(server);
         previews_.erase(&server);
         unchanged_.insert(&server);
-    } else {
+    } else if (saved_.baseline.contains(server.name()) || fixed_.contains(&server)) {
         previews_[&server].insert(file);
         scripts_.push_back(file);
     }

@@ -30,11 +30,13 @@ public:
 
 private:
     void reset(Server const& server);
+    void forget_fixes(Server const& server);
     [[nodiscard]] bool has_baseline(Server const& server) const;
 
     std::set<Server const*> unchanged_;  // their current state is their baseline
     std::set<Server const*> scripted_;   // since the last waiting messages
     std::set<Server const*> exported_;   // with more than their queues
+    std::set<Server const*> fixed_;      // their current state is as the last generated fix left it
     std::map<Server const*, std::set<std::string>> previews_;
     std::vector<std::string> scripts_;  // in reading order
     ImportedPreview saved_;
