@@ -59,9 +59,9 @@ bool configuration_blocks(Estate const& estate, Conversation const& waiting) {
 }
 
 // Like `where`, this looks for the fault on the path that the message takes after the verified fixes.
-bool is_master_key_repaired(Estate const& baseline, Estate const& estate, Conversation const& waiting) {
-    auto const routed =
-        round_trip(baseline, waiting).is_blocked() ? plan_fixes(baseline, {&waiting, 1}, {}).fixed : baseline;
+bool is_master_key_repaired(Estate const& baseline, Estate const& estate, Conversation const& waiting,
+                            FixedBaselines& fixed) {
+    auto const& routed = round_trip(baseline, waiting).is_blocked() ? fixed.of(baseline) : baseline;
     return any_of(check_dialog(routed, waiting, round_trip(routed, waiting)), [&](Diagnostic const& one) {
         auto const& facts = estate.server(estate.index().servers.at(one.server)).facts(one.database);
         return (one.kind == Kind::master_key_missing || one.kind == Kind::master_key_not_openable) &&
@@ -98,11 +98,22 @@ Estate const* repaired_baseline(Estate const& estate, Conversation const& waitin
     return nullptr;
 }
 
-bool security_fault_remains(Estate const& baseline, Estate const& estate, Conversation const& waiting) {
+Estate const& FixedBaselines::of(Estate const& baseline) {
+    if (!fixed_.contains(&baseline)) {
+        auto waiting = baseline.index().conversations;
+        std::erase_if(waiting, [](Conversation const& one) { return !one.is_waiting(); });
+        fixed_.emplace(&baseline, plan_fixes(baseline, waiting, {}).fixed);
+    }
+    return fixed_.at(&baseline);
+}
+
+bool security_fault_remains(Estate const& baseline, Estate const& estate, Conversation const& waiting,
+                            FixedBaselines& fixed) {
     auto const fault = security_fault(waiting.transmission_status.value_or(""));
     if (fault == SecurityFault::none) return false;
     if (symptom_of(estate, waiting) != Symptom::failed_connection)
-        return fault != SecurityFault::master_key || !is_master_key_repaired(baseline, estate, waiting);
+        return fault != SecurityFault::master_key ||
+               !is_master_key_repaired(baseline, estate, waiting, fixed);
     auto const used = SenderConnections(estate, waiting).endpoints;
     return fault != SecurityFault::handshake || any_of(SenderConnections(baseline, waiting).endpoints,
                                                        [&](auto const& one) { return used.contains(one); });

@@ -20,8 +20,19 @@ inline bool status_predates_script(Estate const& estate, Conversation const& wai
     return repaired_baseline(estate, waiting) != nullptr;
 }
 
+/// Each baseline after the verified fixes for all of its waiting messages. It is planned on first use.
+class FixedBaselines {
+public:
+    /// The baseline must outlive this object.
+    Estate const& of(Estate const& baseline);
+
+private:
+    std::map<Estate const*, Estate> fixed_;
+};
+
 /// Whether the status reports a security fault that the changes since `baseline` neither repair nor avoid.
-bool security_fault_remains(Estate const& baseline, Estate const& estate, Conversation const& waiting);
+bool security_fault_remains(Estate const& baseline, Estate const& estate, Conversation const& waiting,
+                            FixedBaselines& fixed);
 
 /// One assumption for each server with stuck messages whose status predates the scripts.
 std::map<ServerId, Assumed> preview_assumptions(Estate const& estate);

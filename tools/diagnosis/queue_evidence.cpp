@@ -6,7 +6,6 @@
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/lookup.hpp"
-#include "diagnosis/preview.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "formats/status/known_status.hpp"
 
@@ -117,12 +116,13 @@ void QueueEvidence::examine_old_connection(Estate const& baseline, Conversation 
                                         Failure{warning_about(waiting, symptom, trip), false, symptom});
 }
 
-void QueueEvidence::examine(Conversation const& waiting, Queues& queues) const {
+void QueueEvidence::examine(Conversation const& waiting, Queues& queues) {
     auto const symptom = symptom_of(estate_, waiting);
     auto const* baseline = repaired_baseline(estate_, waiting);
     if (baseline != nullptr && symptom == Symptom::failed_connection)
         examine_old_connection(*baseline, waiting, queues);
-    bool const is_set_aside = baseline != nullptr && !security_fault_remains(*baseline, estate_, waiting);
+    bool const is_set_aside =
+        baseline != nullptr && !security_fault_remains(*baseline, estate_, waiting, fixed_baselines_);
     auto const trip = trip_at_export(estate_, waiting);
     Failure const failure{warning_about(waiting, symptom, trip), routes_explain(waiting, symptom, trip),
                           symptom};

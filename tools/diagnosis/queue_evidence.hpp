@@ -12,6 +12,7 @@
 
 #include "diagnosis/diagnostic.hpp"
 #include "diagnosis/estate/estate.hpp"
+#include "diagnosis/preview.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/path.hpp"
 
@@ -57,13 +58,14 @@ private:
     [[nodiscard]] std::vector<Key> keys_for(Walk const& walk, Hop const& hop,
                                             std::optional<ServiceName> const& from_service) const;
     void examine_old_connection(Estate const& baseline, Conversation const& waiting, Queues& queues) const;
-    void examine(Conversation const& waiting, Queues& queues) const;
+    void examine(Conversation const& waiting, Queues& queues);
     [[nodiscard]] Diagnostic warning_about(Conversation const& waiting, Symptom symptom,
                                            RoundTrip const& trip) const;
 
     Estate const& estate_;
     std::map<ServerId, Assumed> preview_assumptions_;
     std::map<ServerId, Queues> queues_;
+    FixedBaselines fixed_baselines_;
 };
 
 }  // namespace ssbroute::diagnosis

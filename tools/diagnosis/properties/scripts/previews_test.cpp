@@ -247,6 +247,20 @@ TEST(Previews, ANewMasterKeyExcusesOnlyAStatusAboutThatKey) {
     EXPECT_EQ(preview({keyless(no_certificate), depot(), new_key}), "?");
 }
 
+TEST(Previews, ANewMasterKeyIsRecognizedForEachWaitingDialog) {
+    auto shop = stuck(no_master_key).routes_to("").waiting(5, 3, no_master_key);
+    shop.last_row()["to_service_name"] = "Prices";
+    shop.views["sys.databases"].back()["has_master_key"] = false;
+    for (auto const* service : {"Stock", "Prices"})
+        shop.views["sys.remote_service_bindings"].push_back(
+            {{"database_name", "Sales"}, {"remote_service_name", service}});
+    std::vector<Source> const files = {shop, depot().service("Parts", "Prices"),
+                                       on_shop("CREATE MASTER KEY ENCRYPTION BY PASSWORD = 'x' CREATE ROUTE "
+                                               "Rest WITH ADDRESS = 'TCP://depot:4022'")};
+    EXPECT_EQ(new_dialog_verdict(files, "Stock"), Verdict::arrives);
+    EXPECT_EQ(new_dialog_verdict(files, "Prices"), Verdict::arrives);
+}
+
 // A folder with both exports and a script that sorts after them, followed by named files.
 std::vector<Source> folder(TimedExport const& shop, std::string const& statements,
                            std::vector<Source> named = {}) {
