@@ -181,6 +181,8 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
         for (auto const& input : group.inputs) {
             if (std::holds_alternative<Project>(input.content)) ++projects_;
             if (std::holds_alternative<Export>(input.content)) ++unread_exports_;
+            if (input.is_fix && std::holds_alternative<ScriptText>(input.content))
+                baselines_.expect_fix(input.source->name);
             if (input.source->folder.empty()) named_files_.insert(paths::normalized(input.source->name));
         }
     // The files without a server can form two groups, which share their variables.
@@ -252,7 +254,7 @@ std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, S
     if (std::holds_alternative<Export>(input.content)) return read_export(input, group);
     servers_.take_used();
     baselines_.save(is_beside_queue());
-    if (input.is_fix && !is_beside_queue()) baselines_.save_before_fix(servers_);
+    if (input.is_fix) baselines_.save_before_fix(servers_, is_beside_queue());
     auto const* project = std::get_if<Project>(&input.content);
     auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
     if (script.refusal) return script.refusal;
@@ -694,6 +696,8 @@ Expected<Import> Importer::take() {
     sequence_.add_queues(result_.messages);
     settle_export_times(result_);
     leave_out_lost_messages();
+    if (diagnosis::any_of(result_.messages, [](ImportedMessage const& one) { return one.is_waiting(); }))
+        if (auto note = baselines_.fix_limit_note(servers_)) report({std::move(*note)});
     return std::move(result_);
 }
 

@@ -81,3 +81,38 @@ fix_unblocks() {
     contains 'then cannot tell'
     [[ $output != *'had not run'* ]]
 }
+
+# Writes fix.sql, and five copies that have nothing left to repair.
+six_fixes() {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    for number in {1..5}; do cp fix.sql "again$number.sql"; done
+}
+
+@test "only the last five fixes are previews for a server that only scripts describe" {
+    six_fixes
+    run -0 ssbroute where --check "${input[@]}" fix.sql again{1..4}.sql fix.sql
+    [[ $output != *'last five'* ]]
+    run -1 ssbroute where --check "${input[@]}" fix.sql again*.sql
+    [ "$(grep -c 'fix.sql: note: .*last five' <<<"$output")" -eq 1 ]
+    [[ $output != *'is stopped'* && $output != *'was not used'* ]]
+    sed '/ALTER ENDPOINT/s/STARTED/STOPPED/' fix.sql >ineffective.sql
+    run -0 ssbroute lint --fail-on warning "${input[@]}" ineffective.sql again*.sql
+    contains 'last five'
+}
+
+@test "every fix is a preview if the setup precedes the queue" {
+    six_fixes
+    run -0 ssbroute where --check shop.sql shop-route.sql depot.sql --instance shop=queue.csv fix.sql again*.sql
+    contains '6 scripts, starting with fix.sql, had not run'
+}
+
+@test "the limit on fixes is not mentioned without waiting messages, or for exported servers" {
+    six_fixes
+    run -0 ssbroute lint shop.sql shop-route.sql depot.sql fix.sql again*.sql
+    [[ $output != *'last five'* ]]
+    ssbroute import "${input[@]}" >saved.json
+    run -0 ssbroute where --check saved.json fix.sql again*.sql
+    [[ $output != *'last five'* ]]
+}
+

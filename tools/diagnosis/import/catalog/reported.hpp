@@ -35,6 +35,8 @@ struct Reported {
     bool is_missing_include = false;
     /// A statement, table, row or value was left out, although it could affect an answer.
     bool is_omission = false;
+    /// A note that is printed like a warning. The JSON of an import does not keep this flag.
+    bool explains_result = false;
 
     /// How much it matters.
     [[nodiscard]] Severity weight() const {
@@ -43,7 +45,9 @@ struct Reported {
 
     /// Whatever was given is used, or reported as unused: every command prints these remarks, not only
     /// `import`.
-    [[nodiscard]] bool is_always_shown() const { return is_omission || weight() >= Severity::warning; }
+    [[nodiscard]] bool is_always_shown() const {
+        return is_omission || explains_result || weight() >= Severity::warning;
+    }
 
     /// Whether `lint` counts it like a finding.
     [[nodiscard]] bool can_fail_check() const { return !is_advisory && weight() >= Severity::warning; }

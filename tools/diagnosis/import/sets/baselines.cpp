@@ -2,8 +2,13 @@
 
 #include <utility>
 
+#include "diagnosis/lookup.hpp"
+
 namespace ssbroute::formats {
 namespace {
+
+// Each costs up to two copies of the estate. They cannot share servers, because an index depends on them all.
+constexpr std::size_t most_previewed_fixes = 5;
 
 void save_state(Server const& server, ImportedPreview::Instances& states) {
     if (auto instance = server.instance())
@@ -54,8 +59,11 @@ void Baselines::save(bool is_beside_queue) {
     }
 }
 
-void Baselines::save_before_fix(Servers const& servers) {
+void Baselines::save_before_fix(Servers const& servers, bool is_beside_queue) {
+    ++fixes_read_;
+    if (is_beside_queue) return;
     saved_.before_folder_scripts.clear();
+    if (fix_files_.size() - fixes_read_ >= most_previewed_fixes) return;
     auto& fix = saved_.fixes.emplace_back();
     for (auto const& server : servers.all()) {
         if (exported_.contains(&server)) continue;
@@ -81,6 +89,19 @@ void Baselines::add_script(Server const& server, std::string const& file, bool i
 void Baselines::end_group() {
     std::erase_if(scripted_,
                   [&](Server const* one) { return has_baseline(*one) || unchanged_.contains(one); });
+}
+
+std::optional<Reported> Baselines::fix_limit_note(Servers const& servers) const {
+    if (fix_files_.size() <= most_previewed_fixes ||
+        !diagnosis::any_of(servers.all(), [&](Server const& one) { return !exported_.contains(&one); }))
+        return std::nullopt;
+    return Reported{.place = {fix_files_.front()},
+                    .severity = Severity::note,
+                    .message =
+                        "generated fixes before the last five count like your own scripts; to preview them "
+                        "for a server that only scripts describe, list its setup before the exports",
+                    .is_advisory = true,
+                    .explains_result = true};
 }
 
 ImportedPreview Baselines::take() {
