@@ -23,6 +23,7 @@
 #include "diagnosis/import/sets/export_sequence.hpp"
 #include "diagnosis/import/sets/independent_scripts.hpp"
 #include "diagnosis/import/sets/inputs.hpp"
+#include "diagnosis/import/sets/moved_scripts.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
 #include "diagnosis/import/sets/undone_scripts.hpp"
 #include "diagnosis/import/tsql/dialogs.hpp"
@@ -191,6 +192,7 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
         auto variables = initial_variables(options_);
         if (auto fault = read(group, group.server.empty() ? shared_variables : variables)) return fault;
     }
+    if (auto warning = moved_script_warning(*groups, result_.sources)) report({std::move(*warning)});
     for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());
     return unused_database_scope(options_, sources_, connected_);
 }

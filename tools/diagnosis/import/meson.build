@@ -28,6 +28,7 @@ import_library = static_library(
         'sets/export_sequence.cpp',
         'sets/independent_scripts.cpp',
         'sets/inputs.cpp',
+        'sets/moved_scripts.cpp',
         'sets/one_server.cpp',
         'sets/undone_scripts.cpp',
     ),

@@ -116,3 +116,37 @@ six_fixes() {
     [[ $output != *'last five'* ]]
 }
 
+# Writes an export of shop, and two later migrations for that server.
+past_migrations() {
+    stopped_target
+    fix_unblocks "${input[@]}"
+    echo '{"server_properties": [{"server_name": "shop"}], "sys.databases": [{"name": "App", "is_broker_enabled": true}]}' >shop.json
+    printf '%s\n' ':connect SHOP' 'USE App CREATE QUEUE Spare' >spare.sql
+    migrations=(shop.sql fix.sql spare.sql shop-route.sql)
+}
+
+@test "the first script that moves past its server's export gets a warning, which fails no check" {
+    past_migrations
+    for export in shop.json --instance=shop=shop.json; do
+        run -0 ssbroute lint --fail-on warning "${migrations[@]}" "$export" --instance depot=depot.sql
+        contains 'spare.sql: warning: ' 'follows a generated fix' shop.json 'list all exports after them' 'no --instance'
+        [ "$(grep -c 'generated fix' <<<"$output")" -eq 1 ]
+    done
+    ssbroute import shop.sql >saved.json
+    run -0 ssbroute lint depot.sql fix.sql shop-route.sql --instance shop=saved.json
+    contains 'shop-route.sql: warning: ' saved.json 'replace a saved import'
+}
+
+@test "a script that passes no export of its own server gets no such warning" {
+    past_migrations
+    sed s/SHOP/depot/ spare.sql >other.sql
+    sed s/shop/depot/ shop.json >depot.json
+    for files in "depot.sql ${migrations[*]} shop.json" \
+        'shop.sql shop.json fix.sql shop-route.sql --instance depot=depot.sql' \
+        'depot.sql shop.sql shop-route.sql fix.sql other.sql --instance shop=shop.json' \
+        'depot.sql shop.sql shop-route.sql fix.sql --instance depot=depot.json'; do
+        read -ra words <<<"$files"
+        run -0 ssbroute lint "${words[@]}"
+        [[ $output != *'generated fix'* ]]
+    done
+}

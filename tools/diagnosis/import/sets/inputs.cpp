@@ -15,6 +15,7 @@
 #include "diagnosis/import/files/paths.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/default_database.hpp"
+#include "diagnosis/import/sets/moved_scripts.hpp"
 #include "diagnosis/model/fix_script.hpp"
 #include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
@@ -302,29 +303,6 @@ std::set<FileIdentity> files_of_named_servers(std::vector<InstanceSources> const
         if (is_named(instance))
             for (auto const& source : instance.sources) files.insert(identity_of(source));
     return files;
-}
-
-// Files without a server are read first, but a fix only makes sense after the files of the servers that it
-// changes. Later scripts still follow it, except that those in a folder with exports keep their place among
-// them.
-void move_fixes_last(std::vector<InputGroup>& groups) {
-    auto const unnamed =
-        std::find_if(groups.begin(), groups.end(), [](auto const& one) { return one.server.empty(); });
-    if (groups.end() - unnamed < 2) return;
-    std::set<std::string> export_folders;
-    auto const is_export = [](InputFile const& one) {
-        return std::holds_alternative<Export>(one.content) || std::holds_alternative<Json>(one.content);
-    };
-    for (auto const& input : unnamed->inputs)
-        if (is_export(input) && !input.source->folder.empty()) export_folders.insert(input.source->folder);
-    InputGroup last;
-    for (auto& input : std::exchange(unnamed->inputs, {})) {
-        auto const& folder = input.source->folder;
-        bool const moves = last.inputs.empty() ? input.is_fix && folder.empty()
-                                               : !is_export(input) && !export_folders.contains(folder);
-        (moves ? last : *unnamed).inputs.push_back(std::move(input));
-    }
-    if (!last.inputs.empty()) groups.push_back(std::move(last));
 }
 
 }  // namespace

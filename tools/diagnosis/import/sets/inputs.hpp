@@ -1,6 +1,7 @@
 // The first step of an import: selects, orders and parses the given files.
 #pragma once
 
+#include <cstddef>
 #include <set>
 #include <string>
 #include <variant>
@@ -28,6 +29,8 @@ struct InputFile {
     bool is_given_for_a_server = false;
     /// A script that --fix wrote, even if it was edited since.
     bool is_fix = false;
+    /// Its place in the reading order before `move_fixes_last`, which sets it if files can move.
+    std::size_t original_position = 0;
 };
 
 /// The files that were given for one server, or for none.
