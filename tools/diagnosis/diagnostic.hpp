@@ -79,6 +79,8 @@ struct Diagnostic {
     std::string_view service = {};
     /// Faults that would explain this problem. If `lint` reports one, this becomes a note of that finding.
     std::vector<Fault> possible_faults = {};
+    /// The one of `notes` that names LOCATE-4's other route. `lint` keeps it when it merges findings.
+    std::string fallback_note = {};
 };
 
 }  // namespace ssbroute::diagnosis

@@ -235,6 +235,13 @@ void mention_loop(TripHop const& at, TableLookup const& looped, Diagnostic& caus
             {Kind::own_address_without_delivery, at.server().name, looped.table, route.name});
 }
 
+void mention_fallback(TripHop const& at, std::string const& route, Diagnostic& cause) {
+    cause.fallback_note = fmt::format(
+        "After the LOCAL route fails, SQL Server may take route {} in {}, but need not (LOCATE-4).", route,
+        site_name(at.estate, at.table()));
+    cause.notes.push_back(cause.fallback_note);
+}
+
 }  // namespace
 
 Diagnostic error_at(TripHop const& at, Kind kind, Route const* route, std::string message,
@@ -295,6 +302,7 @@ Diagnostic cause_of(TripHop const& at) {
         add_once(found.assumptions, std::move(one));
     if (auto const& looped = at.hop.decision.looped; looped && looped->route)
         mention_loop(at, *looped, found);
+    if (auto const& route = at.hop.decision.fallback_route) mention_fallback(at, *route, found);
     if (found.fix) offer(at.estate, found, std::move(*found.fix));
     return found;
 }

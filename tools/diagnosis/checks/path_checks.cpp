@@ -239,6 +239,7 @@ private:
     void report(std::size_t index, Diagnostic const& cause) {
         auto* const existing = table_finding(cause);
         if (existing != nullptr) offer_fix(*existing, cause);
+        if (existing != nullptr) keep_fallback_note(*existing, cause);
         if (existing != nullptr && cause.kind == Kind::route_expired)
             for (auto const& note : cause.notes) add_once(existing->notes, note);
         bool const is_outage = !conversations_[index].is_implied && cause.severity == Severity::error;

@@ -24,6 +24,7 @@ script_properties = executable(
         'scripts/changes_test.cpp',
         'scripts/examples_test.cpp',
         'scripts/export_order_test.cpp',
+        'scripts/fallback_routes_test.cpp',
         'scripts/findings_test.cpp',
         'scripts/identifiers_test.cpp',
         'scripts/liquibase_test.cpp',

@@ -33,6 +33,8 @@ struct Decision {
     bool misses_service = false;
     /// The identifier for which LOCATE-1 found no database.
     std::optional<BrokerIdentifier> unlocated = {};
+    /// If the decision stopped at LOCATE-4: a route by which going back would have sent the message.
+    std::optional<std::string> fallback_route = {};
 
     /// SEND-1 gives a message without an identifier that of its route. A forwarder adds none.
     [[nodiscard]] std::optional<BrokerIdentifier> const& identifier_on_leaving() const {
