@@ -267,7 +267,8 @@ private:
         if (!table_.owner.knows_identifier(database.name))
             return any_of(name.all(), [&](Route const& route) {
                 return route.address.is_local() &&
-                       may_identify_host(table_.owner, *route.broker_instance, *route.remote_service_name);
+                       (route.broker_instance == database.service_broker_guid ||
+                        may_identify_host(table_.owner, *route.broker_instance, *route.remote_service_name));
             });
         auto const routing =
             table_.router.route(*name.all()[0].remote_service_name, database.service_broker_guid);

@@ -1,9 +1,10 @@
-// Broker identifiers that a dialog gets only at run time.
+// Broker identifiers that a dialog or a route gets only at run time.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
 #include <vector>
 
+#include "diagnosis/checks/lint.hpp"
 #include "diagnosis/properties/scripts/export_testing.hpp"
 
 namespace ssbroute::scripts::identifiers {
@@ -62,6 +63,29 @@ TEST(LaterMessages, PutTheDialogInDoubtIfTheyCannotBeFollowed) {
     EXPECT_THAT(reason.notes, testing::ElementsAre(HasSubstr("route ById")));
     EXPECT_FALSE(reason.fix);
     EXPECT_EQ(with_later_messages_to("depot:4022").verdict, Verdict::arrives);
+}
+
+// The findings about hidden services, after a route for Ledger gets the identifier of Books.
+std::string hidden_services(std::string const& address, std::string const& more = "") {
+    auto const script = fmt::format(R"sql({}
+DECLARE @guid nvarchar(40), @statement nvarchar(400)
+SELECT @guid = service_broker_guid FROM sys.databases WHERE name = 'Books'
+SET @statement = 'CREATE ROUTE ToBooks WITH SERVICE_NAME = ''Ledger'', BROKER_INSTANCE = ''' + @guid +
+    ''', ADDRESS = ''{}'''
+EXEC (@statement)
+{})sql",
+                                    working_setup, address, more);
+    std::string messages;
+    for (auto const& one : diagnosis::lint(diagnosis_of({Source{"s.sql", script}}).estate).findings)
+        if (one.kind == diagnosis::Kind::identifier_hides_local_service) messages += one.message;
+    return messages;
+}
+
+TEST(QueriedIdentifier, HidesOnlyTheDatabasesThatTheRouteDoesNotReach) {
+    EXPECT_EQ(hidden_services("LOCAL"), "");
+    EXPECT_THAT(hidden_services("LOCAL", "CREATE SERVICE Ledger ON QUEUE StockQueue ([DEFAULT])"),
+                HasSubstr("also in database 'Store'."));
+    EXPECT_THAT(hidden_services("TCP://depot:4022"), HasSubstr("also in database 'Books'."));
 }
 
 }  // namespace
