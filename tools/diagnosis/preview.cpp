@@ -72,7 +72,7 @@ bool is_master_key_repaired(Estate const& baseline, Estate const& estate, Conver
 
 std::string not_run_sentence(std::vector<std::string> const& scripts, std::uint64_t messages) {
     constexpr std::size_t most_named = 3;
-    return fmt::format("{} had not run when {} waiting (if {} had, export again and leave it out)",
+    return fmt::format("{} had not run when {} waiting (if {} had, replace the scripts with new exports)",
                        scripts.size() > most_named
                            ? fmt::format("{} scripts, starting with {},", scripts.size(), scripts.front())
                            : fmt::to_string(fmt::join(scripts, " and ")),

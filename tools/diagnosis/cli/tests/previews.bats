@@ -42,7 +42,7 @@ fix_unblocks() {
     for command in 'where --summary' 'where --json' 'lint --fail-on warning' 'lint --json' 'lint --format sarif'; do
         read -ra words <<<"$command"
         run -0 ssbroute "${words[@]}" "${input[@]}" fix.sql
-        contains 'fix.sql had not run when 7 messages'
+        contains 'fix.sql had not run when 7 messages' 'replace the scripts with new exports'
     done
 }
 
