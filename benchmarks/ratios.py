@@ -21,6 +21,7 @@ import decision_logs
 import estates
 import outages
 import over_time
+import previews
 import results
 import route_changes
 
@@ -255,7 +256,8 @@ def main():
         "simulation": lambda: delivery_lines(build) + [
             line for module in (over_time, outages, route_changes)
             for line in module.lines(build / "ssbroute", time_and_memory)],
-        "estates": lambda: estates.lines(build / "ssbroute", time_and_memory),
+        "estates": lambda: (
+            line for module in (estates, previews) for line in module.lines(build / "ssbroute", time_and_memory)),
     }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=pathlib.Path, help="the folder of a release build")
