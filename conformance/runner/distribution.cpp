@@ -92,15 +92,21 @@ std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Imple
 void warn_of_raised_shares(Report& report, Implementation& implementation) {
     auto const results = probe_deduplication(implementation);
     if (!results) return;
-    constexpr auto caveat = "Copies of a route attract extra messages; run `conform --deduplication`.";
     std::vector<std::string_view> raised;
+    std::vector<std::string> permitted;
     for (auto const& result : *results) {
         if (result.finding != deduplication::Finding::raised_share) continue;
         if (result.only_warns)
-            add_warning(report, result.summary, caveat);
+            permitted.push_back(result.summary);
         else
             raised.push_back(result.shape);
     }
+    // A router that does not deduplicate usually picks identifiers by row too, which needs no second caveat.
+    auto const* const caveat =
+        raised.empty()
+            ? "A broker identifier with more routes is picked more often, which is permitted (MATCH-3)."
+            : "Copies of a route attract extra messages; run `conform --deduplication`.";
+    for (auto& warning : permitted) add_warning(report, std::move(warning), caveat);
     if (!raised.empty())
         add_warning(report,
                     fmt::format("copies of a route raise its share, although identical routes count as one "

@@ -55,6 +55,15 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     shows_not CHOOSE-0
 }
 
+@test "a pick of identifiers by row has its own caveat, unless the router also breaks CHOOSE-0" {
+    run -0 conform --no-derived --impl "$(planted picks-identifier-by-row)"
+    [[ ${lines[-3]} == *conforms && ${lines[-2]} == *permitted*MATCH-3* ]]
+    two_outcomes
+    run -0 conform --cases corpus --repeat 2 --impl "$(balancing random rows)"
+    shows '^warning: .*MATCH-3'
+    [[ ${lines[-3]} == *conforms && ${lines[-2]} == *--deduplication* && ${lines[-2]} != *MATCH-3* ]]
+}
+
 @test "an unsupported shape is skipped and named, unless the run is strict" {
     local partial="node '$root/conformance/implementations/node/adapter.mjs'"
     command -v node || skip 'Node.js is not installed'
