@@ -20,6 +20,8 @@ struct ContestedAnswers {
     std::size_t count = 0;
     /// Those that contradict the passage that their case transcribes.
     std::size_t against_passage = 0;
+    /// The contested answers to optional cases, which `count` leaves out.
+    std::size_t optional = 0;
 };
 ContestedAnswers contested_answers(Report const& report);
 

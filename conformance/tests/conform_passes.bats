@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A pass ends with its limits.
+# A pass ends with its caveats.
 
 load conform
 
@@ -39,6 +39,20 @@ line_above_passed() {
     shows_not 'This pass'
     run -0 conform "${cases[@]}" --optional
     shows 'This pass'
+}
+
+@test "the count of contested answers says how many optional cases it leaves out" {
+    local both=(--impl "$router --reading identifier-only-route=last-resort --reading absent-service-incoming=delay") mode words total
+    for mode in --no-derived '--exhaustive --every 500'; do
+        read -ra words <<<"$mode"
+        run -0 conform "${words[@]}" "${both[@]}"
+        [[ $output =~ conforms,\ ([0-9]+)\ contested ]]
+        total=${BASH_REMATCH[1]}
+        [[ $(line_above_passed) =~ ([0-9]+)\ contested.*not\ counting\ ([0-9]+)\ optional ]]
+        [ $((BASH_REMATCH[1] + BASH_REMATCH[2])) -eq "$total" ]
+        run -0 conform "${words[@]}" "${both[@]}" --optional
+        shows "depends on $total contested answers,"
+    done
 }
 
 @test "timelines and the exhaustive scope qualify their pass too" {
@@ -129,7 +143,7 @@ line_above_passed() {
     shows_not cleanly
 }
 
-@test "a comparison ends with the limits of each pass" {
+@test "a comparison ends with the caveats of each pass" {
     absent
     run -0 conform --cases corpus --impl "$router" --impl "$router --reading absent-service-incoming=delay" --report html=both.html
     [[ ${lines[-1]} == *'=delay: '*'1 contested answer'* && ${lines[-2]} == *conform ]]
@@ -145,6 +159,36 @@ line_above_passed() {
     run -0 "$SSBROUTE" report merge 1.json 2.json
     [[ $(line_above_passed) == '2 answers '*profile*mine/first ]]
     check_report report 1.json
+}
+
+# ci_caveats COMMAND...: prints the caveats of the command's JUnit report, and then those of its TAP report.
+ci_caveats() {
+    "$@" --report junit=report.xml --report tap=report.tap >/dev/null || echo failed
+    python3 -c 'from xml.etree.ElementTree import parse
+for one in parse("report.xml").iterfind(".//property[@name=\"caveat\"]"): print(one.get("value"))'
+    sed -n 's/^# caveat: //p' report.tap
+}
+
+@test "JUnit and TAP have the terminal's caveats, also after merging" {
+    local options=(--profile preferred --impl "$router") caveats counts
+    conform --help | sed -n '/"id": "mine/,/^$/p' >mine.json
+    sed 's/delay/drop/; s/no-route/<pinned>/' mine.json >pinned.json
+    run -0 ci_caveats conform --cases mine.json "${options[@]}"
+    [ -z "$output" ]
+    counts=$(grep -oE ' tests=.*|^1\.\..*' report.xml report.tap)
+
+    run -0 conform --cases pinned.json "${options[@]}" --report json=report.json
+    caveats=$(sed '1,/ 1 conforms$/d; $d' <<<"$output")
+    [[ $caveats == *oracle*'profile replaces'*'<pinned>' ]]
+    run -0 ci_caveats conform --cases pinned.json "${options[@]}"
+    [ "$output" = "$caveats"$'\n'"$caveats" ]
+    [ "$(grep -oE ' tests=.*|^1\.\..*' report.xml report.tap)" = "$counts" ]
+    rm report.xml report.tap
+    run -0 ci_caveats "$SSBROUTE" report merge report.json
+    [ "$output" = "$caveats"$'\n'"$caveats" ]
+
+    run -0 --separate-stderr ci_caveats conform --transcribed --impl "$drops; exit 3"
+    [ "$output" = failed ]
 }
 
 @test "a profile's own answer is counted unless the case lists it" {

@@ -48,8 +48,10 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
     output.write(readings_text(conformance::decision_readings, result.profile));
     output.write(counts_text(result.implementation, result.by_verdict, progress.all));
     if (passed) output.write(caveat_lines);
-    if (passed && result.contested_required_cases > 0)
-        output.line(conformance::contested_caveat({result.contested_required_cases}, declared));
+    auto const contested = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::contested)];
+    if (auto const required = result.contested_required_cases; passed && required > 0)
+        output.line(
+            conformance::contested_caveat({.count = required, .optional = contested - required}, declared));
     output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     return passed ? ExitStatus::done : ExitStatus::failure;
