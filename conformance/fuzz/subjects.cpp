@@ -48,7 +48,7 @@ std::string FuzzedScenario::size() const {
     auto const scenario = parts().built();
     std::size_t count = 0;
     for (auto const& database : scenario.instance().databases()) count += database.routes.size();
-    return fmt::format("{} routes", count);
+    return counted(count, "route");
 }
 
 OrderedJson FuzzedScenario::group(Judgement const& judgement) const {

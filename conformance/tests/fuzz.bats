@@ -20,7 +20,7 @@ fuzz() {
 @test "fuzz finds a fault, shrinks it to a few routes, and writes a golden case that shows it" {
     fuzz --impl "$router --deviate match-2-left-out" --cases 400 --seed 7
     [ "$status" -eq 1 ]
-    shows '^violates \./found/[0-9]+\.json, [0-3] routes$'
+    shows '^violates \./found/[0-9]+\.json, [0-3] routes?$'
     # The same case is found wrong by conform, and right for who is right.
     run conform --impl "$router --deviate match-2-left-out" --cases found
     [ "$status" -eq 1 ]
@@ -39,7 +39,12 @@ fuzz() {
     [ "$status" -eq 1 ]
     local found=(found/*.json)
     [ "${#found[@]}" -eq 1 ]
-    shows ' [0-9]{1,3} scenarios asked, [0-9]+ answers wrong, 1 kinds of disagreement'
+    shows ' [0-9]{1,3} scenarios? asked, [0-9]+ answers? wrong, 1 kind of disagreement'
+}
+
+@test "fuzz reduces an ignored lifetime to one route" {
+    fuzz --impl "$router --deviate expiry-ignored" --cases 4000 --seed 7 --first
+    shows '^violates .*, 1 route$'
 }
 
 @test "fuzz finds faults that only the spelling of times shows" {

@@ -21,6 +21,7 @@
 #include "conformance/verdicts/expected_steps.hpp"
 #include "io/output/output_file.hpp"
 #include "text/escape.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -65,9 +66,10 @@ std::string found_text(Disagreement const& found, conformance::PartialProfile co
 
 std::string totals_text(conformance::FuzzResult const& result, conformance::Subject subject,
                         delivery::Timing timing) {
-    auto text = fmt::format("\n{} {}: {} {}s asked, {} answers wrong, {} kinds of disagreement",
-                            printable(result.implementation.name), printable(result.implementation.version),
-                            result.asked, id(subject), result.wrong, result.disagreements.size());
+    auto text =
+        fmt::format("\n{} {}: {} asked, {} wrong, {} of disagreement", printable(result.implementation.name),
+                    printable(result.implementation.version), counted(result.asked, id(subject)),
+                    counted(result.wrong, "answer"), counted(result.disagreements.size(), "kind"));
     if (result.unsupported > 0) text += fmt::format("; {} not answered (unsupported)", result.unsupported);
     if (result.tolerated > 0) text += fmt::format("; {} tolerated", result.tolerated);
     if (result.abandoned)
