@@ -438,7 +438,6 @@ TEST(Exports, SayWhatIsWrongWithTheirForm) {
                 ElementsAre("2:1 error: expected 4 values, as the header has, found 1"));
 }
 
-// 100,000 rows take a fraction of a second; the same database and view each.
 TEST(Exports, MayBeLong) {
     std::string text = "database_name,name,remote_service_name,address,broker_instance\n";
     for (int i = 0; i < 20'000; ++i) text += fmt::format("A,R{0},S{0},TCP://a:1\n", i);
