@@ -1,12 +1,12 @@
 #include "diagnosis/import/files/file_set.hpp"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
 #include "io/text_encoding.hpp"
-#include "model/ascii.hpp"
 
 namespace ssbroute::formats {
 
@@ -17,9 +17,15 @@ FileSet::FileSet(std::vector<InstanceSources> const& sources, ImportOptions cons
             bool const is_unread =
                 source.unread_bytes > 0 || !source.read_error.empty() ||
                 (!source.folder.empty() && source.text.empty() && !has_input_extension(source.name));
-            if (!is_unread && by_path_.emplace(paths::key(source.name), &source).second)
-                by_file_name_.emplace(ascii::lower(paths::file_name(source.name)), &source);
+            if (!is_unread) by_path_.emplace(paths::key(source.name), &source);
         }
+    std::map<std::string_view, std::string_view> folders;  // by file name
+    for (auto const& [path, source] : by_path_) {
+        auto& folder = folders.try_emplace(paths::file_name(path), path).first->second;
+        folder = paths::common_folder(folder, path);
+    }
+    for (auto const& [path, source] : by_path_)
+        by_ending_.emplace(path.substr(folders.at(paths::file_name(path)).size()), source);
 }
 
 Source const* FileSet::find(std::string const& path) const {
@@ -32,15 +38,22 @@ Expected<Source> FileSet::read(std::string const& path) const {
     return given == nullptr ? options_.read_included(path, "") : in_utf_8(*given);
 }
 
+Source const* FileSet::substitute_for(std::string const& path) const {
+    auto const key = paths::key(path);
+    for (std::string_view ending = key;; ending.remove_prefix(ending.find('/') + 1)) {
+        if (auto const found = by_ending_.find(ending); found != by_ending_.end()) return found->second;
+        if (ending.find('/') == std::string_view::npos) return nullptr;
+    }
+}
+
 Expected<Source> FileSet::included(std::string const& path, std::string const& including) const {
     auto on_disk = options_.read_included(path, including);
     if (on_disk) return on_disk;
     for (auto const& candidate : {path, paths::beside(including, path)})
         if (auto const* given = find(candidate)) return in_utf_8(*given);
-    auto const file_name = ascii::lower(paths::file_name(path));
-    if (by_file_name_.count(file_name) != 1) return on_disk;
-    auto given = *by_file_name_.find(file_name)->second;
-    if (given.name == including) return on_disk;
+    auto const* substitute = substitute_for(path);
+    if (substitute == nullptr || substitute->name == including) return on_disk;
+    auto given = *substitute;
     given.remarks.push_back(path + " was not found; reading " + given.name + " instead");
     return in_utf_8(std::move(given));
 }

@@ -1,6 +1,7 @@
 // The files that a script or a project can refer to.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -20,8 +21,7 @@ public:
     [[nodiscard]] Source const* find(std::string const& path) const;
     /// The file at this path, in UTF-8. Case is ignored.
     [[nodiscard]] Expected<Source> read(std::string const& path) const;
-    /// Resolves `:r` as sqlcmd does, then from the including file, then by a file name that only one source
-    /// has.
+    /// Resolves `:r` as sqlcmd does, then from the including file, then by the ending of its path.
     [[nodiscard]] ReadIncluded as_sqlcmd() const;
     /// Resolves `:r` from the including file first, as the build of a database project does.
     [[nodiscard]] ReadIncluded as_project() const;
@@ -30,10 +30,13 @@ public:
 
 private:
     [[nodiscard]] Expected<Source> included(std::string const& path, std::string const& including) const;
+    /// The source whose ending is the longest that ends this path, or null.
+    [[nodiscard]] Source const* substitute_for(std::string const& path) const;
 
     ImportOptions const& options_;
     std::map<std::string, Source const*> by_path_;
-    std::multimap<std::string, Source const*> by_file_name_;
+    /// A source's ending is its path below the common folder of all sources with its file name.
+    std::map<std::string, Source const*, std::less<>> by_ending_;
 };
 
 /// The source in UTF-8, with a remark if its encoding had to be guessed.

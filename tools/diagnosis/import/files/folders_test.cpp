@@ -1,6 +1,7 @@
 // Folders like those in real repositories, where most files are unrelated to Service Broker.
 #include "diagnosis/import/files/folders.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/import/files/file_set.hpp"
 #include "diagnosis/import/import.hpp"
 #include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/test_support/imports.hpp"
@@ -150,6 +152,39 @@ TEST(UnrelatedScripts, StillSetVariablesAndReportAMissingInclude) {
     ASSERT_THAT(routes(result), ElementsAre("(local)/Fleet/R"));
     EXPECT_THAT(said(*result), Contains(AllOf(HasSubstr("warning"), HasSubstr("gone.sql"))));
     EXPECT_THAT(failures(*result), IsEmpty());
+}
+
+// The substitute for an included file, among files with these paths.
+std::string substitute(std::string const& included, std::vector<std::string> const& given) {
+    std::vector<InstanceSources> sources(1);
+    for (auto const& name : given) sources.front().sources.push_back({name, "PRINT 1"});
+    auto const options = test::import_options();
+    auto const found = FileSet(sources, options).as_sqlcmd()(included, "repo/main/all.sql");
+    return found ? found->name : "none";
+}
+
+TEST(MissingInclude, IsReplacedByTheOnlyFileWithItsName) {
+    EXPECT_EQ(substitute(R"(D:\prod\X.sql)", {"repo/test/x.sql", "repo/test/y.sql"}), "repo/test/x.sql");
+    EXPECT_EQ(substitute("x.sql", {"/srv/x.sql"}), "/srv/x.sql");
+    EXPECT_EQ(substitute(R"(D:\prod\x.sql)", {"repo/test/ax.sql"}), "none");
+}
+
+TEST(MissingInclude, IsReplacedByTheLongestPathThatEndsIt) {
+    std::vector<std::string> given = {"repo/db/routes/x.sql", "repo/db/roles/x.sql",
+                                      "repo/db/eu/routes/x.sql", "other/y.sql"};
+    for (int order = 0; order < 2; ++order) {
+        EXPECT_EQ(substitute(R"(D:\build\ROUTES\x.sql)", given), "repo/db/routes/x.sql");
+        EXPECT_EQ(substitute(R"(D:\build\eu\routes\x.sql)", given), "repo/db/eu/routes/x.sql");
+        EXPECT_EQ(substitute(R"(..\..\..\roles\.\x.sql)", given), "repo/db/roles/x.sql");
+        std::reverse(given.begin(), given.end());
+    }
+}
+
+TEST(MissingInclude, IsNotReplacedByAPartialMatchOrByTheIncludingFile) {
+    EXPECT_EQ(substitute(R"(D:\prod\sql\x.sql)", {"repo/test/sql/x.sql", "repo/old/x.sql"}), "none");
+    EXPECT_EQ(substitute(R"(D:\build\x.sql)", {"repo/a/x.sql", "repo/b/x.sql"}), "none");
+    EXPECT_EQ(substitute(R"(D:\data\x.sql)", {"repo/a/x.sql", "repo/b/x.sql"}), "none");
+    EXPECT_EQ(substitute(R"(D:\main\all.sql)", {"repo/main/all.sql", "repo/old/all.sql"}), "none");
 }
 
 TEST(UnrelatedProjects, StillReportAMissingInclude) {

@@ -77,6 +77,12 @@ bool is_inside(std::string_view path, std::string_view folder) {
     return path.starts_with(folder) && (folder.ends_with('/') || path.substr(folder.size()).starts_with('/'));
 }
 
+std::string_view common_folder(std::string_view a, std::string_view b) {
+    auto const same = std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin();
+    auto const start = a.substr(0, static_cast<std::size_t>(same));
+    return start.substr(0, start.rfind('/') + 1);
+}
+
 bool has_wildcard(std::string_view path) { return path.find_first_of("*?") != std::string_view::npos; }
 
 std::string wildcard_root(std::string_view pattern) {

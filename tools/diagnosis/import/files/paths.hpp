@@ -20,6 +20,8 @@ std::string_view file_name(std::string_view path);
 std::string extension(std::string_view path);
 /// Both arguments must be normalized.
 bool is_inside(std::string_view path, std::string_view folder);
+/// The folders with which both normalized paths begin, including the last slash. A view of `a`.
+std::string_view common_folder(std::string_view a, std::string_view b);
 
 bool has_wildcard(std::string_view path);
 /// The folder that contains every match of a pattern.
