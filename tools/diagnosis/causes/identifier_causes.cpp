@@ -1,6 +1,8 @@
 // A route or a conversation has an outdated broker identifier.
 #include <algorithm>
 #include <fmt/format.h>
+#include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -16,15 +18,31 @@
 namespace ssbroute::diagnosis {
 namespace {
 
-Diagnostic stale(TripHop const& at, Route const& route, Site const& site, sql::Fix fix) {
+// The database on the hop's server that a LOCAL route identifies.
+std::optional<Site> local_owner(TripHop const& at, Route const& route) {
+    if (!route.address.is_local()) return std::nullopt;
+    for (auto const& owner : at.estate.sites_with(*route.broker_instance))
+        if (owner.server == at.hop.server) return owner;
+    return std::nullopt;
+}
+
+std::string describe_identifier(TripHop const& at, Route const& route) {
+    auto const& identifier = *route.broker_instance;
+    auto const& owners = at.estate.sites_with(identifier);
+    if (at.estate.identifiers().is_given(identifier)) {
+        auto const owner = local_owner(at, route);
+        return "broker identifier " + identifier.text() + (owner ? " of " + describe_site(at, *owner) : "");
+    }
+    return owners.empty() ? "a former broker identifier"
+                          : "the broker identifier of " + describe_site(at, owners.front());
+}
+
+Diagnostic stale(TripHop const& at, Route const& route, Site const& site, std::optional<sql::Fix> fix) {
     auto const& identifiers = at.estate.identifiers();
     auto const& current = *at.estate.database(site).service_broker_guid;
-    auto const named = identifiers.is_given(*route.broker_instance)
-                           ? "broker identifier " + route.broker_instance->text()
-                           : "a former broker identifier";
     return error_at(at, Kind::route_for_another_identifier, &route,
                     fmt::format("Route {} names {}, but service '{}' is in {}, which has {}.", route.name,
-                                named, at.service().text(), describe_site(at, site),
+                                describe_identifier(at, route), at.service().text(), describe_site(at, site),
                                 identifiers.is_given(current) ? current.text() : "another one"),
                     std::move(fix));
 }
@@ -78,9 +96,14 @@ MaybeCause chosen_route_is_stale(TripHop const& at) {
     bool const is_surplus = std::all_of(sites.begin(), sites.end(), has_route);
     if (!is_surplus) std::erase_if(sites, has_route);
     auto const site = *likely_destination(source, {std::move(sites)});
-    auto fix = at.estate.server(site.server).knows_identifier(site.database)
-                   ? update_identifier(source, *route, site)
-                   : add_route(source);
+    bool const knows_identifier = at.estate.server(site.server).knows_identifier(site.database);
+    if (!knows_identifier && local_owner(source, *route)) {
+        auto found = stale(source, *route, site, std::nullopt);
+        found.advice = fmt::format("Set the route's BROKER_INSTANCE to the service_broker_guid of {}.",
+                                   describe_site(source, site));
+        return found;
+    }
+    auto fix = knows_identifier ? update_identifier(source, *route, site) : add_route(source);
     if (at.walk.message.to_broker_instance || is_surplus)
         add_note(fix, "Drop the route instead if its database no longer exists.");
     return stale(source, *route, site, std::move(fix));

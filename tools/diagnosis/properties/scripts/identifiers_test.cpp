@@ -88,5 +88,52 @@ TEST(QueriedIdentifier, HidesOnlyTheDatabasesThatTheRouteDoesNotReach) {
     EXPECT_THAT(hidden_services("TCP://depot:4022"), HasSubstr("also in database 'Books'."));
 }
 
+// The dialog to Ledger is blocked: its LOCAL route has the identifier of Store instead of Books.
+diagnosis::Diagnosis with_wrong_identifier(std::vector<Source> sources, std::string const& more = "") {
+    sources.push_back({"route.sql", R"sql(:connect store
+USE Store
+DECLARE @guid char(36) = (SELECT service_broker_guid FROM sys.databases WHERE name = DB_NAME())
+EXEC ('CREATE ROUTE ToBooks WITH SERVICE_NAME = ''Ledger'', BROKER_INSTANCE = ''' + @guid + ''', ADDRESS = ''LOCAL''')
+)sql" + more});
+    return diagnosis_of(std::move(sources));
+}
+
+TEST(QueriedIdentifier, OfAnotherLocalDatabaseIsNamedAndGetsNoNetworkRoute) {
+    auto const found = with_wrong_identifier({{"1.sql", working_setup}});
+    auto const& cause = found.answers.at(1).diagnostics.at(0);
+    EXPECT_EQ(cause.kind, diagnosis::Kind::route_for_another_identifier);
+    EXPECT_THAT(cause.message, HasSubstr("the broker identifier of database Store"));
+    EXPECT_THAT(cause.advice, testing::AllOf(HasSubstr("BROKER_INSTANCE"), HasSubstr("Books")));
+    EXPECT_FALSE(cause.fix);
+    auto const findings = diagnosis::lint(found.estate).findings;
+    EXPECT_THAT(findings,
+                testing::Contains(testing::Field(&diagnosis::Diagnostic::kind,
+                                                 diagnosis::Kind::local_route_to_database_without_service)));
+    for (auto const& one : findings) EXPECT_FALSE(one.fix) << one.message;
+}
+
+TEST(QueriedIdentifier, OfAnotherLocalDatabaseIsCorrectedIfTheRightOneIsGiven) {
+    Source const databases{
+        "databases.json",
+        fmt::format(R"({{"server_properties": [{{"server_name": "store"}}], "sys.databases": [
+        {{"name": "Books", "is_broker_enabled": true, "service_broker_guid": "{}"}},
+        {{"name": "Store", "is_broker_enabled": true}}]}})",
+                    guid)};
+    auto const found = with_wrong_identifier({{"1.sql", working_setup}, databases});
+    auto const& cause = found.answers.at(1).diagnostics.at(0);
+    EXPECT_THAT(cause.message, HasSubstr("the broker identifier of database Store"));
+    ASSERT_TRUE(cause.fix);
+    EXPECT_EQ(std::get<sql::AlterRoute>(cause.fix->change).after.broker_instance, BrokerIdentifier(guid));
+}
+
+TEST(QueriedIdentifier, IsAFormerOneAfterNewBroker) {
+    auto const found =
+        with_wrong_identifier({{"1.sql", working_setup}}, "ALTER DATABASE Store SET NEW_BROKER");
+    auto const& cause = found.answers.at(1).diagnostics.at(0);
+    EXPECT_THAT(cause.message, HasSubstr("a former broker identifier"));
+    ASSERT_TRUE(cause.fix);
+    EXPECT_TRUE(std::get<sql::CreateRoute>(cause.fix->change).route.address.is_local());
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::identifiers
