@@ -28,7 +28,6 @@ script_properties = executable(
         'scripts/findings_test.cpp',
         'scripts/identifiers_test.cpp',
         'scripts/liquibase_test.cpp',
-        'scripts/names_test.cpp',
         'scripts/omissions_test.cpp',
         'scripts/previews_test.cpp',
         'scripts/queues_test.cpp',
@@ -39,17 +38,23 @@ script_properties = executable(
 test(
     'script properties',
     script_properties,
-    args: '--gtest_filter=-ServerNames.*',
     protocol: 'gtest',
     env: rapidcheck_runs['200'],
     suite: 'property-tests',
     timeout: 900,
 )
+
+# A separate program, because a --gtest_filter argument would override the filter of `./dev check`.
+name_properties = executable(
+    'name-properties',
+    files('scripts/names_test.cpp'),
+    dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
+    override_options: 'optimization=0',
+)
 foreach name, inputs : {'server names': 20, 'server names (long)': 200}
     test(
         name,
-        script_properties,
-        args: '--gtest_filter=ServerNames.*',
+        name_properties,
         protocol: 'gtest',
         env: rapidcheck_runs[inputs.to_string()],
         suite: name.endswith('(long)') ? ['property-tests', 'long'] : 'property-tests',
