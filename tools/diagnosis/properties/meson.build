@@ -31,6 +31,7 @@ script_properties = executable(
         'scripts/omissions_test.cpp',
         'scripts/previews_test.cpp',
         'scripts/queues_test.cpp',
+        'scripts/values_test.cpp',
     ),
     dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
     override_options: 'optimization=0',

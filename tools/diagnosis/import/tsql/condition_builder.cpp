@@ -24,6 +24,11 @@ Condition opposite_if(bool is_opposite, Condition condition) {
     return is_opposite ? opposite(std::move(condition)) : std::move(condition);
 }
 
+Condition always_true(Place const& place) {
+    Expression const one{{{Operand::Kind::number, "1", place}}, place};
+    return {place, ComparisonOfValues{.left = one, .right = one}};
+}
+
 // The view that a name means; system views are in the schema sys, but for one that is as old as dbo.
 std::optional<QueriedView> view(std::vector<std::optional<Name>> const& parts) {
     struct Known {
@@ -117,6 +122,7 @@ Condition ConditionBuilder::understood(Node const& node) const {
             if (children(node).find(Kind::unknown_condition) != nullptr) return unknown(node);
             return condition(children(node).front());
         case Kind::exists: return exists(node);
+        case Kind::aggregate_exists: return always_true(source_.place(node));
         case Kind::is_in_rows: return is_in_rows(node);
         case Kind::is_in_list: return is_in_list(node);
         case Kind::object_exists:

@@ -1,6 +1,7 @@
 #include "diagnosis/import/tsql/evaluation.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <iterator>
 #include <optional>
@@ -8,8 +9,10 @@
 #include <utility>
 
 #include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/import/tsql/text_length.hpp"
 #include "model/ascii.hpp"
 #include "text/trim.hpp"
+#include "text/utf_8.hpp"
 #include "text/whole_number.hpp"
 #include "text/wildcard.hpp"
 
@@ -49,10 +52,18 @@ Value among(std::vector<std::string> texts) {
     return {Value::Kind::not_known, "", std::move(texts)};
 }
 
-std::string quoted_name(std::string_view name) {
-    std::string quoted = "[";
-    for (char const c : name) quoted += c == ']' ? std::string("]]") : std::string(1, c);
-    return quoted + "]";
+// The opening and closing delimiter that QUOTENAME's second argument selects. Empty if it selects none.
+std::string_view delimiters_for(std::string_view argument) {
+    constexpr std::array<std::string_view, 7> pairs = {"[]", "''", "\"\"", "()", "<>", "{}", "``"};
+    for (auto const pair : pairs)
+        if (!argument.empty() && pair.find(argument) != std::string_view::npos) return pair;
+    return {};
+}
+
+std::string quoted_name(std::string_view name, std::string_view delimiters) {
+    std::string quoted(1, delimiters.front());
+    for (char const c : name) quoted.append(c == delimiters.back() ? 2 : 1, c);
+    return quoted + delimiters.back();
 }
 
 // Stops early if the work runs out.
@@ -265,6 +276,12 @@ Value one_of(Value const& first, Value const& second) {
     return among(std::move(texts));
 }
 
+Value with_length(Value value, std::optional<std::size_t> length) {
+    if (value.kind == Value::Kind::text && length)
+        value.text.resize(tsql::truncated(value.text, *length).size());
+    return value;
+}
+
 Value Evaluation::value(Operand const& operand) {
     switch (operand.kind) {
         case Operand::Kind::constant:
@@ -279,20 +296,12 @@ Value Evaluation::value(Operand const& operand) {
             if (found == variables_.end() || !work_.take(found->second.size())) return {};
             return found->second;
         }
-        case Operand::Kind::quoted_name: {
-            auto name = sum(operand.arguments);
-            if (name.kind == Value::Kind::null) return name;
-            if (name.kind != Value::Kind::not_known) return text_value(quoted_name(name.text));
-            auto texts = name.possible_texts();
-            for (auto& text : texts) text = quoted_name(text);
-            return among(std::move(texts));
-        }
-        case Operand::Kind::identifier_of: {
-            auto const name = sum(operand.arguments);
-            auto const identifier =
-                name.kind == Value::Kind::text ? server_.identifier(name.text) : std::nullopt;
-            return identifier ? text_value(identifier->text()) : Value{};
-        }
+        case Operand::Kind::quoted_name: return quoted(operand.arguments);
+        case Operand::Kind::spaces: return spaces(operand.arguments.front());
+        case Operand::Kind::identifier_column: return row_identifier_;
+        case Operand::Kind::rows:
+        case Operand::Kind::assumed_database_query:
+        case Operand::Kind::known_database_query: return selected(operand);
         case Operand::Kind::endpoint_name: {
             auto const& endpoint = server_.facts().endpoint;
             if (is_known_to_be(endpoint.exists, false)) return null_value();
@@ -308,13 +317,12 @@ Value Evaluation::value(Operand const& operand) {
         case Operand::Kind::concatenation:
         case Operand::Kind::first_not_null: return text_function(operand);
         case Operand::Kind::conversion: {
-            auto converted = value(operand.arguments.front());
+            auto converted = with_length(value(operand.arguments.front()), operand.length);
             if (converted.kind == Value::Kind::number) converted.kind = Value::Kind::text;
             return converted;
         }
         case Operand::Kind::replacement: return replaced(operand.arguments);
         case Operand::Kind::choice: return chosen(operand.arguments);
-        case Operand::Kind::rows: return among(value(operand.arguments.front()).possible_texts());
         case Operand::Kind::other: break;
     }
     return {};
@@ -376,6 +384,52 @@ Value Evaluation::text_function(Operand const& call) {
             result = one_of(result, next);
     }
     return result;
+}
+
+Value Evaluation::quoted(std::vector<Operand> const& arguments) {
+    auto const name = value(arguments.front());
+    auto const quote = arguments.size() == 1 ? text_value("[") : value(arguments.back());
+    if (name.kind == Value::Kind::null || quote.kind == Value::Kind::null) return null_value();
+    auto const delimiters = delimiters_for(quote.text);
+    // Microsoft documents NULL for any other character, and nothing for any other length.
+    if (delimiters.empty()) return utf_16_length(quote.text) == 1 ? null_value() : Value();
+    if (name.kind != Value::Kind::not_known)
+        return with_length(name, tsql::sysname_length) == name
+                   ? text_value(quoted_name(name.text, delimiters))
+                   : null_value();
+    auto texts = name.possible_texts();
+    for (auto& text : texts) text = quoted_name(text, delimiters);
+    return among(std::move(texts));
+}
+
+Value Evaluation::spaces(Operand const& count) {
+    constexpr std::size_t most_spaces = 8000;
+    auto const given = value(count);
+    if (given.kind == Value::Kind::null) return null_value();
+    auto const number = parse_whole_number<std::size_t>(given.text);
+    return number && *number <= most_spaces && work_.take(*number) ? text_value(std::string(*number, ' '))
+                                                                   : Value();
+}
+
+std::optional<std::string> Evaluation::selected_database(Operand const& query) {
+    if (!query.is_database_query()) return std::nullopt;
+    auto const name = value(query.arguments.back());
+    if (name.kind != Value::Kind::text) return std::nullopt;
+    bool const exists = query.kind == Operand::Kind::assumed_database_query ||
+                        (!database_.empty() && ascii::equal_without_case(name.text, database_)) ||
+                        (server_.has_database(name.text) &&
+                         !server_.is_object_in_doubt({Aspect::database, Action::alters, name.text}));
+    return exists ? std::optional(name.text) : std::nullopt;
+}
+
+// Unless a query selects a known row, it can return its text any number of times.
+Value Evaluation::selected(Operand const& query) {
+    auto const database = selected_database(query);
+    auto const identifier = database ? server_.identifier(*database) : std::nullopt;
+    auto outer = std::exchange(row_identifier_, identifier ? text_value(identifier->text()) : Value());
+    auto const result = value(query.arguments.front());
+    row_identifier_ = std::move(outer);
+    return identifier ? result : among(result.possible_texts());
 }
 
 Value Evaluation::replaced(std::vector<Operand> const& arguments) {

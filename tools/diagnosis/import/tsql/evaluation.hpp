@@ -53,6 +53,9 @@ struct Value {
 /// A value that is one of the two.
 Value one_of(Value const& first, Value const& second);
 
+/// The value in a type of this length. Only fully known text is truncated.
+Value with_length(Value value, std::optional<std::size_t> length);
+
 /// Case-sensitive LIKE, with `%` and `_` but without `[...]`.
 bool is_like(std::string_view text, std::string_view pattern);
 
@@ -63,9 +66,6 @@ struct SessionState {
     /// The lowercase names that the script uses for queues. OBJECT_ID of any other name may mean a table.
     std::set<std::string> const* queue_names = nullptr;
 };
-
-/// What a script gets when it looks up the endpoint's name and no file gives it.
-inline constexpr std::string_view unnamed_endpoint = "(the Service Broker endpoint)";
 
 /// By their names with the `@`, in lower case.
 using Variables = std::unordered_map<std::string, Value>;
@@ -93,6 +93,9 @@ public:
         return truth(condition);
     }
 
+    /// The database whose row a query of sys.databases selects. Empty if that is not known.
+    [[nodiscard]] std::optional<std::string> selected_database(Operand const& query);
+
     /// Databases that a condition found missing although nothing says that they are.
     [[nodiscard]] std::vector<std::string> const& missed() const { return missed_; }
     /// Databases that a condition looked into for the first time, and that were therefore assumed.
@@ -104,6 +107,9 @@ private:
     Value sum(std::vector<Operand> const& operands);
     Value concatenated(Value left, Value const& right);
     Value text_function(Operand const& call);
+    Value quoted(std::vector<Operand> const& arguments);
+    Value spaces(Operand const& count);
+    Value selected(Operand const& query);
     Value replaced(std::vector<Operand> const& arguments);
     Value chosen(std::vector<Operand> const& branches);
     Truth exists(CatalogueQuery const& query);
@@ -126,6 +132,7 @@ private:
     Work& work_;
     SessionState session_;
     Change pending_;
+    Value row_identifier_;  // `service_broker_guid` in the innermost query
     std::vector<std::string> missed_;
     std::vector<std::string> assumed_;
     bool missed_rows_ = false;

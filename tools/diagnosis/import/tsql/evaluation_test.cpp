@@ -19,7 +19,7 @@ Operand constant(std::string text) { return {Operand::Kind::constant, std::move(
 Operand number(std::string text) { return {Operand::Kind::number, std::move(text)}; }
 Operand variable(std::string name) { return {Operand::Kind::variable, std::move(name)}; }
 Operand quoted(std::vector<Operand> arguments) {
-    return {Operand::Kind::quoted_name, "", {}, std::move(arguments)};
+    return {Operand::Kind::quoted_name, "", {}, {{Operand::Kind::sum, "", {}, std::move(arguments)}}};
 }
 Operand const null{Operand::Kind::null};
 Operand const dynamic{Operand::Kind::other, "f()"};

@@ -1,15 +1,32 @@
 #include "diagnosis/import/tsql/expression_builder.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "diagnosis/import/tsql/condition_builder.hpp"
 #include "diagnosis/import/tsql/excerpt.hpp"
+#include "diagnosis/import/tsql/text_length.hpp"
+#include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/utf_8.hpp"
 #include "text/whole_number.hpp"
 
 namespace ssbroute::formats::tsql {
+namespace {
+
+bool has_identifier_column(std::vector<Operand> const& operands) {
+    return std::any_of(operands.begin(), operands.end(), [](Operand const& one) {
+        bool const has_own_rows = one.is_database_query() || one.kind == Operand::Kind::rows;
+        return one.kind == Operand::Kind::identifier_column ||
+               (!has_own_rows && has_identifier_column(one.arguments));
+    });
+}
+
+// TOP 1 or TOP (1).
+bool is_one_row(Tokens const& limit) { return limit[0] == "1" || (limit.size() == 3 && limit[1] == "1"); }
+
+}  // namespace
 
 Expression ExpressionBuilder::expression(Node const& node) const {
     Expression result{{}, source_.place(node)};
@@ -29,13 +46,8 @@ Operand ExpressionBuilder::operand(Node const& node) const {
         case Kind::current_database: return {current_database, excerpt(text), std::move(place)};
         case Kind::endpoint_name: return {endpoint_name, excerpt(text), std::move(place)};
         case Kind::character: return character(node, std::move(place));
-        case Kind::quoted_name:
-            return {quoted_name, excerpt(text), std::move(place),
-                    expression(children(node).front()).operands};
-        case Kind::identifier_of:
-            return {identifier_of, excerpt(text), place,
-                    children(node).empty() ? std::vector<Operand>{{current_database, "", place}}
-                                           : expression(children(node).front()).operands};
+        case Kind::identifier_column: return {identifier_column, excerpt(text), std::move(place)};
+        case Kind::identifier_of: return identifier_query(node, std::move(place));
         case Kind::transaction_state: return {transaction_state, excerpt(text), std::move(place)};
         case Kind::text_function: return text_function(node, std::move(place));
         case Kind::case_expression: return case_expression(node, std::move(place));
@@ -50,6 +62,36 @@ Operand ExpressionBuilder::operand(Node const& node) const {
     }
 }
 
+Operand ExpressionBuilder::database_query(Operand::Kind kind, Node const& select, Expression const& selected,
+                                          Node const& row) const {
+    auto const place = source_.place(select);
+    auto name = children(row).empty() ? std::vector<Operand>{{Operand::Kind::current_database, "", place}}
+                                      : expression(children(row).front()).operands;
+    return {kind,
+            excerpt(source_.text(select)),
+            place,
+            {{Operand::Kind::sum, "", place, selected.operands},
+             {Operand::Kind::sum, "", place, std::move(name)}}};
+}
+
+std::optional<Operand> ExpressionBuilder::known_database_query(Node const& select, Expression const& selected,
+                                                               Node const& row) const {
+    auto const* const limit = children(select).find(Kind::row_limit);
+    if (limit != nullptr && !is_one_row(Tokens(source_.text(*limit)))) return std::nullopt;
+    if (!has_identifier_column(selected.operands)) return std::nullopt;
+    return database_query(Operand::Kind::known_database_query, select, selected, row);
+}
+
+// Only a plain query for the identifier implies that its database exists.
+Operand ExpressionBuilder::identifier_query(Node const& node, Place place) const {
+    auto const selected = expression(*children(node).find(Kind::expression));
+    auto const& row = *children(node).find(Kind::database_row);
+    if (children(node).find(Kind::row_limit) == nullptr)
+        return database_query(Operand::Kind::assumed_database_query, node, selected, row);
+    return known_database_query(node, selected, row)
+        .value_or(Operand{Operand::Kind::other, excerpt(source_.text(node)), std::move(place)});
+}
+
 Operand ExpressionBuilder::text_function(Node const& node, Place place) const {
     auto const function = ascii::lower(token_at(source_.text(), node.begin));
     Operand call{Operand::Kind::rows, excerpt(source_.text(node)), std::move(place)};
@@ -57,8 +99,16 @@ Operand ExpressionBuilder::text_function(Node const& node, Place place) const {
     if (function == "isnull" || function == "coalesce") call.kind = Operand::Kind::first_not_null;
     if (function == "concat") call.kind = Operand::Kind::concatenation;
     if (function == "replace") call.kind = Operand::Kind::replacement;
-    for (auto const& argument : children(node))
-        call.arguments.push_back({Operand::Kind::sum, "", call.place, expression(argument).operands});
+    if (function == "quotename") call.kind = Operand::Kind::quoted_name;
+    if (function == "space") call.kind = Operand::Kind::spaces;
+    for (auto const& child : children(node)) {
+        if (child.kind == Kind::type) call.length = length_in_conversion(source_.text(child));
+        if (child.kind == Kind::expression)
+            call.arguments.push_back({Operand::Kind::sum, "", call.place, expression(child).operands});
+    }
+    if (auto const* const row = children(node).find(Kind::database_row))
+        if (auto query = known_database_query(node, {call.arguments.front().arguments, call.place}, *row))
+            return std::move(*query);
     return call;
 }
 

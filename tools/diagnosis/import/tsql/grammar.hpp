@@ -183,7 +183,8 @@ struct assignment_operator : sor<one<'='>, seq<one<'+', '-', '*', '/', '%', '&',
 /// SELECT @v = ...
 struct select_of_variables
     : seq<word<"SELECT">, opt<word<"DISTINCT">>,
-          opt<word<"TOP">, sor<seq<open_parenthesis, token, close_parenthesis>, token>>,
+          opt<word<"TOP">,
+              node<Kind::row_limit, sor<seq<open_parenthesis, token, close_parenthesis>, token>>>,
           at<any_variable, _, assignment_operator>> {};
 struct special_database
     : sor<seq<word<"SCOPED">, sor<keyword<"CREDENTIAL">, keyword<"CONFIGURATION">>>,
@@ -279,33 +280,40 @@ struct character
     : seq<node<Kind::character, sor<word<"NCHAR">, word<"CHAR">>, open_parenthesis, number, one<')'>>, _> {};
 struct simple_operand;
 struct simple_sum : node<Kind::expression, separated<simple_operand, symbol<'+'>>> {};
-struct quoted_name
-    : seq<node<Kind::quoted_name, word<"QUOTENAME">, open_parenthesis, understood<simple_sum>, one<')'>>, _> {
-};
+struct simple_argument : understood<simple_sum> {};
+struct quoted_name : seq<node<Kind::text_function, word<"QUOTENAME">, open_parenthesis, simple_argument,
+                              opt<comma, simple_argument>, one<')'>>,
+                         _> {};
+struct spaces
+    : seq<node<Kind::text_function, word<"SPACE">, open_parenthesis, simple_argument, one<')'>>, _> {};
 template <Text Letters>
 struct system_name : sor<word<Letters>, seq<one<'['>, keyword<Letters>, symbol<']'>>> {};
 struct text_types {
     static constexpr auto all = std::to_array<std::string_view>(
         {"char", "nchar", "nvarchar", "sysname", "uniqueidentifier", "varchar"});
 };
-struct text_type : seq<keyword_among<text_types>, _, opt<enclosed<token>>> {};
+struct text_type : node<Kind::type, keyword_among<text_types>, _, opt<enclosed<token>>> {};
 template <typename Value>
 struct conversion : sor<seq<word<"CAST">, open_parenthesis, Value, word<"AS">, text_type, one<')'>>,
                         seq<word<"CONVERT">, open_parenthesis, text_type, comma, Value, one<')'>>> {};
 struct hint : seq<opt<word<"WITH">>, enclosed<token>> {};
 struct alias_prefix : opt<token, period> {};
-struct guid_column : seq<alias_prefix, system_name<"SERVICE_BROKER_GUID">> {};
-/// service_broker_guid FROM sys.databases WHERE name = ...; without a name, of the current database.
-struct identifier_query
-    : seq<sor<guid_column, seq<conversion<guid_column>, _>>, word<"FROM">, opt<system_name<"MASTER">, period>,
-          system_name<"SYS">, period, system_name<"DATABASES">,
-          opt<opt<word<"AS">>, not_at<sor<keyword<"WHERE">, hint>>, token>, opt<hint>, word<"WHERE">,
-          alias_prefix,
-          sor<seq<system_name<"NAME">, equals, understood<simple_sum>>,
-              seq<system_name<"DATABASE_ID">, equals, word<"DB_ID">, open_parenthesis,
-                  opt<understood<simple_sum>>, close_parenthesis>>> {};
+struct guid_column : node<Kind::identifier_column, alias_prefix, system_name<"SERVICE_BROKER_GUID">> {};
+/// FROM sys.databases WHERE name = ...; without a name, the row of the current database.
+struct database_row
+    : node<Kind::database_row, word<"FROM">, opt<system_name<"MASTER">, period>, system_name<"SYS">, period,
+           system_name<"DATABASES">, opt<opt<word<"AS">>, not_at<sor<keyword<"WHERE">, hint>>, token>,
+           opt<hint>, word<"WHERE">, alias_prefix,
+           sor<seq<system_name<"NAME">, equals, simple_argument>,
+               seq<system_name<"DATABASE_ID">, equals, word<"DB_ID">, open_parenthesis, opt<simple_argument>,
+                   close_parenthesis>>> {};
+struct bare_guid : node<Kind::expression, guid_column> {};
+struct converted_guid : node<Kind::expression, node<Kind::text_function, conversion<bare_guid>>, _> {};
+struct identifier_query : seq<sor<bare_guid, converted_guid>, database_row> {};
+struct top : seq<word<"TOP">, node<Kind::row_limit, sor<enclosed<token>, token>>> {};
 struct identifier_of
-    : seq<node<Kind::identifier_of, open_parenthesis, word<"SELECT">, identifier_query, one<')'>>, _> {};
+    : seq<node<Kind::identifier_of, open_parenthesis, word<"SELECT">, opt<top>, identifier_query, one<')'>>,
+          _> {};
 /// (SELECT name FROM sys.service_broker_endpoints)
 struct selected_endpoint
     : seq<node<Kind::endpoint_name, open_parenthesis, word<"SELECT">, word<"NAME">, word<"FROM">, word<"SYS">,
@@ -313,7 +321,7 @@ struct selected_endpoint
           _> {};
 struct transaction_state
     : seq<node<Kind::transaction_state, word<"XACT_STATE">, open_parenthesis, one<')'>>, _> {};
-struct simple_operand : sor<string, number, null, variable, current_database, character, quoted_name,
+struct simple_operand : sor<string, number, null, variable, current_database, character, quoted_name, spaces,
                             identifier_of, selected_endpoint, transaction_state> {};
 
 template <typename End>
@@ -328,10 +336,12 @@ struct end_of_text : sor<one<')'>, one<','>> {};
 struct end_of_piece : sor<end_of_text, keyword<"AS">, keyword<"FROM">, keyword<"WHEN">, end> {};
 struct text_piece : node<Kind::expression, understood<sum<end_of_piece>>> {};
 struct text_function
-    : seq<node<Kind::text_function, sor<seq<sor<word<"CONCAT">, word<"ISNULL">, word<"COALESCE">,
-                                                word<"REPLACE">, word<"STRING_AGG">>,
-                                            open_parenthesis, separated<text_piece, comma>, one<')'>>,
-                                        conversion<text_piece>>>,
+    : seq<node<Kind::text_function,
+               sor<seq<sor<word<"CONCAT">, word<"ISNULL">, word<"COALESCE">, word<"REPLACE">,
+                           word<"STRING_AGG">>,
+                       open_parenthesis, separated<text_piece, comma>, one<')'>>,
+                   seq<word<"QUOTENAME">, open_parenthesis, text_piece, comma, text_piece, one<')'>>,
+                   conversion<text_piece>>>,
           _> {};
 struct condition;
 struct case_branch
@@ -340,18 +350,17 @@ struct case_branch
 struct case_expression : seq<node<Kind::case_expression, word<"CASE">, opt<simple_sum>, plus<case_branch>,
                                   opt<node<Kind::otherwise, word<"ELSE">, text_piece>>, keyword<"END">>,
                              _> {};
-struct select_word
-    : seq<word<"SELECT">, opt<word<"DISTINCT">>, opt<word<"TOP">, sor<enclosed<token>, token>>> {};
+struct select_word : seq<word<"SELECT">, opt<word<"DISTINCT">>, opt<top>> {};
 /// The rest of a query without UNION, whose rows therefore all come from its first SELECT.
 struct rest_of_query : seq<star<not_at<sor<end, one<')'>, keyword<"UNION">>>, sor<enclosed<token>, token>>,
                            not_at<keyword<"UNION">>> {};
 struct subquery : seq<node<Kind::text_function, open_parenthesis, select_word, text_piece, not_at<comma>,
-                           rest_of_query, one<')'>>,
+                           sor<seq<database_row, at<one<')'>>>, rest_of_query>, one<')'>>,
                       _> {};
 template <typename End>
-struct operand
-    : sor<seq<sor<simple_operand, text_function, case_expression, subquery>, at<end_of_operand<End>>>,
-          seq<sum_in_parentheses, opt<other_operand<End>>>, other_operand<End>> {};
+struct operand : sor<seq<sor<simple_operand, text_function, case_expression, subquery, guid_column>,
+                         at<end_of_operand<End>>>,
+                     seq<sum_in_parentheses, opt<other_operand<End>>>, other_operand<End>> {};
 template <typename End>
 struct sum : separated<operand<End>, symbol<'+'>> {};
 /// An expression up to, not including, what ends it. Anything is one, but for nothing.
@@ -627,7 +636,7 @@ struct drop_module : node<Kind::drop_module, word<"DROP">, module_words, opt<wor
 struct assigns
     : sor<one<'='>, node<Kind::appends, one<'+'>, one<'='>>, node<Kind::computes, assignment_operator>> {};
 struct end_of_value : sor<one<','>, end> {};
-struct type_of_variable : star<not_at<sor<one<'='>, end_of_value>>, skipped_piece> {};
+struct type_of_variable : node<Kind::type, star<not_at<sor<one<'='>, end_of_value>>, skipped_piece>> {};
 struct declared_variable
     : node<Kind::assignment, variable, type_of_variable, opt<equals, must<expression<end_of_value>>>> {
     static constexpr std::string_view expected = "a variable";
@@ -648,10 +657,13 @@ struct selected_variable : node<Kind::assignment, variable, assigns, _, must<exp
 struct selected_identifier
     : node<Kind::assignment, variable, equals,
            node<Kind::expression, node<Kind::identifier_of, identifier_query>>, at<end>> {};
+struct reads_rows
+    : node<Kind::reads_rows, not_at<end>, sor<seq<database_row, at<end>>, skipped_piece>, rest> {};
 struct select_variables
-    : node<Kind::select_variables, select_of_variables,
-           sor<selected_identifier, seq<selected_variable, star<comma, selected_variable>,
-                                        opt<node<Kind::reads_rows, not_at<end>, skipped_piece, rest>>>>> {};
+    : node<
+          Kind::select_variables, select_of_variables,
+          sor<selected_identifier, seq<selected_variable, star<comma, selected_variable>, opt<reads_rows>>>> {
+};
 
 // DECLARE cursor CURSOR ... FOR SELECT value [, ...] ...
 // FETCH [NEXT FROM] cursor INTO @v [, ...]
@@ -737,6 +749,32 @@ struct counted
 struct one_column
     : seq<opt<word<"TOP">, sor<seq<open_parenthesis, token, close_parenthesis>, token>>, column> {};
 
+// EXISTS (SELECT COUNT(*) ...): an aggregate without grouping returns a row even if nothing matches.
+
+struct aggregate_names {
+    static constexpr auto all =
+        std::to_array<std::string_view>({"avg", "checksum_agg", "count", "count_big", "max", "min", "stdev",
+                                         "stdevp", "string_agg", "sum", "var", "varp"});
+};
+struct aggregate : seq<sor<keyword_among<aggregate_names>, keyword<"APPROX_COUNT_DISTINCT">>, _, at<one<'('>>,
+                       enclosed<token>, not_at<keyword<"OVER">>> {};
+/// Matches if the select list has an aggregate outside its subqueries. A name after a period is not one.
+struct has_aggregate
+    : pegtl::until<
+          sor<aggregate, seq<open_parenthesis, not_at<keyword<"SELECT">>, understood<has_aggregate>>>,
+          not_at<sor<keyword<"FROM">, one<')'>>>,
+          sor<seq<at<one<'('>>, enclosed<token>>, seq<period, token>, token>> {};
+/// TOP with a literal other than 0.
+struct top_with_rows
+    : seq<word<"TOP">, opt<open_parenthesis>, at<pegtl::range<'1', '9'>>, token, opt<close_parenthesis>> {};
+struct may_remove_row : sor<seq<word<"GROUP">, keyword<"BY">>, keyword<"HAVING">, keyword<"EXCEPT">,
+                            keyword<"INTERSECT">, keyword<"OFFSET">> {};
+struct aggregate_exists
+    : node<Kind::aggregate_exists, word<"EXISTS">, open_parenthesis, word<"SELECT">,
+           at<opt<sor<word<"ALL">, word<"DISTINCT">>>, sor<top_with_rows, not_at<keyword<"TOP">>>,
+              has_aggregate>,
+           star<not_at<sor<may_remove_row, one<')'>>>, sor<enclosed<token>, token>>, close_parenthesis> {};
+
 struct exists : node<Kind::exists, word<"EXISTS">, open_parenthesis, query<any_columns>, close_parenthesis> {
 };
 /// DB_ID('name') IS [NOT] NULL
@@ -766,8 +804,8 @@ struct condition_in_parentheses : node<Kind::condition_in_parentheses, open_pare
                                        understood<condition>, close_parenthesis, opt<unknown_condition>> {};
 struct predicate;
 struct predicate : sor<node<Kind::negated, word<"NOT">, understood<predicate>>,
-                       seq<sor<exists, database_exists, object_exists, is_in_rows, is_in_list, rows_compared,
-                               is_null, comparison>,
+                       seq<sor<aggregate_exists, exists, database_exists, object_exists, is_in_rows,
+                               is_in_list, rows_compared, is_null, comparison>,
                            at<end_of_condition>>,
                        condition_in_parentheses, unknown_condition> {};
 struct all_of : node<Kind::all_of, separated<predicate, word<"AND">>> {};

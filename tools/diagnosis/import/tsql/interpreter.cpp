@@ -606,18 +606,21 @@ void Interpreter::run_split_off(Module const& module) {
 void Interpreter::look_up_identifiers(std::vector<Operand> const& operands) {
     for (auto const& operand : operands) {
         look_up_identifiers(operand.arguments);
-        if (operand.kind != Operand::Kind::identifier_of) continue;
-        auto const database = evaluation().value(Expression{operand.arguments, operand.place});
-        if (database.kind == Value::Kind::text && report(require_database(session_.server(), database.text)))
-            identifier_of(servers_, session_.server(), database.text, place(), remarks_);
+        if (!operand.is_database_query()) continue;
+        auto const database = evaluation().selected_database(operand);
+        if (database && report(require_database(session_.server(), *database)))
+            identifier_of(servers_, session_.server(), *database, place(), remarks_);
     }
 }
 
 void Interpreter::operator()(Assignment const& one) {
     look_up_identifiers(one.value.operands);
-    auto value = evaluation().value(one.value);
+    auto value = with_length(evaluation().value(one.value), one.length);
+    bool const finds_row =
+        one.reads_database_row && evaluation().selected_database(one.value.operands.front());
     auto& variable = scope().variables[key(one.variable.text)];
-    variable = one.reads_rows || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
+    variable =
+        (one.reads_rows && !finds_row) || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
 }
 
 void Interpreter::operator()(ExecuteString const& one) {

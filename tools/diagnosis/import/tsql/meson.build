@@ -29,6 +29,7 @@ tsql_library = static_library(
         'sqlcmd.cpp',
         'statement.cpp',
         'statement_builder.cpp',
+        'text_length.cpp',
         'tokens.cpp',
     ),
     link_with: parser_library,

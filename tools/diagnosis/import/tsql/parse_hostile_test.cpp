@@ -131,6 +131,19 @@ TEST(HostileBatch, MayHaveConditionsThatAreTooDeepToUnderstand) {
     condition("(NOT ", ")", 5'000);
 }
 
+// A rule that parsed its argument twice would not finish these.
+TEST(HostileBatch, MayNestFunctionsAndQueries) {
+    auto const nested = [](std::string const& open, std::string const& close) {
+        return repeated(open, 100) + "1" + repeated(close, 100);
+    };
+    for (auto const& text : {"SET @a = " + nested("QUOTENAME(CASE WHEN ", " = 1 THEN 1 END, '[')"),
+                             "SET @a = " + nested("QUOTENAME(CONCAT(", "))"),
+                             "SET @a = " + nested("(SELECT TOP 1 service_broker_guid + ",
+                                                  " FROM sys.databases WHERE name = 'a' UNION SELECT 1)"),
+                             "IF EXISTS (SELECT " + nested("MAX(", ") OVER ()") + ") DROP ROUTE a"})
+        EXPECT_EQ(parsed(text).statements.size(), 1U) << text;
+}
+
 TEST(HostileBatch, MayHaveLongChains) {
     auto const branches = parsed("IF 1 = 1 DROP ROUTE a" + repeated(" ELSE IF 1 = 1 DROP ROUTE a", 5'000));
     EXPECT_THAT(branches.reported, IsEmpty());

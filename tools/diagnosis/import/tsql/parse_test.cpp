@@ -77,10 +77,7 @@ std::string text_of(std::vector<Operand> const& operands) {
             case Operand::Kind::variable: result += operand.text; break;
             case Operand::Kind::current_database: result += "DB_NAME()"; break;
             case Operand::Kind::quoted_name: result += "QUOTENAME(" + text_of(operand.arguments) + ")"; break;
-            case Operand::Kind::endpoint_name:
-            case Operand::Kind::identifier_of:
-                result += "IDENTIFIER(" + text_of(operand.arguments) + ")";
-                break;
+            case Operand::Kind::sum: result += text_of(operand.arguments); break;
             default: result += "?" + operand.text; break;
         }
     }

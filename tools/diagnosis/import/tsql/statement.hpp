@@ -31,6 +31,9 @@ inline bool has_unknown_text(std::string_view text) {
 /// The text for a message, with `...` for each unknown piece.
 std::string shown(std::string text);
 
+/// What a script gets when it looks up the endpoint's name and no file gives it.
+inline constexpr std::string_view unnamed_endpoint = "(the Service Broker endpoint)";
+
 struct Statement;
 struct Condition;
 
@@ -48,20 +51,24 @@ struct Operand {
         null,               ///< NULL
         variable,           ///< `text` is its name with the `@`, as it is written; without regard to case
         current_database,   ///< DB_NAME()
-        quoted_name,        ///< QUOTENAME of the sum of `arguments`
-        identifier_of,      ///< the `service_broker_guid` of the database that the sum of `arguments` names
+        identifier_column,  ///< `service_broker_guid`, which has a value only in the queries below
         endpoint_name,      ///< the name of the Service Broker endpoint
         last_error,         ///< @@ERROR
         transaction_count,  ///< @@TRANCOUNT
         transaction_state,  ///< XACT_STATE()
         sum,                ///< of `arguments`; each argument of the following functions is one
-        concatenation,      ///< CONCAT
-        conversion,         ///< CAST or CONVERT to a string type
-        first_not_null,     ///< ISNULL and COALESCE
-        choice,             ///< CASE; each argument but that of ELSE has a `condition`
-        rows,               ///< STRING_AGG and a subquery, which repeat their text any number of times
-        replacement,        ///< REPLACE
-        other,              ///< not constant; `text` as it is written, shortened
+        assumed_database_query,  ///< SELECT the first argument FROM the row of the database that the second
+                                 ///< names
+        known_database_query,    ///< the same, but unknown unless that database is current or known to exist
+        quoted_name,             ///< QUOTENAME
+        spaces,                  ///< SPACE
+        concatenation,           ///< CONCAT
+        conversion,              ///< CAST or CONVERT to a string type
+        first_not_null,          ///< ISNULL and COALESCE
+        choice,                  ///< CASE; each argument but that of ELSE has a `condition`
+        rows,                    ///< STRING_AGG and a subquery, which repeat their text any number of times
+        replacement,             ///< REPLACE
+        other,                   ///< not constant; `text` as it is written, shortened
     };
 
     Kind kind = Kind::other;
@@ -69,6 +76,12 @@ struct Operand {
     Place place;
     std::vector<Operand> arguments = {};
     std::shared_ptr<Condition const> condition = {};
+    /// The length of a conversion's type, if it has one.
+    std::optional<std::size_t> length = std::nullopt;
+
+    [[nodiscard]] bool is_database_query() const {
+        return kind == Kind::assumed_database_query || kind == Kind::known_database_query;
+    }
 };
 
 /// Operands with `+` between them, at least one. NULL if one of them is.
@@ -274,6 +287,10 @@ struct Assignment {
     Expression value;
     /// SELECT ... FROM assigns once for each row, so perhaps not at all.
     bool reads_rows = false;
+    /// The length of the variable's declared type, if it has one.
+    std::optional<std::size_t> length = std::nullopt;
+    /// The rows are those of the database query in `value`, so there is one if its database is known.
+    bool reads_database_row = false;
 };
 
 /// EXEC of a procedure.

@@ -6,6 +6,7 @@
 #include <limits>
 #include <optional>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "diagnosis/import/tsql/broker_text.hpp"
@@ -15,6 +16,7 @@
 #include "diagnosis/import/tsql/expression_builder.hpp"
 #include "diagnosis/import/tsql/liquibase.hpp"
 #include "diagnosis/import/tsql/parse.hpp"
+#include "diagnosis/import/tsql/text_length.hpp"
 #include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/whole_number.hpp"
@@ -104,6 +106,12 @@ Setting::Mode mode_named(std::string_view written) {
     if (option.starts_with("read_")) return {Aspect::writable, option == "read_only"};
     if (option.ends_with("_user")) return {Aspect::multi_user, option == "single_user"};
     return {Aspect::online, option != "online"};
+}
+
+bool has_one_assignment(Node const& select) {
+    std::size_t count = 0;
+    for (auto const& child : children(select)) count += child.kind == Kind::assignment ? 1U : 0U;
+    return count == 1;
 }
 
 // The database in database.schema.object.
@@ -239,11 +247,9 @@ private:
     Name name(Node const& node) {
         auto result = source_.name(node);
         if (result.text.empty()) fail(node, "a name cannot be empty");
-        // sysname is nvarchar(128).
-        constexpr std::size_t longest = 128;
-        if (SourceText::length(result.text) > longest)
+        if (SourceText::length(result.text) > sysname_length)
             fail(node, fmt::format("message 103: the name that begins with '{}' is longer than {} characters",
-                                   excerpt(result.text, 32), longest));
+                                   excerpt(result.text, 32), sysname_length));
         return result;
     }
     Name name_in(Node const& node) { return name(*children(node).find(Kind::name)); }
@@ -553,20 +559,36 @@ private:
     }
 
     void add_assignments(Node const& node, Statements& statements) {
-        bool const reads_rows = children(node).find(Kind::reads_rows) != nullptr;
+        auto const* const rows = children(node).find(Kind::reads_rows);
+        auto const* const row =
+            rows != nullptr && has_one_assignment(node) ? children(*rows).find(Kind::database_row) : nullptr;
         for (auto const& child : children(node)) {
             if (child.kind == Kind::touched) add_touched(child, statements);
             if (child.kind == Kind::reads_rows) statements_in(child, statements);
             if (child.kind != Kind::assignment) continue;
             auto assignment = this->assignment(child);
-            assignment.reads_rows = reads_rows;
+            assignment.reads_rows = rows != nullptr;
+            if (auto query = row != nullptr ? expressions_.known_database_query(node, assignment.value, *row)
+                                            : std::nullopt) {
+                assignment.value.operands = {std::move(*query)};
+                assignment.reads_database_row = true;
+            }
             put(child, statements, std::move(assignment));
         }
+    }
+
+    // A declaration holds for the rest of its batch, even if it is in a branch that does not run.
+    std::optional<std::size_t>& declared_length(Name const& variable) {
+        return lengths_[ascii::lower(variable.text)];
     }
 
     Assignment assignment(Node const& node) {
         auto const& variable = children(node).front();
         Assignment result{source_.variable(variable), {}};
+        auto& length = declared_length(result.variable);
+        if (auto const* const type = children(node).find(Kind::type))
+            length = length_in_declaration(source_.text(*type));
+        result.length = length;
         auto const* const value = children(node).find(Kind::expression);
         if (value == nullptr) {
             auto const place = source_.place(variable);
@@ -591,10 +613,12 @@ private:
 
     void add_fetch(Node const& node, Statements& statements) {
         auto const cursor = source_.name(children(node).front());
+        auto const variable = source_.variable(*children(node).find(Kind::variable));
         put(node, statements,
-            Assignment{source_.variable(*children(node).find(Kind::variable)),
+            Assignment{variable,
                        {{{Operand::Kind::variable, cursor.text, cursor.place}}, cursor.place},
-                       true});
+                       true,
+                       declared_length(variable)});
         statements_in(node, statements);
     }
 
@@ -821,6 +845,7 @@ private:
     std::size_t most_;
     std::size_t errors_ = 0;
     bool has_goto_ = false;
+    std::unordered_map<std::string, std::optional<std::size_t>> lengths_;  // by lowercase variable name
 };
 
 }  // namespace

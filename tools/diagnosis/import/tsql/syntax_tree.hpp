@@ -26,9 +26,12 @@ enum class Kind : std::uint8_t {
     null,
     variable,
     current_database,
-    character,    // CHAR or NCHAR of a number
-    quoted_name,  // QUOTENAME of operands
-    identifier_of,
+    character,          // CHAR or NCHAR of a number
+    type,               // of a variable or a conversion
+    identifier_of,      // a query for service_broker_guid alone
+    identifier_column,  // service_broker_guid
+    database_row,       // FROM sys.databases WHERE name = ...
+    row_limit,          // the argument of TOP
     endpoint_name,
     transaction_state,
     text_function,    // CAST, CONCAT, ISNULL, REPLACE and the like of expressions, or a subquery
@@ -150,6 +153,7 @@ enum class Kind : std::uint8_t {
     negated,
     condition_in_parentheses,
     exists,
+    aggregate_exists,  // EXISTS of a query that always returns a row
     is_in_rows,
     is_in_list,
     rows_compared,
