@@ -25,9 +25,7 @@ namespace {
 std::string heading(Report const& report, Summary const& summary) {
     auto result = badge("bad", "failed");
     if (passes(report, summary))
-        result = summary.count(Verdict::unsupported) + summary.count(Verdict::differs) == report.cases.size()
-                     ? badge("open", "nothing tested")
-                     : badge("good", "passed");
+        result = passes_untested(report, summary) ? badge("open", "nothing tested") : badge("good", "passed");
     auto level = report.suite == Suite::timelines
                      ? fmt::format("<p>Level: {}</p>\n<p>Timing: {}</p>\n",
                                    level_in_words(report.implementation.level), timing_text(report.timing))

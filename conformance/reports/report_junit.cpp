@@ -116,7 +116,7 @@ std::string junit_report(Report const& report, Summary const& summary) {
     add_property(properties, "platform", report.platform);
     add_property(properties, "reproduce", report.reproduce);
     for (auto const& warning : all_warnings(report)) add_property(properties, "warning", warning);
-    for (auto const& caveat : pass_caveats(report, summary)) add_property(properties, "caveat", caveat);
+    for (auto const& caveat : ci_caveats(report, summary)) add_property(properties, "caveat", caveat);
     add_checks(suite, report, summary);
     double seconds = 0;
     for (auto const& one : report.cases) {

@@ -62,7 +62,7 @@ std::string tap_report(Report const& report, Summary const& summary) {
         text += fmt::format("ok {} - reading {}\n", ++number,
                             for_tap(conformance::text(reading, summary.profile.of(reading))));
     for (auto const& warning : all_warnings(report)) text += diagnostic("warning: " + warning);
-    for (auto const& caveat : pass_caveats(report, summary)) text += diagnostic("caveat: " + caveat);
+    for (auto const& caveat : ci_caveats(report, summary)) text += diagnostic("caveat: " + caveat);
     for (auto const& line : report.ratchet) text += fmt::format("not ok {} - {}\n", ++number, for_tap(line));
     if (report.ending == Ending::interrupted) text += "Bail out! " + early_ending_text(report) + "\n";
     return text;

@@ -49,4 +49,11 @@ std::vector<std::string> pass_caveats(Report const& report, Summary const& summa
     return caveats;
 }
 
+std::vector<std::string> ci_caveats(Report const& report, Summary const& summary) {
+    auto caveats = pass_caveats(report, summary);
+    if (passes_untested(report, summary))
+        caveats.emplace_back("This run passes with nothing tested: every case was skipped.");
+    return caveats;
+}
+
 }  // namespace ssbroute::conformance

@@ -22,4 +22,7 @@ std::vector<std::string> run_caveats(Report const& report);
 /// The caveats of the run and of its answers, as printable text. Empty if the run fails.
 std::vector<std::string> pass_caveats(Report const& report, Summary const& summary);
 
+/// The same for JUnit and TAP. They have no line for the result, so "nothing tested" is a caveat there.
+std::vector<std::string> ci_caveats(Report const& report, Summary const& summary);
+
 }  // namespace ssbroute::conformance

@@ -272,6 +272,12 @@ bool passes(Report const& report, Summary const& summary) {
            summary.new_failures == 0 && report.ratchet.empty() && summary.profile.is_consistent();
 }
 
+bool passes_untested(Report const& report, Summary const& summary) {
+    return passes(report, summary) &&
+           is_nothing_tested(report.cases.size(), summary.count(Verdict::unsupported),
+                             summary.count(Verdict::differs));
+}
+
 std::size_t times_asked(CaseReport const& report) {
     std::size_t asked = 0;
     for (auto const& seen : report.seen) asked += seen.times;

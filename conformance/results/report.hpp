@@ -266,6 +266,13 @@ std::span<AnyReading const> readings_of(Report const& report);
 /// with one reading of each question.
 bool passes(Report const& report, Summary const& summary);
 
+/// Whether every case is unsupported or differs, so that a pass means "nothing tested".
+constexpr bool is_nothing_tested(std::size_t cases, std::size_t unsupported, std::size_t differing) {
+    return unsupported + differing == cases;
+}
+/// Whether the run passes in that way.
+bool passes_untested(Report const& report, Summary const& summary);
+
 /// How often a permitted outcome or history came.
 enum class Frequency : std::uint8_t { never, sometimes, always };
 struct OutcomeFrequency {

@@ -191,6 +191,35 @@ for one in parse("report.xml").iterfind(".//property[@name=\"caveat\"]"): print(
     [ "$output" = failed ]
 }
 
+@test "JUnit and TAP say that nothing was tested, and a merge goes by its totals" {
+    local silent
+    silent=$(always '{"unsupported": "everything"}')
+    run -0 ci_caveats conform --transcribed --impl "$silent"
+    [[ ${#lines[@]} -eq 2 && ${lines[0]} == *'nothing tested'* && ${lines[1]} == "${lines[0]}" ]]
+    run -1 grep '^not ok' report.tap
+    run -0 conform --transcribed --impl "$silent" --report json=report.json --report html=report.html
+    [ "$(grep -c 'nothing tested' <<<"$output")" -eq 1 ]
+    [ "$(grep -o 'nothing tested' report.html | wc -l)" -eq 1 ]
+    run -1 grep 'nothing tested' report.json
+    run -0 ci_caveats conform --transcribed --strict --impl "$silent"
+    [ "$output" = failed ]
+
+    # One command for all shards, so that their reports can be merged.
+    echo "$silent" >adapter.sh
+    for shard in 1 2; do conform --transcribed --shard "$shard/2" --impl 'bash adapter.sh' --report "json=$shard.json"; done
+    run -0 ci_caveats "$SSBROUTE" report merge 1.json 2.json
+    [ "$(grep -c 'nothing tested' <<<"$output")" -eq 2 ]
+    always '{"outcome": {"outcome": "delay"}}' >adapter.sh
+    conform --help | sed -n '/"id": "mine/,/^$/p' >first.json
+    sed 's/"id": "mine/"id": "yours/' first.json >second.json
+    conform --cases first.json --cases second.json --shard 1/2 --impl 'bash adapter.sh' --report json=1.json
+    echo "$silent" >adapter.sh
+    run -0 ci_caveats conform --cases first.json --cases second.json --shard 2/2 --impl 'bash adapter.sh' --report json=2.json
+    shows 'nothing tested'
+    run -0 ci_caveats "$SSBROUTE" report merge 1.json 2.json
+    [ -z "$output" ]
+}
+
 @test "a profile's own answer is counted unless the case lists it" {
     echo '{"readings": {"absent-service-incoming": "delay"}}' >profile.json
     local delaying=(--cases corpus --profile profile.json --impl "$router --reading absent-service-incoming=delay")

@@ -166,7 +166,8 @@ ExitStatus Fuzz::run() const {
         if (result->contested > 0)
             output.line(conformance::contested_caveat({result->contested}, options.declared));
     }
-    bool const is_untested = result->asked > 0 && result->unsupported + result->tolerated == result->asked;
+    bool const is_untested = result->asked > 0 && conformance::is_nothing_tested(
+                                                      result->asked, result->unsupported, result->tolerated);
     if (!passed || is_untested)
         output.line(
             result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));

@@ -324,7 +324,8 @@ std::string counts_text(conformance::Identity const& implementation, conformance
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
                         std::size_t cases, std::size_t differing) {
     auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
-    if (passed && unsupported + differing == cases) text = styled("nothing tested", Style::open);
+    if (passed && conformance::is_nothing_tested(cases, unsupported, differing))
+        text = styled("nothing tested", Style::open);
     std::vector<std::string_view> inconsistent;
     for (auto const& reading : conformance::all_readings)
         if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading)))
