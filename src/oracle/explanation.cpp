@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "oracle/why_not.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute {
 namespace {
@@ -93,10 +94,11 @@ Expected<std::vector<ExplainedOutcome>> explained_answer_within(Limits const& li
     if (!answer) return tl::unexpected(std::move(answer.error()));
     auto const routes = routes_to_explain(process.scenario());
     if (routes > limits.explanations / answer->size())
-        return tl::unexpected(Error{
-            "", fmt::format("{} routes for each of {} outcomes need more than {} explanations; raise the "
-                            "limit 'explanations' to see them",
-                            routes, answer->size(), limits.explanations)});
+        return tl::unexpected(
+            Error{"", fmt::format("{} for {}{} {} more than {}; raise the limit 'explanations' to see them",
+                                  counted(routes, "route"), answer->size() == 1 ? "" : "each of ",
+                                  counted(answer->size(), "outcome"), inflected(routes, "needs", "need"),
+                                  counted(limits.explanations, "explanation"))});
     std::vector<ExplainedOutcome> result;
     result.reserve(answer->size());
     for (auto& found : *answer)

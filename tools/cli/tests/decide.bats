@@ -66,7 +66,8 @@ answers() {
 
 @test "an explanation with too many routes is refused, and --explanations raises the limit" {
     ssbroute decide --json --explain --explanations 2 either.json
-    refused "either.json: 1 routes for each of 2 outcomes" ssbroute decide --json --explain --explanations 1 either.json
+    refused "either.json: 1 route for each of 2 outcomes needs more than 1 explanation;" \
+        ssbroute decide --json --explain --explanations 1 either.json
 }
 
 @test "options may stand behind the files" {
