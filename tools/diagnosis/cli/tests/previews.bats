@@ -98,7 +98,7 @@ six_fixes() {
     [[ $output != *'is stopped'* && $output != *'was not used'* ]]
     sed '/ALTER ENDPOINT/s/STARTED/STOPPED/' fix.sql >ineffective.sql
     run -0 ssbroute lint --fail-on warning "${input[@]}" ineffective.sql again*.sql
-    contains 'last five'
+    contains 'last five' 'as a file argument'
 }
 
 @test "every fix is a preview if the setup precedes the queue" {

@@ -95,13 +95,14 @@ std::optional<Reported> Baselines::fix_limit_note(Servers const& servers) const 
     if (fix_files_.size() <= most_previewed_fixes ||
         !diagnosis::any_of(servers.all(), [&](Server const& one) { return !exported_.contains(&one); }))
         return std::nullopt;
-    return Reported{.place = {fix_files_.front()},
-                    .severity = Severity::note,
-                    .message =
-                        "generated fixes before the last five count like your own scripts; to preview them "
-                        "for a server that only scripts describe, list its setup before the exports",
-                    .is_advisory = true,
-                    .explains_result = true};
+    return Reported{
+        .place = {fix_files_.front()},
+        .severity = Severity::note,
+        .message =
+            "generated fixes before the last five count like your own scripts; to preview them "
+            "for a server that only scripts describe, list its setup as a file argument before the exports",
+        .is_advisory = true,
+        .explains_result = true};
 }
 
 ImportedPreview Baselines::take() {
