@@ -23,18 +23,28 @@ pugi::xml_node add_case(pugi::xml_node suite, std::string const& group, std::str
     return one;
 }
 
-void add_failure(pugi::xml_node one, char const* element, std::string const& type,
-                 std::string const& message) {
+void add_failure(pugi::xml_node one, char const* element, std::string const& type, std::string const& message,
+                 std::string const& details = "") {
     auto failure = one.append_child(element);
     set(failure, "type", type);
     set(failure, "message", message);
-    set_text(failure, message);
+    set_text(failure, message + details);
 }
 
 // JUnit tells failures, which were judged, from errors, which could not be.
 char const* element_of(Verdict verdict) { return verdict <= Verdict::violates ? "failure" : "error"; }
 
-void add(pugi::xml_node suite, Report const& run, CaseReport const& report) {
+// The paragraphs that follow a failing case's message.
+std::string failure_details(Summary const& summary, CaseReport const& report, std::string const& opening) {
+    std::string text;
+    if (auto const found = summary.explain_commands.find(report.id); found != summary.explain_commands.end())
+        text = "\n\nTo explain this case, run:\n" + found->second;
+    return opening.empty() ? text : text + "\n\n" + opening;
+}
+
+// The first case that fails the run takes `opening`, and leaves it empty.
+void add(pugi::xml_node suite, Report const& run, Summary const& summary, CaseReport const& report,
+         std::string& opening) {
     auto const slash = report.id.rfind('/');
     bool const has_group = slash != std::string::npos;
     auto one = add_case(suite, has_group ? report.id.substr(0, slash) : "",
@@ -42,7 +52,8 @@ void add(pugi::xml_node suite, Report const& run, CaseReport const& report) {
     set(one, "time", fmt::format("{:.3f}", report.seconds));
     auto const type = std::string(id(report.verdict));
     if (fails(run, report))
-        add_failure(one, element_of(report.verdict), type, report.explanation);
+        add_failure(one, element_of(report.verdict), type, report.explanation,
+                    failure_details(summary, report, std::exchange(opening, "")));
     else if (report.known == Known::yes || report.verdict == Verdict::unsupported ||
              report.verdict == Verdict::differs)
         set(one.append_child("skipped"), "message",
@@ -63,8 +74,6 @@ void add_checks(pugi::xml_node suite, Report const& report, Summary const& summa
             auto one = add_case(suite, "profile", std::string(reading.id));
             set_text(one.append_child("system-out"), text(reading, summary.profile.of(reading)));
         }
-    for (auto const& line : report.ratchet)
-        add_failure(add_case(suite, "known failures", line), "failure", "ratchet", line);
     if (report.ending == Ending::interrupted)
         add_failure(add_case(suite, "checks", "complete"), "failure", "interrupted",
                     early_ending_text(report));
@@ -119,10 +128,13 @@ std::string junit_report(Report const& report, Summary const& summary) {
     for (auto const& caveat : ci_caveats(report, summary)) add_property(properties, "caveat", caveat);
     add_checks(suite, report, summary);
     double seconds = 0;
+    auto opening = summary.opening;
     for (auto const& one : report.cases) {
-        add(suite, report, one);
+        add(suite, report, summary, one, opening);
         seconds += one.seconds;
     }
+    for (auto const& line : report.ratchet)
+        add_failure(add_case(suite, "known failures", line), "failure", "ratchet", line);
 
     auto const total = static_cast<std::size_t>(
         std::distance(suite.children("testcase").begin(), suite.children("testcase").end()));

@@ -51,6 +51,7 @@ std::string tap_report(Report const& report, Summary const& summary) {
                 diagnostic("timing: " + timing_text(report.timing));
     if (auto const parameters = parameters_text(report); !parameters.empty())
         text += diagnostic("declared parameters: " + parameters);
+    if (!summary.opening.empty()) text += diagnostic(summary.opening);
     std::size_t number = 0;
     for (auto const& check : report.checks) {
         bool const held = check.held == Held::yes;

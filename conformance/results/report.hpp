@@ -213,6 +213,10 @@ struct Summary {
     std::optional<SmallestFailure> smallest_failure;
     /// The wording of each rule, by id. The caller adds it, because the kit does not embed the specification.
     std::map<std::string, std::string, std::less<>> rule_texts;
+    /// The paragraphs that open the terminal's report, as plain text. The caller adds them too.
+    std::string opening;
+    /// The command that explains each failing decision, by case id. Also from the caller.
+    std::map<std::string, std::string> explain_commands;
     /// The most frequent first.
     std::vector<UnsupportedReason> unsupported;
 

@@ -9,6 +9,7 @@ conformance_command_tests = files(
     'conform_evidence.bats',
     'conform_exhaustive.bats',
     'conform_explanations.bats',
+    'conform_failures.bats',
     'conform_laws.bats',
     'conform_optional.bats',
     'conform_outputs.bats',
@@ -31,7 +32,7 @@ conformance_environment.set('ADAPTER', cpp_adapter.full_path())
 conformance_environment.set('SAMPLE_TESTS', sample_tests.full_path())
 conformance_environment.set('PRINT_VERDICTS', print_verdicts.full_path())
 # The others sweep whole suites, or many variants of a router.
-quick_files = files('conform_outputs.bats', 'conform_reports.bats', 'interrupts.bats')
+quick_files = files('conform_failures.bats', 'conform_outputs.bats', 'conform_reports.bats', 'interrupts.bats')
 foreach file : conformance_command_tests
     test(
         'command @0@'.format(fs.stem(file)),

@@ -22,6 +22,7 @@
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
 #include "cli/text/exit_warnings.hpp"
+#include "cli/text/explain_commands.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
@@ -401,17 +402,15 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto summary = diagnose(report, *options);
     // The diagnosis starts more processes.
     report.exit_warning = exits_->warning(report.command);
-    return conclude(report, std::move(summary), reports_);
+    return conclude(report, std::move(summary), reports_, paths_);
 }
 
 conformance::Summary Conform::diagnose(Report const& report, conformance::RunOptions const& options) const {
     auto summary = summarize(report);
     if (results_.empty()) conformance::investigate(summary, report, options, stop_on_interrupt());
-    if (auto& example = summary.smallest_failure) {
-        auto command = "ssbroute decide --explain --case " + shell_word(example->case_id);
-        for (auto const& path : paths_) command += " " + shell_word(path);
-        example->notes.push_back("To explain the whole case, run: " + command);
-    }
+    if (auto& example = summary.smallest_failure)
+        example->notes.push_back("To explain the whole case, run: " +
+                                 explain_command(example->case_id, paths_));
     return summary;
 }
 

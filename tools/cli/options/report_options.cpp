@@ -8,6 +8,7 @@
 
 #include "api/catalogue.hpp"
 #include "api/embedded.hpp"
+#include "cli/text/explain_commands.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/reports/comparison.hpp"
@@ -16,6 +17,7 @@
 #include "conformance/reports/report_junit.hpp"
 #include "conformance/reports/report_tap.hpp"
 #include "io/output/output_file.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -125,9 +127,14 @@ ExitStatus ReportOptions::write(Report const& report, Summary const& summary) co
     return result;
 }
 
-ExitStatus conclude(Report const& report, Summary summary, ReportOptions const& options) {
+ExitStatus conclude(Report const& report, Summary summary, ReportOptions const& options,
+                    std::vector<std::string> const& case_paths) {
     for (auto& rule : api::parse_catalogue(embedded::routing()))
         summary.rule_texts.emplace(std::move(rule.id), std::move(rule.text));
+    if (!options.wanted.empty()) {
+        summary.opening = trim_end(opening_text(report, summary, unstyled));
+        summary.explain_commands = explain_commands(report, case_paths);
+    }
     if (auto const status = options.write(report, summary); status != ExitStatus::done) return status;
     if (!options.use_standard_output()) {
         Output output;

@@ -38,8 +38,8 @@ struct ReportOptions {
 };
 
 /// Writes the reports and, for people, what failed, the profile and the counts. `failure` if the run does not
-/// pass.
+/// pass. `case_paths` are the values of --cases, which a merge does not have.
 ExitStatus conclude(conformance::Report const& report, conformance::Summary summary,
-                    ReportOptions const& options);
+                    ReportOptions const& options, std::vector<std::string> const& case_paths = {});
 
 }  // namespace ssbroute::cli

@@ -46,5 +46,7 @@ enum class Style : std::uint8_t { plain, bold, dim, good, bad, open };
 
 /// Marks text for a terminal; leaves it as it is where standard output is none, or NO_COLOR is set.
 std::string styled(std::string_view text, Style style);
+inline std::string unstyled(std::string_view text, Style /*style*/) { return std::string(text); }
+using Styler = std::string (*)(std::string_view, Style);
 
 }  // namespace ssbroute::cli

@@ -43,11 +43,11 @@ std::string indented(std::string const& text) {
     return result;
 }
 
-std::string causes_text(Summary const& summary) {
+std::string causes_text(Summary const& summary, Styler style) {
     if (summary.causes.empty()) return "";
     std::string text = "Likely cause:\n";
     for (auto const& cause : summary.causes) {
-        text += fmt::format("{}  {}\n    {}\n", styled(cause.rule, Style::bold), cause.evidence,
+        text += fmt::format("{}  {}\n    {}\n", style(cause.rule, Style::bold), cause.evidence,
                             summary.rule_text(cause.rule));
         if (!summary.smallest_failure)
             text += fmt::format("    Simplest case: {}\n", printable(cause.simplest));
@@ -55,27 +55,28 @@ std::string causes_text(Summary const& summary) {
     return text + "\n";
 }
 
-std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary const& summary) {
+std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary const& summary,
+                                Styler style) {
     if (steps.applied.empty()) return "";
     auto text = fmt::format("Expected steps to {}:\n", printable(steps.outcome));
     for (auto const& step : steps.applied)
         text += fmt::format("    {:<13}{}\n    {:<13}{}\n", step.rule, printable(step.result), "",
-                            styled(summary.rule_text(step.rule), Style::dim));
+                            style(summary.rule_text(step.rule), Style::dim));
     for (auto const& route : steps.not_taken) text += fmt::format("    {}\n", printable(route));
     return text + "\n";
 }
 
-std::string smallest_failure_text(Report const& report, Summary const& summary) {
+std::string smallest_failure_text(Report const& report, Summary const& summary, Styler style) {
     auto const& example = summary.smallest_failure;
     if (!example) return "";
     auto text = fmt::format("Smallest failing scenario, {} {}:\n{}\n    {}\n",
                             example->is_reduced ? "reduced from" : "from", printable(example->case_id),
                             indented(conformance::scenario_text(example->scenario)),
-                            styled(printable(example->explanation), Style::bold));
+                            style(printable(example->explanation), Style::bold));
     auto const steps = expected_steps(example->scenario, report.declared, example->replied);
     if (!steps.mistake.empty()) text += fmt::format("    {}\n", visible(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));
-    return text + "\n" + expected_steps_text(steps, summary);
+    return text + "\n" + expected_steps_text(steps, summary, style);
 }
 
 std::string examples_text(Report const& report, Summary const& summary) {
@@ -275,6 +276,10 @@ std::string known_failures_text(Report const& report) {
 
 }  // namespace
 
+std::string opening_text(Report const& report, Summary const& summary, Styler style) {
+    return smallest_failure_text(report, summary, style) + causes_text(summary, style);
+}
+
 std::string case_text(CaseReport const& one) {
     auto const known = one.known == conformance::Known::yes ? " (known)" : "";
     auto passage = is_example(one) ? fmt::format(" (Microsoft's {})", printable(one.transcribes)) : "";
@@ -340,7 +345,7 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
 std::string report_text(Report const& report, Summary const& summary) {
     bool const is_brief = is_unfinished_router(report, summary);
     std::size_t const most_shown = is_brief ? 3 : 20;
-    auto text = smallest_failure_text(report, summary) + causes_text(summary);
+    auto text = opening_text(report, summary, styled);
     for (auto const& check : report.checks)
         if (check.held == conformance::Held::no)
             text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "cli/exit_status.hpp"
+#include "cli/text/output.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/results/report.hpp"
 #include "conformance/runner/runner.hpp"
@@ -15,6 +16,10 @@ namespace ssbroute::cli {
 
 /// The smallest failing scenario, its likely cause, the nonconforming cases and the overall result.
 std::string report_text(conformance::Report const& report, conformance::Summary const& summary);
+
+/// The paragraphs that open `report_text`, JUnit and TAP. Empty if no case fails the run.
+std::string opening_text(conformance::Report const& report, conformance::Summary const& summary,
+                         Styler style);
 
 // Sections of `report_text`, for runs that do not produce a Report.
 
