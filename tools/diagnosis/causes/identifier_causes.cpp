@@ -97,7 +97,8 @@ MaybeCause chosen_route_is_stale(TripHop const& at) {
     if (!is_surplus) std::erase_if(sites, has_route);
     auto const site = *likely_destination(source, {std::move(sites)});
     bool const knows_identifier = at.estate.server(site.server).knows_identifier(site.database);
-    if (!knows_identifier && local_owner(source, *route)) {
+    if (!knows_identifier && (local_owner(source, *route) ||
+                              has_wrong_identifier(at.estate, {at.service(), route->broker_instance}))) {
         auto found = stale(source, *route, site, std::nullopt);
         found.advice = fmt::format("Set the route's BROKER_INSTANCE to the service_broker_guid of {}.",
                                    describe_site(source, site));

@@ -1,6 +1,7 @@
 #include "diagnosis/estate/copies.hpp"
 
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/model/built_in_services.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -66,6 +67,17 @@ bool may_receive(Estate const& estate, Site const& site, Addressee const& addres
     auto const* database = estate.routing(site.server).database(site.database);
     if (database == nullptr || has_other_identifier(estate, site, addressee)) return false;
     return has_service(*database, addressee.service) || has_unknown_services(estate, site);
+}
+
+bool has_wrong_identifier(Estate const& estate, Addressee const& addressee) {
+    if (!addressee.identifier || is_built_in(addressee.service)) return false;
+    auto const& owners = estate.sites_with(*addressee.identifier);
+    return !owners.empty() && !any_of(owners, [&](Site const& owner) {
+        auto const& server = estate.server(owner.server);
+        return has_service(estate.database(owner), addressee.service) ||
+               server.is_service_in_doubt(owner.database, addressee.service) ||
+               (!server.facts(owner.database).has_service_list && has_unknown_services(estate, owner));
+    });
 }
 
 std::string site_name(Estate const& estate, Site const& site) {

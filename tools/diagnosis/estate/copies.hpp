@@ -26,6 +26,10 @@ bool has_unknown_services(Estate const& estate, Site const& site);
 /// Whether the database could be the addressee if it were online and enabled.
 bool may_receive(Estate const& estate, Site const& site, Addressee const& addressee);
 
+/// Whether the identifier belongs to given databases, and all of them lack the service. A database whose
+/// services are unknown or in doubt may have it, and every database has the built-in services.
+bool has_wrong_identifier(Estate const& estate, Addressee const& addressee);
+
 /// Whether the database is known to have another broker identifier than the addressee.
 bool has_other_identifier(Estate const& estate, Site const& site, Addressee const& addressee);
 

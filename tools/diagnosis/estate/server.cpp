@@ -67,10 +67,14 @@ bool Server::is_standby(std::string_view database) const {
            is_known_to_be(role, ReplicaRole::resolving) || standby_copies.contains(database);
 }
 
+bool Server::is_service_in_doubt(std::string_view database, ServiceName const& service) const {
+    auto const& doubted = facts(database).doubted_services;
+    return doubted.contains(service.text()) || doubted.contains(any_name);
+}
+
 bool Server::lacks_service(std::string const& database, ServiceName const& service) const {
     auto const& known = facts(database);
-    if (has_service(*instance.database(database), service) ||
-        known.doubted_services.contains(service.text()) || known.doubted_services.contains(any_name))
+    if (has_service(*instance.database(database), service) || is_service_in_doubt(database, service))
         return false;
     return known.has_service_list || assumed(Unknown::services) == nullptr ||
            known.dropped_services.contains(service.text());

@@ -57,6 +57,8 @@ struct Server {
     [[nodiscard]] bool knows_identifier(std::string_view database) const {
         return identified.contains(database);
     }
+    /// Whether a statement that was not evaluated may have created or dropped the service.
+    [[nodiscard]] bool is_service_in_doubt(std::string_view database, ServiceName const& service) const;
     /// Whether the input shows that the database does not have the service.
     [[nodiscard]] bool lacks_service(std::string const& database, ServiceName const& service) const;
     /// Whether the host is only assumed to be this server.

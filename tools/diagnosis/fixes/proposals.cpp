@@ -160,6 +160,9 @@ sql::Fix add_route(TripHop const& at, Route const* model) {
     sql::Fix fix{sql::EnableBroker{}};
     auto addressee = at.walk.addressee(at.hop);
     if (!at.identifier() && model != nullptr) addressee.identifier = model->broker_instance;
+    // A probe has the identifier of the route that it tests.
+    bool const is_from_route = !at.walk.message.to_broker_instance || at.conversation.is_implied;
+    if (is_from_route && has_wrong_identifier(at.estate, addressee)) addressee.identifier.reset();
     auto const destinations = destinations_of(at.estate, addressee);
     auto const destination = likely_destination(at, destinations);
     fix.keeps_addresses = model != nullptr && !misses_destination(at, *model, addressee, destinations);

@@ -9,7 +9,7 @@
 namespace ssbroute::diagnosis {
 
 /// A new route for the message in the hop's table. It keeps the addresses of `model`, a route of that table,
-/// unless the input shows them to be wrong.
+/// unless the input shows them to be wrong. It never copies a route's wrong identifier.
 sql::Fix add_route(TripHop const& at, Route const* model = nullptr);
 
 /// The same for a route of another table, whose addresses are suggested only if the target was not given.

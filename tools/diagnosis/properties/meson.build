@@ -32,6 +32,7 @@ script_properties = executable(
         'scripts/previews_test.cpp',
         'scripts/queues_test.cpp',
         'scripts/values_test.cpp',
+        'scripts/wrong_identifiers_test.cpp',
     ),
     dependencies: [api_dep, formats_dep, rapidcheck, gtest, gmock],
     override_options: 'optimization=0',
