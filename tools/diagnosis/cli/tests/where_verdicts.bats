@@ -200,6 +200,19 @@ local_dialog() {
     contains "Stock from Shop: deliver" "not used, at shop.sql:5" "dialog not evaluated"
 }
 
+@test "dynamic SQL that may not run keeps that note, and its errors stay silent" {
+    local condition="IF OBJECT_ID('p', 'P') IS NULL"
+    local_dialog "$condition" "EXEC ('CREATE PROC p AS EXEC (''BEGIN DIALOG @h FROM SERVICE Till TO SERVICE @to'')')"
+    run -0 ssbroute where --check shop.sql
+    contains "not used, at shop.sql:5" "dialog not evaluated"
+    local_dialog "$condition" "EXEC ('CREATE ROUTE Spare WITH SERVICE_NAME = ''Other'', ADDRESS')"
+    run -0 ssbroute import shop.sql
+    [[ $output != *expected* ]]
+    local_dialog "" "EXEC ('CREATE ROUTE Spare WITH SERVICE_NAME = ''Other'', ADDRESS')"
+    run ssbroute import shop.sql
+    contains expected
+}
+
 @test "a qualified name refers to the server with the short name" {
     local disable=$'\nALTER DATABASE Parts SET DISABLE_BROKER;'
     answers 'blocked broker-disabled' ":connect depot.example$disable"

@@ -66,23 +66,6 @@ std::string quoted_name(std::string_view name, std::string_view delimiters) {
     return quoted + delimiters.back();
 }
 
-// Stops early if the work runs out.
-std::string with_replaced(std::string const& text, std::string const& pattern, std::string const& piece,
-                          Work& work) {
-    auto const lowercase = ascii::lower(text);
-    auto const wanted = ascii::lower(pattern);
-    std::string result;
-    std::size_t from = 0;
-    work.take(text.size() * pattern.size());
-    while (!wanted.empty() && work.take(piece.size())) {
-        auto const at = lowercase.find(wanted, from);
-        if (at == std::string::npos) break;
-        result.append(text, from, at - from).append(piece);
-        from = at + wanted.size();
-    }
-    return result.append(text, from);
-}
-
 enum class Case : std::uint8_t { counts, does_not_count };
 
 std::string_view without_trailing_spaces(std::string_view text) { return trim_end(text, " "); }
@@ -282,6 +265,22 @@ Value with_length(Value value, std::optional<std::size_t> length) {
     return value;
 }
 
+std::string with_replaced(std::string const& text, std::string const& pattern, std::string const& piece,
+                          Work& work) {
+    if (!work.take(text.size() * std::max<std::size_t>(pattern.size(), 1))) return "";
+    auto const lowercase = ascii::lower(text);
+    auto const wanted = ascii::lower(pattern);
+    std::string result;
+    std::size_t from = 0;
+    while (!wanted.empty() && work.take(piece.size())) {
+        auto const at = lowercase.find(wanted, from);
+        if (at == std::string::npos) break;
+        result.append(text, from, at - from).append(piece);
+        from = at + wanted.size();
+    }
+    return result.append(text, from);
+}
+
 Value Evaluation::value(Operand const& operand) {
     switch (operand.kind) {
         case Operand::Kind::constant:
@@ -393,6 +392,7 @@ Value Evaluation::quoted(std::vector<Operand> const& arguments) {
     auto const delimiters = delimiters_for(quote.text);
     // Microsoft documents NULL for any other character, and nothing for any other length.
     if (delimiters.empty()) return utf_16_length(quote.text) == 1 ? null_value() : Value();
+    if (!work_.take(name.size())) return {};
     if (name.kind != Value::Kind::not_known)
         return with_length(name, tsql::sysname_length) == name
                    ? text_value(quoted_name(name.text, delimiters))

@@ -56,6 +56,10 @@ Value one_of(Value const& first, Value const& second);
 /// The value in a type of this length. Only fully known text is truncated.
 Value with_length(Value value, std::optional<std::size_t> length);
 
+/// Replaces each occurrence of the pattern, ignoring case. The result is incomplete if the work runs out.
+std::string with_replaced(std::string const& text, std::string const& pattern, std::string const& piece,
+                          Work& work);
+
 /// Case-sensitive LIKE, with `%` and `_` but without `[...]`.
 bool is_like(std::string_view text, std::string_view pattern);
 

@@ -292,7 +292,8 @@ struct text_types {
     static constexpr auto all = std::to_array<std::string_view>(
         {"char", "nchar", "nvarchar", "sysname", "uniqueidentifier", "varchar"});
 };
-struct text_type : node<Kind::type, keyword_among<text_types>, _, opt<enclosed<token>>> {};
+struct text_type_name : sor<keyword_among<text_types>, seq<one<'['>, keyword_among<text_types>, one<']'>>> {};
+struct text_type : node<Kind::type, text_type_name, _, opt<enclosed<token>>> {};
 template <typename Value>
 struct conversion : sor<seq<word<"CAST">, open_parenthesis, Value, word<"AS">, text_type, one<')'>>,
                         seq<word<"CONVERT">, open_parenthesis, text_type, comma, Value, one<')'>>> {};

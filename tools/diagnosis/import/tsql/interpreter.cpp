@@ -42,13 +42,6 @@ bool only_stops(std::vector<Statement> const& statements) {
            !concerns_routing(statements);
 }
 
-// What sp_MSforeachdb makes of a text.
-std::string with_name(std::string_view text, std::string_view database) {
-    std::string result;
-    for (char const c : text) result += c == '?' ? std::string(database) : std::string(1, c);
-    return result;
-}
-
 // Quotes only the text before the first unknown piece.
 std::string description_of(std::string_view dynamic_sql) {
     auto const piece = dynamic_sql.find(unknown_text);
@@ -645,7 +638,7 @@ void Interpreter::run_dynamic(std::string const& text, ExecuteString const& stat
             fmt::format("message 217: dynamic SQL is nested more than {} levels deep", deepest_execution)});
     if (statement.for_each_database) {
         for (auto const& database : session_.server().databases())
-            run_text(with_name(text, database), statement, scope().database);
+            run_text(with_replaced(text, "?", database, work_), statement, scope().database);
     } else if (!statement.database) {
         run_text(text, statement, scope().database);
     } else if (auto const& name = statement.database->text; has_unknown_text(name)) {
@@ -665,12 +658,15 @@ void Interpreter::run_text(std::string const& text, ExecuteString const& stateme
         inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
     auto const parsed = parse(Batch::of_string(text, statement.text.place));
     if (!charge_parsing(parsed, work_)) return;
-    // An error in text that may not run, or that has unknown pieces, proves nothing.
-    if (paths_.doubt() != nullptr)
+    if (paths_.doubt() != nullptr) {
+        // An error in text that may not run, or that has unknown pieces, proves nothing.
+        for (auto const& one : parsed.reported)
+            if (one.is_omission) remarks_.add(one);
         session_.doubt(changes_in_unknown_pieces(text, database),
                        outermost({statement.text.place, description_of(text)}));
-    else if (!compiles(parsed))
+    } else if (!compiles(parsed)) {
         return;
+    }
     run_in_scope(parsed.statements, std::move(inner));
 }
 

@@ -1,4 +1,5 @@
 // The values that scripts compute, as a dialog's target shows them.
+#include <algorithm>
 #include <cstddef>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -61,6 +62,21 @@ TEST(TextLength, TruncatesInEachKindOfAssignment) {
 TEST(TextLength, TruncatesInConversions) {
     EXPECT_EQ(value_of("CAST('OrdersOld' AS varchar(6))"), "Orders");
     EXPECT_EQ(value_of("CONVERT(nchar(2), 'Orders') + '!'"), "Or!");
+}
+
+TEST(Conversion, MayHaveItsTypeInBrackets) {
+    EXPECT_EQ(value_of("CAST('OrdersOld' AS [varchar](6))"), "Orders");
+    EXPECT_EQ(value_of("CONVERT([NVARCHAR] (4), N'Orders')"), "Orde");
+    EXPECT_EQ(value_of("CAST(" + literal(31) + " AS [char])").size(), 30U);
+    EXPECT_EQ(queried("SELECT @v = CAST([service_broker_guid] AS [VARCHAR](50)) FROM sys.databases WHERE "
+                      "name = 'Shop'"),
+              shop_guid);
+}
+
+TEST(Conversion, IsUnknownForAUserDefinedType) {
+    for (std::string const type :
+         {"[ShortName]", "[dbo].[varchar]", "[varchar].[Name]", "[varchar(6)]", "[varchar]]]"})
+        EXPECT_EQ(value_of("CAST('Orders' AS " + type + ")"), "unknown") << type;
 }
 
 TEST(TextLength, HasDefaults) {
@@ -180,6 +196,45 @@ TEST(QuoteName, IsNotNullIfItsArgumentsAreNotFullyKnown) {
     EXPECT_EQ(value_of("QUOTENAME(@name + " + literal(129) + ")"), "unknown");
     EXPECT_THAT(value_after("DECLARE @v nvarchar(max) = QUOTENAME(DB_NAME() + " + literal(125) + ")"),
                 HasSubstr("[(unnamed)x"));
+}
+
+bool reaches_limit(std::string const& script) {
+    auto const imported = import_of({{"s.sql", "CREATE QUEUE Q\n" + script}});
+    return std::any_of(imported.reported.begin(), imported.reported.end(), [](auto const& one) {
+        return one.message.find("exceeds the evaluation limit") != std::string::npos;
+    });
+}
+
+// Each call doubles the closing brackets.
+std::string quoting(std::string expression, int calls) {
+    for (int call = 0; call < calls; ++call) expression.insert(0, "QUOTENAME(").append(")");
+    return "DECLARE @v nvarchar(max) = " + expression;
+}
+
+TEST(EvaluationLimit, StopsNestedQuoteName) {
+    for (std::string const text : {"']' + @unknown", "DB_NAME()"}) {
+        EXPECT_TRUE(reaches_limit(quoting(text, 40))) << text;
+        EXPECT_FALSE(reaches_limit(quoting(text, 10))) << text;
+    }
+}
+
+// Makes @long 2^doublings times as long.
+std::string doubling(int doublings) {
+    std::string script;
+    for (int i = 0; i < doublings; ++i) script += " SET @long = @long + @long";
+    return script;
+}
+
+TEST(EvaluationLimit, CountsEachCopyThatReplaceMakes) {
+    std::string branches;
+    for (int i = 0; i < 64; ++i)
+        branches += " WHEN " + std::to_string(i) + " THEN 'x" + std::to_string(i) + "'";
+    auto const replacing = [&](int doublings) {
+        return "DECLARE @long varchar(max) = 'x'" + doubling(doublings) +
+               " SET @long = REPLACE(@long, '', CASE @unknown" + branches + " END)";
+    };
+    EXPECT_TRUE(reaches_limit(replacing(21)));
+    EXPECT_FALSE(reaches_limit(replacing(10)));
 }
 
 constexpr auto piece = "'<' + CONVERT(char(36), service_broker_guid) + '>'";
