@@ -88,6 +88,7 @@ private:
 
     void look_at(ssbroute::formats::OtherwisePermitted const& otherwise) {
         auto const found = explore(golden_.timeline, otherwise.profile);
+        ASSERT_EQ(found.end, Histories::End::complete);
         EXPECT_EQ(texts_of(otherwise.permitted), texts_of(found.histories));
         auto const permitted = texts_of(golden_.permitted);
         for (auto const& history : otherwise.permitted) {

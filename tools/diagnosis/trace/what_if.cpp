@@ -19,10 +19,16 @@ bool arrives(RouteTrace const& trace) {
            trace.acknowledgement.arrival == Arrival::delivered && trace.reply.arrival == Arrival::delivered;
 }
 
-// Empty if the conversation works on every path.
+RouteTrace const* first_failure(Expected<RouteTraces> const& found) {
+    if (!found) return nullptr;
+    auto const failure = std::find_if_not(found->traces.begin(), found->traces.end(), arrives);
+    return failure == found->traces.end() ? nullptr : &*failure;
+}
+
+// Empty if the search finished, and the conversation works on every path.
 std::string why_unchecked(Expected<RouteTraces> const& found) {
     if (!found) return found.error().message;
-    if (!std::all_of(found->traces.begin(), found->traces.end(), arrives)) return "it already fails";
+    if (first_failure(found) != nullptr) return "it already fails";
     return found->end == Histories::End::complete ? "" : "it has too many paths";
 }
 
@@ -98,13 +104,15 @@ LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime
         std::set<Link> used;
         for (auto const& trace : now->traces) used.merge(links.of(trace));
         for (auto const& link : used) {
-            auto& list = stopped[link];
             LinkReach const failure{link.first, link.second, Reach::down};
             auto const then = trace_route(timeline, conversation, at, profile, failure);
-            if (!then) continue;
-            auto const lost = std::find_if_not(then->traces.begin(), then->traces.end(), arrives);
-            if (lost == then->traces.end()) continue;
-            for (auto const one : group) list.push_back({one, links.holder(*lost)});
+            if (auto const* lost = first_failure(then)) {
+                for (auto const one : group) stopped[link].push_back({one, links.holder(*lost)});
+            } else if (auto const reason = why_unchecked(then); !reason.empty()) {
+                for (auto const one : group) result.unchecked.emplace(one, reason);
+            } else {
+                stopped.try_emplace(link);
+            }
         }
     }
     for (auto& [link, list] : stopped) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <rapidcheck.h>
 #include <utility>
 
 #include "diagnosis/trace/trace_route.hpp"
@@ -105,13 +106,19 @@ delivery::InstanceSetup simulated_server(Deployment const& deployment, std::size
             std::move(replicas)};
 }
 
+bool is_complete(delivery::RouteTraces const& found) {
+    return found.end == delivery::Histories::End::complete;
+}
+
+// An unfinished search without a failure proves nothing, so it discards the property's case.
 bool always_arrives(delivery::RouteTraces const& found) {
-    return !found.traces.empty() &&
-           std::all_of(found.traces.begin(), found.traces.end(), [](auto const& trace) {
-               constexpr auto delivered = delivery::Arrival::delivered;
-               return trace.message.arrival == delivered && trace.acknowledgement.arrival == delivered &&
-                      trace.reply.arrival == delivered;
-           });
+    bool const all_arrive = std::all_of(found.traces.begin(), found.traces.end(), [](auto const& trace) {
+        constexpr auto delivered = delivery::Arrival::delivered;
+        return trace.message.arrival == delivered && trace.acknowledgement.arrival == delivered &&
+               trace.reply.arrival == delivered;
+    });
+    RC_PRE(!all_arrive || is_complete(found));
+    return all_arrive && !found.traces.empty();
 }
 
 }  // namespace
@@ -171,7 +178,7 @@ RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& c
 RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation,
                    delivery::Timeline const& network) {
     auto const first = delivery::trace_route(network, conversation, now(), {}).value();
-    RoundTrip trip{always_arrives(first), always_arrives(first), {}};
+    RoundTrip trip{always_arrives(first), always_arrives(first), {}, is_complete(first)};
     for (auto const& trace : first.traces)
         if (trace.message.arrival == delivery::Arrival::delivered)
             trip.targets.insert(trace.message.hops.back().instance + "/" + trace.message.hops.back().object);

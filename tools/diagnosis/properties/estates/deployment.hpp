@@ -80,9 +80,12 @@ struct RoundTrip {
     bool works = true;
     /// Where the message can be delivered, as `server/database`.
     std::set<std::string> targets;
+    /// False if the search found a failure and did not finish, so that `targets` may lack some.
+    bool has_all_targets = true;
 };
 
-/// Runs the conversation in the simulator.
+/// Runs the conversation in the simulator. Discards the current RapidCheck case if the search reaches its
+/// bounds without finding a failure.
 RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation);
 RoundTrip simulate(Deployment const& deployment, delivery::Conversation const& conversation,
                    delivery::Timeline const& network);

@@ -76,6 +76,12 @@ bool all_messages_arrive(Deployment const& deployment) {
                        [&](auto const& one) { return simulate(deployment, one).works; });
 }
 
+std::set<std::string> all_targets(Deployment const& deployment, delivery::Conversation const& conversation) {
+    auto trip = simulate(deployment, conversation);
+    RC_PRE(trip.has_all_targets);
+    return std::move(trip.targets);
+}
+
 // Restoring the route to one load-balanced database, for a message that names it, unavoidably offers that
 // route to dialogs that name none (MATCH-3).
 bool rejoins_pool(Deployment const& fixed, delivery::Conversation const& conversation,
@@ -83,7 +89,7 @@ bool rejoins_pool(Deployment const& fixed, delivery::Conversation const& convers
     auto pool = old_trip.targets;
     for (auto const& other : fixed.waiting)
         if (other.to_service_name == conversation.to_service_name && other.to_broker_instance)
-            pool.merge(simulate(fixed, other).targets);
+            pool.merge(all_targets(fixed, other));
     return !conversation.to_broker_instance && new_trip.targets == pool;
 }
 
@@ -288,9 +294,10 @@ TEST(Estates, TheScriptBreaksNothingThatWorked) {
 }
 
 // Where a conversation's messages may go: to its targets in the healthy deployment, or where they go already.
-bool stays_within(RoundTrip const& trip, std::set<std::string> meant, RoundTrip before) {
-    meant.merge(before.targets);
-    return std::includes(meant.begin(), meant.end(), trip.targets.begin(), trip.targets.end());
+bool stays_within(std::set<std::string> const& targets, std::set<std::string> meant,
+                  std::set<std::string> before) {
+    meant.merge(before);
+    return std::includes(meant.begin(), meant.end(), targets.begin(), targets.end());
 }
 
 // Whether the omitted server has the database from which the last one was copied.
@@ -315,12 +322,11 @@ TEST(Estates, TheScriptSendsNothingToAnotherTenantOrFromACopy) {
             auto const plan = diagnose_exports(after, omitted).plan;
             after = updated(after, run_script(after, plan));
             for (auto const& one : before.waiting)
-                RC_ASSERT(stays_within(simulate(after, one), simulate(healthy, one).targets,
-                                       simulate(before, one)));
+                RC_ASSERT(stays_within(all_targets(after, one), all_targets(healthy, one),
+                                       all_targets(before, one)));
             for (auto const& one : before.copied)
-                for (auto const& target : simulate(after, one).targets)
-                    RC_ASSERT(target.starts_with("staging/") ||
-                              simulate(before, one).targets.contains(target));
+                for (auto const& target : all_targets(after, one))
+                    RC_ASSERT(target.starts_with("staging/") || all_targets(before, one).contains(target));
             if (!changes_something(plan)) break;
         }
     }));
