@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Checks that cross-reference.md lists every rule and reading, and that everything it cites exists. Prints TAP."""
+"""Checks that cross-reference.md lists every rule and reading, and that everything it cites exists.
+
+Also checks the list of inferences in readings.md against the notes. Prints TAP.
+"""
 import json
 import pathlib
 import re
@@ -51,6 +54,23 @@ def links_to_cases() -> set[str]:
     return links
 
 
+def marked_inferences() -> set[str]:
+    """The link target of each rule or section that has an "Inferred" note."""
+    targets = set()
+    for page in ("routing.md", "histories.md"):
+        for section in re.split(r"^#+ ", (SPEC / page).read_text(encoding="utf-8"), flags=re.MULTILINE):
+            title = section.partition("\n")[0]
+            anchor = title if title.isupper() else title.lower().replace(" ", "-")
+            if "**Inferred:**" in section:
+                targets.add(f"{page}#{anchor}")
+    return targets
+
+
+def listed_inferences() -> set[str]:
+    section = (SPEC / "readings.md").read_text(encoding="utf-8").partition("\n## Inferences\n")[2].partition("\n## ")[0]
+    return set(re.findall(r"^- \[[^]]+\]\(([^)]+)\)", section, re.MULTILINE))
+
+
 def main() -> None:
     rules, readings = links_to_entries("routing.md"), links_to_entries("readings.md")
     listed, marked = cited_transcriptions(), marked_transcriptions()
@@ -62,6 +82,8 @@ def main() -> None:
         "every reading is listed": readings - cited("readings"),
         "every transcription is listed under its passage": {link for link, _ in marked - listed},
         "every case listed under an example is marked as a transcription": dict(listed).keys() - dict(marked).keys(),
+        "every Inferred note is in the list of inferences": marked_inferences() - listed_inferences(),
+        "every listed inference has a note": listed_inferences() - marked_inferences(),
     }
     print(f"1..{len(checks)}")
     for number, (name, faults) in enumerate(checks.items(), 1):

@@ -105,13 +105,13 @@ def literal_checks(program: str) -> dict[str, bool]:
         return exit_status(program, "literal", [sys.executable, str(PYTHON_EXAMPLE / "broker.py")], answers, *selection)
 
     preferred, other = schema_answers(0), schema_answers(1)
-    sources_1_and_2 = section("readings.md", "How the preferred answer is selected").partition("\n3. ")[0]
-    decided = {reading: preferred[reading] for reading in re.findall(r"\]\(#([a-z-]+)\)", sources_1_and_2)}
+    selection = section("readings.md", "How the preferred answer is selected").partition("\n4. ")[0]
+    decided = {reading: preferred[reading] for reading in re.findall(r"\]\(#([a-z-]+)\)", selection)}
     departures = section("readings.md", "Departures from Microsoft's text")
     exceptions = {reading: other[reading] for reading in re.findall(r"^\| \[([a-z-]+)\]", departures, re.MULTILINE)}
     of_decisions = {reading: answer for reading, answer in exceptions.items() if reading != "fruitless-request"}
     checks = {
-        "literal.json has the answers of sources 1 and 2, and reverses the exceptions": shipped("literal") == decided | exceptions,
+        "literal.json has the answers of the named readings, and reverses the exceptions": shipped("literal") == decided | exceptions,
         "the Python router passes literal.json with the exceptions reversed": router(of_decisions) == 0,
         "the Python router fails literal.json with the preferred answers": router({}, "--filter", "readings/*") == 1,
         "the Python broker passes literal.json with fruitless-request reversed": broker(exceptions) == 0,
