@@ -27,7 +27,7 @@ load conform
 @test "violates: with the expected set, the rules and what came" {
     judged 1 "$drops"
     shows '^violates examples/1-default-configuration/'
-    shows 'expected deliver to .*, got drop \(SCOPE-1, .*\); no reading of the documentation permits it'
+    shows 'expected deliver to .*, got drop \(SCOPE-1, .*\); no reading of the specification permits it'
     shows '^failed$'
 }
 

@@ -228,7 +228,7 @@ listed_in_html() { grep -oE '<div id="[^"]+' "$1" | cut -d '"' -f 2 | paste -sd 
 
 @test "--exhaustive lists a failure that no reading permits first" {
     run -1 conform --exhaustive --every 1000 --profile preferred --impl "$router --reading forwarding-inactive=delay --deviate choose-1-left-out"
-    [[ ${lines[1]} == *'no reading of the documentation permits it'* ]]
+    [[ ${lines[1]} == *'no reading of the specification permits it'* ]]
 }
 
 @test "fuzz does not shrink a failure into one that a reading permits" {
@@ -236,6 +236,6 @@ listed_in_html() { grep -oE '<div id="[^"]+' "$1" | cut -d '"' -f 2 | paste -sd 
     # With these seeds, the router also fails a simpler scenario, but only by the reading no-match-incoming.
     for seed in 3 5; do
         run -1 "$SSBROUTE" fuzz --seed "$seed" --first --profile preferred --impl "$router --deviate expiry-ignored"
-        shows 'no reading of the documentation permits it'
+        shows 'no reading of the specification permits it'
     done
 }

@@ -40,7 +40,7 @@ suite = xml.parse("r.xml").getroot().find("testsuite")
 failures = [one for one in suite.iter("testcase") if one.find("failure") is not None]
 assert int(suite.get("failures")) == len(failures) > 5
 assert int(suite.get("tests")) == len(list(suite.iter("testcase")))
-assert "no reading of the documentation permits it" in failures[0].find("failure").get("message")
+assert "no reading of the specification permits it" in failures[0].find("failure").get("message")
 assert float(failures[0].get("time")) <= float(suite.get("time")) > 0
 assert all(len(one.get("time", "").partition(".")[2]) <= 3 for one in suite.iter())
 PYTHON

@@ -71,12 +71,12 @@ EOF
     shows_not "^violates .*Microsoft"
 }
 
-@test "a failure names exactly the inferred rules, with the sources in the specification" {
+@test "failures name three inferences, with the sources in the specification" {
     local marked rule source
-    marked=$(awk '/^### /{rule=$2} /Source:\*\* inferred/{print rule, $0}' "$root/spec/routing.md" | tr -d '*`')
+    marked=$(awk '/^### /{rule=$2} /^- \*\*Source:/{source=$0} /^- \*\*Inferred:/{print rule, source}' "$root/spec/routing.md" | tr -d '*`')
     run -1 conform --no-derived --report tap=report.tap --impl "$(always '{"outcome": {"outcome": "deliver", "database": "X"}}')"
-    grep -oE '[A-Z]+-[0-9]+ is not documented, but inferred from [^;"]*[0-9]' report.tap | sed 's/ is not .* from / /' | sort -u >named
-    [ "$(wc -l <named)" -eq "$(wc -l <<<"$marked")" ]
+    grep -oE '[A-Z]+-[0-9]+\)? is not documented, but inferred from [^;"]*' report.tap | sed -E 's/\)? is not .* from / /' | sort -u >named
+    [ "$(cut -d ' ' -f 1 named | xargs)" = 'ENABLED-1 ENABLED-3 TRANSPORT-2' ]
     while read -r rule source; do grep "^$rule " <<<"$marked" | grep -qF "$source"; done <named
 }
 

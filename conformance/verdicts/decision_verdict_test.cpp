@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "conformance/verdicts/generated_case.hpp"
+#include "conformance/verdicts/outcome_verdict.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::conformance::decision_verdict_test {
@@ -31,6 +32,35 @@ TEST(DecisionVerdict, ToleratesOnlyAnErrorForAMirroredRouteWithoutIdentifier) {
     EXPECT_EQ(verdict(forwarder({mirrored}), OneOutcome{Drop{}}), Verdict::violates);
     EXPECT_EQ(verdict(forwarder({mirrored}), Unsupported{}), Verdict::unsupported);
     EXPECT_EQ(verdict(forwarder({mirrored.with(test::guid_1)}), Refused{"9661"}), Verdict::error);
+}
+
+// Whether both the suite and the oracle blame a wrong delivery on the inference in ENABLED-1.
+bool names_enabled_1(test::ScenarioBuilder message, std::vector<Database> databases) {
+    databases.push_back(test::database("A").routing_by({route("Self").at(own)}));
+    databases.push_back(test::database("msdb").routing_by({route("R").at(remote)}));
+    Scenario const scenario = message.with(test::guid_1).forwarding().own_address(own).in(databases);
+    Outcome const wrong = Deliver{"Elsewhere"};
+    auto const has_remark = [](std::string const& text) {
+        return text.find("(ENABLED-1) is not documented, but inferred") != std::string::npos;
+    };
+    auto const judgement =
+        judge_decision(generated_case(scenario), OneOutcome{wrong}, {}, Conventions::optional);
+    EXPECT_EQ(judgement.verdict, Verdict::violates);
+    EXPECT_EQ(has_remark(OutcomeJudge().explanation(scenario, wrong)), has_remark(judgement.explanation));
+    return has_remark(judgement.explanation);
+}
+
+TEST(DecisionVerdict, NamesTheInferenceOnlyForAnIncomingReplyToADisabledDatabase) {
+    auto const reply = [](test::ScenarioBuilder message) { return message.sent_by(SentBy::target); };
+    Database const disabled = test::database("Copy").identified_by(test::guid_1).disabled();
+    Database const enabled = test::database("Home").identified_by(test::guid_1);
+    Database const sender = test::database("B").routing_by({route("Out").at(remote)});
+    EXPECT_TRUE(names_enabled_1(reply(test::incoming("S")), {disabled}));
+    EXPECT_TRUE(names_enabled_1(reply(test::outgoing("A", "S")), {disabled})) << "incoming by LOOP-1";
+    EXPECT_FALSE(names_enabled_1(reply(test::outgoing("B", "S")), {disabled, sender}));
+    EXPECT_FALSE(names_enabled_1(reply(test::incoming("S")), {disabled, enabled}));
+    EXPECT_FALSE(names_enabled_1(reply(test::incoming("S")), {}));
+    EXPECT_FALSE(names_enabled_1(test::incoming("S"), {disabled}));
 }
 
 TEST(DecisionVerdict, ToleratesADropInPlaceOfAForwardToSelf) {

@@ -22,12 +22,28 @@ std::string expected(GoldenCase const& golden) {
                        text(std::span<Outcome const>(golden.permitted)));
 }
 
-// Names the rules of a case that spec/routing.md marks as inferred.
+// Whether a reply arrives, from outside or by LOOP-1, with an identifier that only disabled databases have.
+bool is_reply_for_disabled_database(GoldenCase const& golden) {
+    auto const& message = golden.scenario.message();
+    auto const& instance = golden.scenario.instance();
+    bool const is_incoming =
+        !message.origin_database || std::count(golden.rules.begin(), golden.rules.end(), Rule::loop_1) > 0;
+    return is_incoming && message.sent_by == SentBy::target && message.to_broker_instance &&
+           !instance.databases_listing(*message.to_broker_instance).empty() &&
+           instance.database_with_identifier(*message.to_broker_instance) == nullptr;
+}
+
+// Names the inferences of spec/routing.md that decide the case. The others would appear on unrelated
+// failures.
 std::string inferred_rules_text(GoldenCase const& golden) {
     constexpr std::array<std::pair<Rule, std::string_view>, 2> sources = {
         {{Rule::enabled_3, "messages 9788 to 9790"},
          {Rule::transport_2, "CREATE ROUTE, remarks on TRANSPORT, and message 9785"}}};
     std::string result;
+    if (is_reply_for_disabled_database(golden))
+        result =
+            "; that a disabled database has no identifier (ENABLED-1) is not documented, but inferred from "
+            "Managing Service Broker Identities";
     for (auto const& [rule, source] : sources)
         if (std::find(golden.rules.begin(), golden.rules.end(), rule) != golden.rules.end())
             result += fmt::format("; {} is not documented, but inferred from {}", id(rule), source);
@@ -76,7 +92,7 @@ Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
         return contested_under(*needed, fit, declared, explanation);
     if (auto judgement = judge_by_readings(fit, declared, explanation)) return std::move(*judgement);
     return excluded_by_profile(expectation.tolerant_fit(response), declared, explanation, "tolerated")
-        .value_or(Judgement{Verdict::violates, explanation + "; no reading of the documentation permits it"});
+        .value_or(Judgement{Verdict::violates, explanation + "; no reading of the specification permits it"});
 }
 
 Judgement judge_outcome(GoldenCase const& golden, Expectation const& expectation,
