@@ -73,6 +73,8 @@ struct CaseReport {
     bool some_reading_permits = false;
     /// Whether an answer to a user's case passes only because the profile replaces the listed outcomes.
     bool needs_profile = false;
+    /// Whether a set of histories passed against an unfinished search. Reports store only the caveat.
+    bool has_too_many_histories = false;
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -191,6 +193,8 @@ struct SmallestFailure {
     std::vector<std::string> notes = {};
     /// The implementation's outcomes for this scenario.
     std::vector<Outcome> replied = {};
+    /// Whether they are all permitted, and fail only because they contradict the other answers.
+    bool is_only_inconsistent = false;
 };
 
 /// Why cases are unsupported.
@@ -287,6 +291,8 @@ struct OutcomeFrequency {
 /// For each permitted outcome or history of a case that was asked several times.
 std::vector<OutcomeFrequency> frequencies(CaseReport const& report);
 std::string_view id(Frequency frequency);
+/// The permitted outcomes that the implementation gave. Empty for a timeline.
+std::vector<Outcome> permitted_answers(CaseReport const& report);
 /// The number of answers to a case.
 std::size_t times_asked(CaseReport const& report);
 

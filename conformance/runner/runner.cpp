@@ -183,7 +183,11 @@ void settle(Report& report, std::span<SelectedCase const> cases, RunOptions cons
     auto selected = cases.begin();
     for (auto& one : report.cases) {
         while (selected->position != one.position) ++selected;
-        if (is_failure(one.verdict)) selected->suite_case->explain_failure(one);
+        if (is_failure(one.verdict))
+            selected->suite_case->explain_failure(one);
+        else if (one.has_too_many_histories)
+            add_caveat(report,
+                       "Timeline " + one.id + " has too many histories to check that the set is complete.");
     }
     excuse_optional_failures(report);
 }

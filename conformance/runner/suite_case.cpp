@@ -191,6 +191,10 @@ bool TimelineCase::needs_profile(Response const& response, Verdict verdict) cons
     return is_failure(conformance::judge(as_listed, response, declared_, timing_).verdict);
 }
 
+bool TimelineCase::has_too_many_histories(Response const& response, Verdict verdict) const {
+    return conformance::has_too_many_histories(golden_, response, verdict, declared_, timing_);
+}
+
 // ---- errors
 
 std::string RefusalCase::expected() const {

@@ -44,6 +44,11 @@ public:
     [[nodiscard]] virtual bool needs_profile(Response const& /*response*/, Verdict /*verdict*/) const {
         return false;
     }
+    /// Whether a passing response is a set of histories that could not be checked for completeness.
+    [[nodiscard]] virtual bool has_too_many_histories(Response const& /*response*/,
+                                                      Verdict /*verdict*/) const {
+        return false;
+    }
 
     /// The case is not built in, so its outcomes are the user's expectation.
     bool is_users_own = false;
@@ -105,6 +110,7 @@ public:
     void explain_failure(CaseReport& report) const override;
     [[nodiscard]] bool contradicts_oracle() const override;
     [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
+    [[nodiscard]] bool has_too_many_histories(Response const& response, Verdict verdict) const override;
 
 private:
     formats::GoldenTimeline const& original_;

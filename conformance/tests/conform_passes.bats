@@ -244,6 +244,39 @@ for one in parse("report.xml").iterfind(".//property[@name=\"caveat\"]"): print(
     shows_not replaces
 }
 
+# two_return_routes MESSAGES: each acknowledgement can take either route, so each message doubles the histories.
+two_return_routes() {
+    cat >timeline.json <<JSON
+{"group": "mine", "source": "a test", "cases": [{"id": "doubling", "title": "Two return routes", "rules": []}],
+ "timeline": {"start": "2026-01-01T00:00:00Z",
+  "instances": [
+   {"name": "a", "instance": {"addresses": ["TCP://a1:1", "TCP://a2:1"], "databases": [{"name": "msdb"},
+    {"name": "A", "service_broker_guid": "0a000000-0000-4000-8000-000000000001", "services": ["From"], "routes": [{"name": "Out", "address": "TCP://b:1"}]}]}},
+   {"name": "b", "instance": {"addresses": ["TCP://b:1"], "databases": [{"name": "msdb", "routes": [{"name": "In", "address": "LOCAL"}]},
+    {"name": "B", "services": ["To"], "routes": [{"name": "One", "address": "TCP://a1:1"}, {"name": "Two", "address": "TCP://a2:1"}]}]}}],
+  "conversations": [{"id": "c", "instance": "a", "database": "A", "from_service_name": "From", "to_service_name": "To"}],
+  "events": [{"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m", "conversation": "c", "count": $1},
+             {"at": "2026-01-01T00:10:00Z", "event": "advance"}]}}
+JSON
+}
+
+@test "a set of histories that is too large to check qualifies the pass in every format" {
+    local broker="python3 ${root@Q}/conformance/implementations/python/broker.py"
+    local as_set="$broker | sed -u -E 's/\"history\": ?(\[.*\])/\"histories\": [\1]/'"
+    local cases=(--timelines --cases timeline.json --profile preferred)
+    two_return_routes 12
+    run -0 conform "${cases[@]}" --impl "$as_set" --report json=r.json --report junit=r.xml --report tap=r.tap --report html=r.html
+    [[ $(line_above_passed) == *'mine/doubling has too many histories'* ]]
+    [ "$(grep -l 'too many histories' r.* | wc -l)" -eq 4 ]
+    run -0 "$SSBROUTE" report merge r.json
+    [[ $(line_above_passed) == *'too many histories'* ]]
+    run -0 conform "${cases[@]}" --impl "$broker"
+    shows_not 'too many'
+    two_return_routes 3
+    run -0 conform "${cases[@]}" --impl "$as_set"
+    shows_not 'too many'
+}
+
 @test "fuzz counts contested answers below its summary" {
     local fuzz=("$SSBROUTE" fuzz --cases 300 --seed 1) delays="$router --reading absent-service-incoming=delay"
     run -0 "${fuzz[@]}" --impl "$delays"
