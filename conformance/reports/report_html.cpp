@@ -82,7 +82,7 @@ std::string smallest_failure_section(Report const& report, Summary const& summar
     auto const steps = expected_steps(example->scenario, report.declared, example->replied);
     if (!steps.mistake.empty()) text += fmt::format("<p>{}</p>\n", escaped(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("<p>{}</p>\n", escaped(note));
-    if (steps.applied.empty()) return text;
+    if (steps.applied.empty() || example->is_only_inconsistent) return text;
     text += fmt::format("<h2>Expected steps to {}</h2>\n<dl>\n", escaped(steps.outcome));
     for (auto const& step : steps.applied)
         text += fmt::format("<dt>{}</dt><dd>{}<blockquote>{}</blockquote></dd>\n", step.rule,

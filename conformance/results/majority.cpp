@@ -6,6 +6,8 @@
 #include <map>
 #include <vector>
 
+#include "conformance/verdicts/outcome_text.hpp"
+
 namespace ssbroute::conformance {
 namespace {
 
@@ -55,18 +57,21 @@ Answers best_supported(Votes const& votes, PartialProfile const& declared) {
     }
 }
 
-void overrule(CaseReport& one, Answers profile, Answers declared) {
+void overrule(CaseReport& one, Answers profile, PartialProfile const& declared) {
     auto const contradicts = [&](Evidence const& evidence) { return !supports(evidence, profile); };
     auto const first = std::find_if(one.evidence.begin(), one.evidence.end(), contradicts);
     if (first == one.evidence.end()) return;
     if (!is_failure(one.verdict)) {
-        auto const changes = smallest_changes(*first, profile, declared);
+        auto const changes = smallest_changes(*first, profile, declared.fixed);
         auto const disputed = changes.empty() ? first->met : changes.front();
         if (one.verdict == Verdict::conforms && !one.transcribes.empty() && one.departure.empty())
             one.departure =
                 fmt::format("the answer agrees with {}, but not with the other answers", one.transcribes);
         one.verdict = Verdict::violates;
         one.some_reading_permits = true;
+        // The case expects this very answer, so only the other answers speak against it.
+        if (auto const own = permitted_answers(one); !own.empty() && supports(*first, declared.answers))
+            one.explanation = "got " + text(std::span<Outcome const>(own));
         one.explanation += fmt::format("; this contradicts {}, which other answers show",
                                        text(PartialProfile::keeping(disputed, profile)));
     }
@@ -87,7 +92,7 @@ void overrule_minority(Report& report, std::function<bool(CaseReport const&)> co
     for (auto const& [evidence, weight] : votes) distinct.push_back({"", evidence});
     if (is_consistent(distinct)) return;
     auto const profile = best_supported(votes, report.declared);
-    for (auto& one : report.cases) overrule(one, profile, report.declared.fixed);
+    for (auto& one : report.cases) overrule(one, profile, report.declared);
 }
 
 }  // namespace ssbroute::conformance

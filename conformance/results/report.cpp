@@ -301,6 +301,14 @@ std::vector<OutcomeFrequency> frequencies(CaseReport const& report) {
     return result;
 }
 
+std::vector<Outcome> permitted_answers(CaseReport const& report) {
+    std::vector<Outcome> answers;
+    for (auto const& one : frequencies(report))
+        if (auto const outcome = outcome_in(one.outcome); outcome && one.times > 0)
+            answers.push_back(*outcome);
+    return answers;
+}
+
 std::string_view id(Frequency frequency) {
     switch (frequency) {
         case Frequency::never: return "never";

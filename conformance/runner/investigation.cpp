@@ -12,6 +12,7 @@
 #include "conformance/results/json_members.hpp"
 #include "conformance/runner/reduction.hpp"
 #include "conformance/verdicts/generated_case.hpp"
+#include "conformance/verdicts/outcome_text.hpp"
 #include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::conformance {
@@ -61,6 +62,8 @@ public:
                       write_response(**answer)};
         if (is_failure(seen.judgement.verdict)) return seen;
         seen.is_wrong = is_failure(judge(expected, expectation, followed_, **answer).verdict);
+        if (seen.is_wrong && seen.judgement.verdict == Verdict::conforms)
+            seen.judgement.explanation = "got " + text(**answer);
         if (seen.is_wrong) seen.judgement.explanation += "; this contradicts the inferred readings";
         seen.judgement.some_reading_permits = true;
         return seen;

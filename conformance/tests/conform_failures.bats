@@ -84,6 +84,45 @@ has_opening() {
     done
 }
 
+@test "every command has the declared answers that are not preferred, also after a merge" {
+    local id=readings/absent-service-incoming/ command
+    echo '{"readings": {"absent-service-incoming": "delay", "expiry-instant": "expired"}}' >mine.json
+    run -1 conform --no-derived --filter "$id*" --profile mine.json --impl "$drops" --report json=r.json "${reports[@]}"
+    echo "$output" >terminal
+    rm mine.json
+    run -1 "$SSBROUTE" report merge r.json --report junit=merged.xml
+    for file in terminal r.xml r.tap merged.xml; do
+        command=$(grep -m 1 -o 'ssbroute decide [^<]*' $file | head -n 1)
+        [[ $command =~ ^"ssbroute decide --explain --case $id"[a-z-]+' --reading absent-service-incoming=delay'$ ]]
+    done
+    split_failures
+    run -0 explain failures/1
+    shows '^  delay'
+    shows_not '^  drop'
+}
+
+@test "an answer that only contradicts the other answers is not named as the expected one" {
+    cat >inconsistent.py <<'PYTHON'
+import json, sys
+for line in sys.stdin:
+    request = json.loads(line)
+    if "protocol" in request:
+        reply = {"protocol": 1, "implementation": "inconsistent", "version": "1"}
+    elif "scenario" not in request:
+        reply = {"id": request.get("id"), "error": "no request"}
+    else:
+        service = request["scenario"]["message"]["to_service_name"]
+        reply = {"id": request["id"], "outcome": {"outcome": "drop" if service == "S" else "delay"}}
+    print(json.dumps(reply), flush=True)
+PYTHON
+    absent
+    for name in t u; do sed "s/\"S\"/\"$name\"/; s/\"one\"/\"$name\"/" corpus/one.json >corpus/$name.json; done
+    run -1 conform --cases corpus --impl 'python3 inconsistent.py' --report html=r.html "${reports[@]}"
+    shows '^ +got drop; this contradicts absent-service-incoming=delay, which other answers show'
+    echo "$output" >terminal
+    run ! grep -E 'expected drop, got drop|Expected steps' terminal r.xml r.tap r.html
+}
+
 # own_case ID: one line with a scenario that no built-in case has, in which a message must not be dropped.
 own_case() {
     "$SSBROUTE" cases --filter rules/expiry/outgoing-earlier-today |
@@ -115,12 +154,13 @@ print(json.dumps({**case, "id": sys.argv[1]}))' "$1"
 
 @test "a case from a pipe, or with a control character in its id, gets no command" {
     own_case mine/first >cases.jsonl
-    run -1 conform --cases - --impl "$drops" --report junit=1.xml <cases.jsonl
+    run -1 conform --cases - --impl "$drops" --report junit=1.xml --report tap=1.tap <cases.jsonl
+    shows_not 'ssbroute decide'
     run -1 conform --cases <(cat cases.jsonl) --impl "$drops" --report junit=2.xml
     own_case $'mine/\e[31m' >cases.jsonl
     run -1 conform --cases cases.jsonl --impl "$drops" --report junit=3.xml
     [ "$(grep -l '<failure' {1,2,3}.xml | wc -l)" -eq 3 ]
-    run ! grep -q '^ssbroute decide' {1,2,3}.xml
+    run ! grep -q 'ssbroute decide' {1,2,3}.xml 1.tap
 }
 
 @test "the lines for the list of known failures follow the cases" {

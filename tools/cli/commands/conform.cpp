@@ -409,8 +409,8 @@ conformance::Summary Conform::diagnose(Report const& report, conformance::RunOpt
     auto summary = summarize(report);
     if (results_.empty()) conformance::investigate(summary, report, options, stop_on_interrupt());
     if (auto& example = summary.smallest_failure)
-        example->notes.push_back("To explain the whole case, run: " +
-                                 explain_command(example->case_id, paths_));
+        for (auto const& [case_id, command] : explain_commands(report, paths_, example->case_id))
+            example->notes.push_back("To explain the whole case, run: " + command);
     return summary;
 }
 

@@ -9,12 +9,11 @@
 
 namespace ssbroute::cli {
 
-/// `paths` are the files and folders with the user's cases. There are none for a built-in case.
-std::string explain_command(std::string const& case_id, std::vector<std::string> const& paths);
-
-/// The commands by case id. Omits a case that `decide` would not find: one from a pipe, or, without `paths`,
-/// one that is not built in.
+/// The commands by case id, with the run's declared readings. `paths` are the files and folders with the
+/// user's cases. Omits a case that `decide` would not find: one from a pipe, or, without `paths`, one that is
+/// not built in. If `only_case` is not empty, all other cases are omitted too.
 std::map<std::string, std::string> explain_commands(conformance::Report const& report,
-                                                    std::vector<std::string> const& paths);
+                                                    std::vector<std::string> const& paths,
+                                                    std::string const& only_case = "");
 
 }  // namespace ssbroute::cli

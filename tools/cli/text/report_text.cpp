@@ -76,7 +76,7 @@ std::string smallest_failure_text(Report const& report, Summary const& summary, 
     auto const steps = expected_steps(example->scenario, report.declared, example->replied);
     if (!steps.mistake.empty()) text += fmt::format("    {}\n", visible(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));
-    return text + "\n" + expected_steps_text(steps, summary, style);
+    return text + "\n" + (example->is_only_inconsistent ? "" : expected_steps_text(steps, summary, style));
 }
 
 std::string examples_text(Report const& report, Summary const& summary) {
