@@ -10,6 +10,11 @@ std::vector<Site> const& sites_with_identifier_of(Estate const& estate, Site con
     return estate.sites_with(*estate.database(site).service_broker_guid);
 }
 
+bool may_have_unlisted_services(Estate const& estate, Site const& site) {
+    return !estate.server(site.server).facts(site.database).has_service_list &&
+           has_unknown_services(estate, site);
+}
+
 }  // namespace
 
 bool is_same_database(Estate const& estate, Site const& original, Site const& candidate) {
@@ -73,11 +78,22 @@ bool has_wrong_identifier(Estate const& estate, Addressee const& addressee) {
     if (!addressee.identifier || is_built_in(addressee.service)) return false;
     auto const& owners = estate.sites_with(*addressee.identifier);
     return !owners.empty() && !any_of(owners, [&](Site const& owner) {
-        auto const& server = estate.server(owner.server);
         return has_service(estate.database(owner), addressee.service) ||
-               server.is_service_in_doubt(owner.database, addressee.service) ||
-               (!server.facts(owner.database).has_service_list && has_unknown_services(estate, owner));
+               estate.server(owner.server).is_service_in_doubt(owner.database, addressee.service) ||
+               may_have_unlisted_services(estate, owner);
     });
+}
+
+bool may_any_database_have(Estate const& estate, ServiceName const& service) {
+    auto const& index = estate.index();
+    if (!estate.sites_with(service).empty()) return true;
+    for (auto const& [server, databases] : index.doubted_databases)
+        for (auto const& database : databases)
+            if (estate.server(server).is_service_in_doubt(database, service)) return true;
+    for (auto const& [server, sites] : index.unlisted_databases)
+        for (auto const& site : sites)
+            if (may_have_unlisted_services(estate, site)) return true;
+    return any_of(index.assumed_services, [&](auto const& one) { return one.second == service; });
 }
 
 std::string site_name(Estate const& estate, Site const& site) {

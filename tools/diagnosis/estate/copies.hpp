@@ -30,6 +30,9 @@ bool may_receive(Estate const& estate, Site const& site, Addressee const& addres
 /// services are unknown or in doubt may have it, and every database has the built-in services.
 bool has_wrong_identifier(Estate const& estate, Addressee const& addressee);
 
+/// Whether a given database has the service, or may have it because its services are unknown or in doubt.
+bool may_any_database_have(Estate const& estate, ServiceName const& service);
+
 /// Whether the database is known to have another broker identifier than the addressee.
 bool has_other_identifier(Estate const& estate, Site const& site, Addressee const& addressee);
 

@@ -93,6 +93,14 @@ bool has_service_in_several_databases(TripHop const& at) {
     });
 }
 
+// Whether the identified database lies ahead of the message, and the service has yet to be created anywhere.
+bool awaits_service(TripHop const& at, BrokerIdentifier const& identifier) {
+    for (auto const* hop = &at.hop; hop != nullptr; hop = at.walk.before(*hop))
+        for (auto const& owner : at.estate.sites_with(identifier))
+            if (owner.server == hop->server) return false;
+    return !may_any_database_have(at.estate, at.service());
+}
+
 // A route with an identifier affects the fewest other conversations.
 void choose_identifier(TripHop const& at, Route& route, sql::Fix& fix) {
     auto const existing = at.routes().named(at.service().text());
@@ -162,7 +170,9 @@ sql::Fix add_route(TripHop const& at, Route const* model) {
     if (!at.identifier() && model != nullptr) addressee.identifier = model->broker_instance;
     // A probe has the identifier of the route that it tests.
     bool const is_from_route = !at.walk.message.to_broker_instance || at.conversation.is_implied;
-    if (is_from_route && has_wrong_identifier(at.estate, addressee)) addressee.identifier.reset();
+    if (is_from_route && has_wrong_identifier(at.estate, addressee) &&
+        !awaits_service(at, *addressee.identifier))
+        addressee.identifier.reset();
     auto const destinations = destinations_of(at.estate, addressee);
     auto const destination = likely_destination(at, destinations);
     fix.keeps_addresses = model != nullptr && !misses_destination(at, *model, addressee, destinations);

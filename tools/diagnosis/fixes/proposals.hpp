@@ -9,7 +9,8 @@
 namespace ssbroute::diagnosis {
 
 /// A new route for the message in the hop's table. It keeps the addresses of `model`, a route of that table,
-/// unless the input shows them to be wrong. It never copies a route's wrong identifier.
+/// unless the input shows them to be wrong. It copies the identifier of a database that lacks the service
+/// only if no given database may have the service, and the message has not been on that database's server.
 sql::Fix add_route(TripHop const& at, Route const* model = nullptr);
 
 /// The same for a route of another table, whose addresses are suggested only if the target was not given.

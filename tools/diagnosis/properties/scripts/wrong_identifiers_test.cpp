@@ -150,6 +150,69 @@ TEST(RouteIdentifier, StaysIfItsDatabaseMayHaveTheService) {
     EXPECT_EQ(identifier_after(with_service), std::nullopt);
 }
 
+// The causes for Store's dialog to Depot after its route has expired, if Yard has no such service yet.
+std::vector<Diagnostic> causes_without_service(std::string const& change, std::vector<Source> more = {}) {
+    std::vector<Source> sources = {
+        {"setup.sql", working_setup},
+        store_export(),
+        yard_export(),
+        {"change.sql",
+         ":connect depot\nUSE Yard DROP SERVICE Depot CREATE SERVICE Other ON QUEUE DepotQueue\nGO\n" +
+             change}};
+    sources.insert(sources.end(), more.begin(), more.end());
+    auto const estate =
+        api::estate_of(import_of(std::move(sources)), {}, script_time().after_seconds(61)).value();
+    return diagnosis::diagnose(estate).value().answers.at(2).diagnostics;
+}
+
+std::string expiring_route(std::string const& guid, std::string const& options = "") {
+    return route_out(guid, "TCP://depot:4022", "LIFETIME = 60, " + options);
+}
+
+TEST(MissingService, KeepsTheIdentifierAndIsASecondCause) {
+    for (std::string const mirror : {"", "MIRROR_ADDRESS = ''TCP://depot2:4022'', "}) {
+        auto const causes = causes_without_service(expiring_route(yard_guid, mirror));
+        ASSERT_GE(causes.size(), 2U);
+        EXPECT_EQ(causes[0].kind, Kind::route_expired);
+        EXPECT_EQ(new_route(causes[0]).broker_instance, BrokerIdentifier(yard_guid));
+        EXPECT_EQ(new_route(causes[0]).mirror_address.has_value(), !mirror.empty());
+        EXPECT_EQ(causes[1].server, "depot");
+        EXPECT_THAT(causes[1].message, HasSubstr("service"));
+    }
+}
+
+TEST(MissingService, DoesNotKeepTheIdentifierIfAnotherDatabaseMayHaveTheService) {
+    auto const identifier_after = [](std::string const& script, std::vector<Source> more = {}) {
+        return new_route(causes_without_service(expiring_route(yard_guid) + script, std::move(more)).at(0))
+            .broker_instance;
+    };
+    std::string const shed = ":connect annex\nCREATE DATABASE Shed USE Shed CREATE QUEUE Q\n";
+    EXPECT_EQ(identifier_after(shed), BrokerIdentifier(yard_guid));
+    EXPECT_EQ(identifier_after(shed + "CREATE SERVICE Depot ON QUEUE Q"), std::nullopt);
+    EXPECT_EQ(identifier_after(shed + "IF EXISTS (SELECT * FROM T) CREATE SERVICE Depot ON QUEUE Q"),
+              std::nullopt);
+    EXPECT_EQ(identifier_after("", {identifier_export("annex", "Shed", other_guid)}), std::nullopt);
+}
+
+TEST(MissingService, DoesNotKeepTheSendersIdentifier) {
+    EXPECT_EQ(new_route(causes_without_service(expiring_route(store_guid)).at(0)).broker_instance,
+              std::nullopt);
+}
+
+TEST(MissingService, KeepsOnlyAnIdentifierAheadOfAForwarder) {
+    auto const identifier_at_hub = [](std::string const& guid) {
+        auto const cause = causes_without_service(route_out(guid, "TCP://hub:4022") + R"sql(:connect hub
+CREATE ENDPOINT Gate STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER (MESSAGE_FORWARDING = ENABLED)
+USE msdb CREATE ROUTE Onward WITH SERVICE_NAME = 'Depot', LIFETIME = 60, ADDRESS = 'TCP://depot:4022'
+)sql")
+                               .at(0);
+        EXPECT_EQ(cause.server, "hub");
+        return new_route(cause).broker_instance;
+    };
+    EXPECT_EQ(identifier_at_hub(yard_guid), BrokerIdentifier(yard_guid));
+    EXPECT_EQ(identifier_at_hub(store_guid), std::nullopt);
+}
+
 // Every database has the built-in services, although no script creates them.
 TEST(RouteIdentifier, IsNeverWrongForABuiltInService) {
     auto const estate = diagnosis_after(":connect store\nUSE Store", {store_export()}).estate;
