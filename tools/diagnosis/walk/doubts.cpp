@@ -285,15 +285,21 @@ std::optional<Doubt> doubt_on_subject(Estate const& estate, Diagnostic const& fi
 }
 
 std::string describe(Doubt const& doubt) {
+    if (doubt.statement == missing_use)
+        return fmt::format(
+            "a missing USE: {} does not name its database",
+            doubt.place == Place() ? "a script" : "the statement at " + file_and_line(doubt.place));
     if (doubt.place == Place()) return fmt::format("an assumption ({})", doubt.statement);
     return fmt::format("{} ({})", file_and_line(doubt.place), doubt.statement);
 }
 
 Gap gap_of(Estate const& estate, Doubt const& doubt) {
+    if (doubt.statement == missing_use)
+        return {fmt::format("The result depends on {}.", describe(doubt)),
+                "Add USE to the script, or name the database with --database."};
     return {
         fmt::format("The result depends on a statement that could not be evaluated: {}.", describe(doubt)),
-        doubt.statement == missing_use ? "Add USE to the script, or name the database with --database."
-        : is_dispensable(estate, doubt.place)
+        is_dispensable(estate, doubt.place)
             ? "Check what it does. If the deployment does not run its script, leave it out with --exclude."
             : "Check what it does, or check an export of the server after the script has run."};
 }

@@ -33,7 +33,7 @@ std::optional<Doubt> doubt_on(Estate const& estate, Diagnostic const& finding);
 /// about all routes does not count, so that unknown dynamic SQL does not hide a faulty definition.
 std::optional<Doubt> doubt_on_subject(Estate const& estate, Diagnostic const& finding);
 
-/// `setup.sql:12 (IF EXISTS (SELECT * FROM dbo.Flags))`
+/// `setup.sql:12 (IF EXISTS (SELECT * FROM dbo.Flags))`, or `a missing USE: ...`
 std::string describe(Doubt const& doubt);
 Gap gap_of(Estate const& estate, Doubt const& doubt);
 /// How to check the input without the statement at this place, in case it is cleanup code.

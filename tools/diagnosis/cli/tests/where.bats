@@ -434,6 +434,16 @@ guide=$BATS_TEST_DIRNAME/../../../../docs/guide
     contains "error route-for-another-service" "sales.sql:$(grep -n 'CREATE ROUTE' "$guide/sales.sql" | cut -d: -f1)"
 }
 
+@test "a dialog in a file without USE names the missing USE as the reason" {
+    mkdir scripts
+    echo "USE Shop; CREATE QUEUE Q; CREATE SERVICE Cart ON QUEUE Q; CREATE SERVICE Stock ON QUEUE Q ([DEFAULT]);" >scripts/1.sql
+    echo "CREATE PROCEDURE Buy AS BEGIN DIALOG @h FROM SERVICE Cart TO SERVICE 'Stock' WITH ENCRYPTION = OFF;" >scripts/2.sql
+    run "$SSBROUTE" where scripts
+    output=$(tr -s ' \n' ' ' <<<"$output")
+    [[ $output == *'cannot tell'*'The result depends on a missing USE: a script does not name its database.'*'Add USE to the script'* ]]
+    [[ $output != *'could not be evaluated'* ]]
+}
+
 @test "an answer that depends on merging unnamed scripts says so" {
     where "$guide/sales.sql" "$guide/parts.sql"
     contains "cannot tell" "describe the same server"
