@@ -18,11 +18,14 @@ def machine() -> str:
     return f"{model[1] if model else platform.machine()}, {len(os.sched_getaffinity(0))} cores"
 
 
+def version() -> str:
+    return str(re.findall(r"\bversion: '([^']+)'", (PAGE.parents[1] / "meson.build").read_text(encoding="utf-8"))[0])
+
+
 def record(group: str, table: str) -> None:
     begin, end = f"<!-- results: {group} -->", "<!-- end -->"
     before, rest = PAGE.read_text(encoding="utf-8").split(begin)
-    if f"Measured on {machine()}," not in before.partition("<!-- results")[0]:
-        table += f"\nThis section was measured on {machine()}.\n"
+    table += f"\nMeasured with version {version()} on {machine()}.\n"
     PAGE.write_text(f"{before}{begin}\n\n{table}\n{rest[rest.index(end):]}", encoding="utf-8")
 
 
