@@ -26,9 +26,10 @@ struct LinkFailure {
 };
 
 struct LinkFailures {
-    /// One entry for each link that a working conversation uses.
+    /// One entry for each link whose failure could be checked for a working conversation that uses it.
     std::vector<LinkFailure> links;
-    /// Why each of the other conversations could not be checked, by its index.
+    /// Why a conversation could not be checked, at all or for one of its links, by its index. The failure of
+    /// another link can still stop it.
     std::map<std::size_t, std::string> unchecked;
 };
 
