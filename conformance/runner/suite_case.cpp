@@ -9,6 +9,7 @@
 #include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
+#include "delivery/simulation/histories.hpp"
 #include "formats/json/answer_json.hpp"
 #include "formats/json/explanation_json.hpp"
 #include "formats/json/timelines/history_json.hpp"
@@ -192,7 +193,16 @@ bool TimelineCase::needs_profile(Response const& response, Verdict verdict) cons
 }
 
 bool TimelineCase::has_too_many_histories(Response const& response, Verdict verdict) const {
-    return conformance::has_too_many_histories(golden_, response, verdict, declared_, timing_);
+    if (!std::holds_alternative<AllHistories>(response)) return false;
+    auto answers = declared_.answers;
+    // Under the preferred answers, the case's own list replaces the search.
+    if (verdict == Verdict::conforms && answers == 0 && !golden_.permitted.empty()) return false;
+    if (verdict == Verdict::contested) {
+        auto const fit = reading_fit(golden_.timeline, response, timing_);
+        if (auto const change = fit.nearest(Fit::right, declared_, answers)) answers ^= change->fixed;
+    }
+    auto const search = delivery::explore(golden_.timeline, profile_over_time(answers));
+    return search.end != delivery::Histories::End::complete;
 }
 
 // ---- errors

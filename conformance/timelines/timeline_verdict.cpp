@@ -222,18 +222,4 @@ Judgement judge_lost_history(Fault const& fault) {
     return {verdict_of(fault), fmt::format("{}, but it {}", expected_history, fault.why)};
 }
 
-bool has_too_many_histories(GoldenTimeline const& golden, Response const& response, Verdict verdict,
-                            PartialProfile const& declared, Timing timing) {
-    if (!GivenHistories::of(response).is_whole_set) return false;
-    auto answers = declared.answers;
-    // The case's own list applies only under the preferred answers.
-    if (verdict == Verdict::conforms && answers == 0 && !golden.permitted.empty()) return false;
-    if (verdict == Verdict::contested)
-        if (auto const change =
-                reading_fit(golden.timeline, response, timing).nearest(Fit::right, declared, answers))
-            answers ^= change->fixed;
-    return delivery::explore(golden.timeline, profile_over_time(answers)).end !=
-           delivery::Histories::End::complete;
-}
-
 }  // namespace ssbroute::conformance

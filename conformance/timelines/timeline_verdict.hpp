@@ -20,8 +20,4 @@ Judgement judge(formats::GoldenTimeline const& golden, Response const& response,
                 PartialProfile const& declared = {}, delivery::Timing timing = {});
 Judgement judge_lost_history(Fault const& fault);
 
-/// Whether a set of histories that conforms, or is contested, was compared with an unfinished search.
-bool has_too_many_histories(formats::GoldenTimeline const& golden, Response const& response, Verdict verdict,
-                            PartialProfile const& declared, delivery::Timing timing);
-
 }  // namespace ssbroute::conformance
