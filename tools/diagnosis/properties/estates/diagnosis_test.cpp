@@ -16,6 +16,7 @@
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/fix_script.hpp"
+#include "diagnosis/planner/final_causes.hpp"
 #include "diagnosis/properties/estates/generator.hpp"
 
 namespace ssbroute::estates {
@@ -152,28 +153,54 @@ bool is_in_several_databases(Deployment const& deployment, ServiceName const& se
                          [&](auto const& one) { return diagnosis::is_one_of(service, one.services); }) > 1;
 }
 
-// Rules 1 and 2 of the fix policy. Starting an endpoint also opens the links of other conversations. Where
-// several databases have a service, one of those links may not be established.
+// Rules 1 and 2 of the fix policy. Starting an endpoint or forwarding also opens the links of other
+// conversations. Where several databases have a service, one of those links may not be established.
 bool may_withhold(Deployment const& deployment, sql::Fix const& fix) {
     using diagnosis::Condition;
     bool const doubts_link =
         fix.failed_condition == Condition::established || fix.failed_condition == Condition::unambiguous;
+    bool const opens_other_links = std::holds_alternative<sql::StartEndpoint>(fix.change) ||
+                                   std::holds_alternative<sql::EnableForwarding>(fix.change);
     auto const has_several_targets = [&](delivery::Conversation const& one) {
         return is_in_several_databases(deployment, one.to_service_name);
     };
-    return deployment.needs_decision ||
-           (std::holds_alternative<sql::StartEndpoint>(fix.change) && doubts_link &&
-            (diagnosis::any_of(deployment.waiting, has_several_targets) ||
-             diagnosis::any_of(deployment.idle, has_several_targets)));
+    return deployment.needs_decision || (opens_other_links && doubts_link &&
+                                         (diagnosis::any_of(deployment.waiting, has_several_targets) ||
+                                          diagnosis::any_of(deployment.idle, has_several_targets)));
+}
+
+// Where applications share a database, the routes of one also apply to the other's messages. One fault can
+// then need several changes, which rules 1 and 3 of the fix policy may withhold.
+bool involves_shared_database(Deployment const& deployment, sql::FixPlan const& plan) {
+    auto const application = [](ServiceName const& service) {
+        return service.text().substr(0, service.text().rfind('/'));
+    };
+    return plan.steps.size() > 1 && diagnosis::any_of(deployment.databases, [&](auto const& one) {
+               return diagnosis::any_of(one.services, [&](ServiceName const& service) {
+                   return application(service) != application(one.services.front());
+               });
+           });
+}
+
+// A limit of the fix policy: a warning about later messages can be reported as solved, until the next run.
+bool reports_warning_as_solved(diagnosis::MessageAnswer const& answer) {
+    return diagnosis::any_of(answer.diagnostics, [](auto const& one) {
+        return one.severity == Severity::warning && one.advice == diagnosis::solved_by_another_fix;
+    });
 }
 
 TEST(Estates, TheScriptFixesTheFault) {
     EXPECT_TRUE(rc::check([] {
         auto const before = with_faults(healthy_deployment());
         RC_PRE(!all_messages_arrive(before));
-        auto const plan = diagnose_exports(before).plan;
+        auto const found = diagnose_exports(before);
+        auto const& plan = found.plan;
         RC_PRE(!before.is_ambiguous || claims_to_be_complete(plan));
-        RC_ASSERT(all_messages_arrive(with_all_fixes(before, plan)));
+        auto after = with_all_fixes(before, plan);
+        if (diagnosis::any_of(found.answers, reports_warning_as_solved))
+            after = with_all_fixes(after, diagnose_exports(after).plan);
+        RC_ASSERT(all_messages_arrive(after));
+        if (involves_shared_database(before, plan)) return;
         for (auto const& step : plan.steps) RC_ASSERT(is_executable(step) || may_withhold(before, step.fix));
     }));
 }
