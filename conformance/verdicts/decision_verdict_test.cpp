@@ -63,6 +63,71 @@ TEST(DecisionVerdict, NamesTheInferenceOnlyForAnIncomingReplyToADisabledDatabase
     EXPECT_FALSE(names_enabled_1(test::incoming("S"), {disabled}));
 }
 
+// A message from Home, whose own route leads to another address than any route in msdb.
+Scenario sent_from_home(SentBy sender, std::vector<Route> in_msdb,
+                        test::DatabaseBuilder home = test::database("Home")) {
+    return test::outgoing("Home", "S")
+        .sent_by(sender)
+        .own_address(own)
+        .forwarding()
+        .in({home.routing_by({route("Back").at("TCP://shop:4022")}),
+             test::database("msdb").routing_by(std::move(in_msdb))});
+}
+
+// Whether a failure is blamed on the inference in SCOPE-1. For one outcome, the oracle must agree.
+bool names_scope_1(Scenario const& scenario, Response const& response, PartialProfile const& declared = {}) {
+    auto const has_remark = [](std::string const& text) {
+        return text.find("msdb would give that answer, and SCOPE-1 is inferred for replies (C-16)") !=
+               std::string::npos;
+    };
+    auto const judgement =
+        judge_decision(generated_case(scenario), response, declared, Conventions::optional);
+    EXPECT_TRUE(is_failure(judgement.verdict));
+    if (auto const* one = std::get_if<OneOutcome>(&response)) {
+        OutcomeJudge const oracle{profile_of(declared.answers)};
+        EXPECT_EQ(has_remark(oracle.explanation(scenario, one->outcome)), has_remark(judgement.explanation));
+    }
+    return has_remark(judgement.explanation);
+}
+
+TEST(DecisionVerdict, NamesTheInferenceOnlyForAReplyThatMsdbExplains) {
+    std::vector<Route> const onward = {route("Onward").at(remote)};
+    OneOutcome const through_msdb{Send{Address(remote)}};
+    EXPECT_TRUE(names_scope_1(sent_from_home(SentBy::target, onward), through_msdb));
+    EXPECT_TRUE(names_scope_1(sent_from_home(SentBy::target, {}), OneOutcome{Delay{}}));
+    EXPECT_FALSE(names_scope_1(sent_from_home(SentBy::target, onward), OneOutcome{Delay{}}));
+    EXPECT_FALSE(names_scope_1(sent_from_home(SentBy::target, onward), Refused{"no"}));
+    EXPECT_FALSE(names_scope_1(sent_from_home(SentBy::initiator, onward), through_msdb));
+    EXPECT_FALSE(names_scope_1(sent_from_home(SentBy::target, onward, test::database("Home").disabled()),
+                               through_msdb))
+        << "ENABLED-2 delays it with either table";
+}
+
+TEST(DecisionVerdict, ComparesAReplyWithMsdbUnderTheProfile) {
+    auto const scenario = sent_from_home(SentBy::target, {route("Here").at("LOCAL")});
+    constexpr auto drops = bit(Reading::absent_service_outgoing);
+    EXPECT_TRUE(names_scope_1(scenario, OneOutcome{Drop{}}, {drops, drops}));
+    EXPECT_FALSE(names_scope_1(scenario, OneOutcome{Drop{}}));
+}
+
+TEST(DecisionVerdict, ComparesASetOfRepliesWithAllThatMsdbPermits) {
+    auto const scenario =
+        sent_from_home(SentBy::target, {route("A").at(remote), route("B").at("TCP://b:4022")});
+    EXPECT_TRUE(names_scope_1(scenario, WholeSet{{Send{Address("TCP://b:4022")}, Send{Address(remote)}}}));
+    EXPECT_FALSE(names_scope_1(scenario, WholeSet{{Send{Address(remote)}}}));
+}
+
+TEST(DecisionVerdict, DoesNotCountMsdbAgainstTheLimitsForAReply) {
+    std::vector<Route> many;
+    for (int i = 0; i < 50; ++i)
+        many.push_back(route("R" + std::to_string(i)).at("TCP://hub:" + std::to_string(4022 + i)));
+    auto const scenario = sent_from_home(SentBy::target, many);
+    Outcome const through_msdb = Send{Address("TCP://hub:4022")};
+    OutcomeJudge const oracle{.limits = {.ways = 10}};
+    EXPECT_EQ(oracle.verdict(scenario, through_msdb).value().kind, OutcomeVerdict::Kind::not_permitted);
+    EXPECT_THAT(oracle.explanation(scenario, through_msdb), testing::HasSubstr("(C-16)"));
+}
+
 TEST(DecisionVerdict, ToleratesADropInPlaceOfAForwardToSelf) {
     for (auto const& message : {test::incoming("S"), test::outgoing("A", "S")}) {
         auto const loop = forwarder({route("R").at(own)}, message);

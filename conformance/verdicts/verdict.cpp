@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
+#include "conformance/generation/scenario_parts.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
 #include "model/match.hpp"
 
@@ -31,6 +32,22 @@ bool is_reply_for_disabled_database(GoldenCase const& golden) {
     return is_incoming && message.sent_by == SentBy::target && message.to_broker_instance &&
            !instance.databases_listing(*message.to_broker_instance).empty() &&
            instance.database_with_identifier(*message.to_broker_instance) == nullptr;
+}
+
+// Whether a target's outgoing message would get this response if its database had the routes of msdb (C-16).
+bool is_reply_through_msdb(Scenario const& scenario, Answers answers, Response const& response) {
+    if (scenario.origin() == nullptr || scenario.message().sent_by != SentBy::target) return false;
+    auto parts = generation::ScenarioParts::of(scenario);
+    parts.searched().routes = parts.database("msdb").routes;
+    RoutingProcess process(parts.built());
+    // The verdict does not need this search, so a table with too many paths only loses the remark.
+    constexpr Limits budget{.ways = 100'000};
+    auto const found = answer_within(budget, process, profile_of(answers), OtherReadings::left_out);
+    if (!found) return false;
+    if (auto const* one = std::get_if<OneOutcome>(&response)) return contains(found->permitted, one->outcome);
+    auto const* set = std::get_if<WholeSet>(&response);
+    return set != nullptr && set->outcomes.size() == found->permitted.size() &&
+           contains_all(found->permitted, set->outcomes);
 }
 
 // Names the inferences of spec/routing.md that decide the case. The others would appear on unrelated
@@ -148,6 +165,10 @@ Judgement judge_as_listed(GoldenCase const& golden, Expectation const& expectati
     auto const reason = expectation.tolerance(response, profile);
     if (!reason.empty()) return tolerated_because(reason, explanation);
     if (judgement.verdict != Verdict::unsupported) judgement.explanation += inferred_rules_text(golden);
+    if (is_failure(judgement.verdict) && !expectation.is_right(response, declared.answers) &&
+        is_reply_through_msdb(golden.scenario, declared.answers, response))
+        judgement.explanation +=
+            "; the table of msdb would give that answer, and SCOPE-1 is inferred for replies (C-16)";
     judgement.some_reading_permits =
         expectation.fit(response).can_be_right() || !expectation.tolerance(response, {}).empty();
     if (auto const* one = std::get_if<OneOutcome>(&response)) judgement.replied = {one->outcome};
