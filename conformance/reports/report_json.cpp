@@ -48,6 +48,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
                          {"verdict", id(one.verdict)}, {"explanation", printable(one.explanation)}};
     if (one.known == Known::yes) value["known"] = true;
     if (is_failure(one.verdict) && one.some_reading_permits) value["some_reading_permits"] = true;
+    if (one.is_only_inconsistent) value["only_inconsistent"] = true;
     if (one.needs_profile) value["needs_profile"] = true;
     if (!one.convention.empty()) value["optional"] = one.convention;
     if (!one.transcribes.empty()) value["transcribes"] = one.transcribes;
@@ -250,6 +251,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                                 "verdict",
                                 "explanation",
                                 "some_reading_permits",
+                                "only_inconsistent",
                                 "known",
                                 "standard_error",
                                 "rules",
@@ -282,6 +284,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
     one.some_reading_permits = reader.flag("some_reading_permits", false);
+    one.is_only_inconsistent = reader.flag("only_inconsistent", false);
     one.needs_profile = reader.flag("needs_profile", false);
     one.transcribes = reader.text("transcribes").value_or("");
     one.departure = reader.text("departure").value_or("");

@@ -142,8 +142,8 @@ std::optional<SmallestFailure> smallest_failure(Report const& report) {
     SmallestFailure failure{smallest.id, smallest.question, smallest.explanation};
     for (auto const& seen : smallest.seen)
         for (auto const& outcome : outcomes_in_reply(seen.response)) failure.replied.push_back(outcome);
-    failure.is_only_inconsistent =
-        smallest.verdict == Verdict::violates && contains_all(permitted_answers(smallest), failure.replied);
+    failure.is_only_inconsistent = smallest.is_only_inconsistent;
+    if (failure.is_only_inconsistent) failure.replied.clear();  // no outcome is wrong in itself
     // The title of a derived case describes its transformations.
     if (is_derived(smallest.id)) failure.notes.push_back(smallest.title);
     return failure;

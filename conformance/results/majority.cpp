@@ -69,9 +69,12 @@ void overrule(CaseReport& one, Answers profile, PartialProfile const& declared) 
                 fmt::format("the answer agrees with {}, but not with the other answers", one.transcribes);
         one.verdict = Verdict::violates;
         one.some_reading_permits = true;
-        // The case expects this very answer, so only the other answers speak against it.
-        if (auto const own = permitted_answers(one); !own.empty() && supports(*first, declared.answers))
-            one.explanation = "got " + text(std::span<Outcome const>(own));
+        // If the case expects a rejected answer, only the other answers speak against it.
+        auto const own = permitted_answers(one);
+        for (auto const& evidence : one.evidence)
+            one.is_only_inconsistent |=
+                !own.empty() && contradicts(evidence) && supports(evidence, declared.answers);
+        if (one.is_only_inconsistent) one.explanation = "got " + text(std::span<Outcome const>(own));
         one.explanation += fmt::format("; this contradicts {}, which other answers show",
                                        text(PartialProfile::keeping(disputed, profile)));
     }

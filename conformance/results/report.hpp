@@ -71,6 +71,8 @@ struct CaseReport {
     std::string optional_value = {};
     /// Whether the failure in `explanation` would pass under other readings.
     bool some_reading_permits = false;
+    /// Whether the case fails only because a permitted outcome contradicts the other answers.
+    bool is_only_inconsistent = false;
     /// Whether an answer to a user's case passes only because the profile replaces the listed outcomes.
     bool needs_profile = false;
     /// Whether a set of histories passed against an unfinished search. Reports store only the caveat.
@@ -191,9 +193,9 @@ struct SmallestFailure {
     bool is_reduced = false;
     /// Sentences about what the failure depends on.
     std::vector<std::string> notes = {};
-    /// The implementation's outcomes for this scenario.
+    /// The implementation's outcomes for this scenario, unless the failure is only an inconsistency.
     std::vector<Outcome> replied = {};
-    /// Whether they are all permitted, and fail only because they contradict the other answers.
+    /// As in CaseReport. The expected steps would lead to the rejected answer.
     bool is_only_inconsistent = false;
 };
 

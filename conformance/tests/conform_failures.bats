@@ -101,9 +101,11 @@ has_opening() {
     shows_not '^  drop'
 }
 
-@test "an answer that only contradicts the other answers is not named as the expected one" {
+# inconsistent_router USUAL OUTCOME...: messages for S get these outcomes in turn, and all others get the usual one.
+inconsistent_router() {
     cat >inconsistent.py <<'PYTHON'
-import json, sys
+import itertools, json, sys
+for_s = itertools.cycle(sys.argv[2:])
 for line in sys.stdin:
     request = json.loads(line)
     if "protocol" in request:
@@ -112,15 +114,54 @@ for line in sys.stdin:
         reply = {"id": request.get("id"), "error": "no request"}
     else:
         service = request["scenario"]["message"]["to_service_name"]
-        reply = {"id": request["id"], "outcome": {"outcome": "drop" if service == "S" else "delay"}}
+        reply = {"id": request["id"], "outcome": {"outcome": next(for_s) if service == "S" else sys.argv[1]}}
     print(json.dumps(reply), flush=True)
 PYTHON
+    echo "python3 inconsistent.py $*"
+}
+
+# A corpus of three messages for the missing services S, t and u.
+three_absent() {
     absent
     for name in t u; do sed "s/\"S\"/\"$name\"/; s/\"one\"/\"$name\"/" corpus/one.json >corpus/$name.json; done
-    run -1 conform --cases corpus --impl 'python3 inconsistent.py' --report html=r.html "${reports[@]}"
+}
+
+@test "an answer that only contradicts the other answers is not named as the expected one" {
+    three_absent
+    run -1 conform --cases corpus --impl "$(inconsistent_router delay drop)" --report html=r.html "${reports[@]}"
     shows '^ +got drop; this contradicts absent-service-incoming=delay, which other answers show'
     echo "$output" >terminal
     run ! grep -E 'expected drop, got drop|Expected steps' terminal r.xml r.tap r.html
+}
+
+@test "no steps lead to the rejected answer if the answers to one case vary, even after a merge" {
+    three_absent
+    run -1 conform --cases corpus --repeat 2 --jobs 1 --impl "$(inconsistent_router delay delay drop)" \
+        --report html=r.html --report json=r.json "${reports[@]}"
+    shows '^ +got drop; this contradicts absent-service-incoming=delay'
+    echo "$output" >terminal
+    run -1 "$SSBROUTE" report merge r.json --report html=merged.html
+    shows '^ +got drop; this contradicts'
+    echo "$output" >merged
+    run ! grep 'Expected steps' terminal r.xml r.tap r.html merged merged.html
+}
+
+@test "a contested answer that the others overrule keeps its expected steps" {
+    three_absent
+    run -1 conform --cases corpus --impl "$(inconsistent_router drop delay)"
+    shows '^ +expected drop, got delay.*this contradicts absent-service-incoming=drop'
+    shows '^Expected steps to drop'
+}
+
+@test "a report does not hide the expected steps of a case that contradicts the oracle" {
+    one_case '[{"outcome": "deliver", "database": "msdb"}]' '[]'
+    for report in junit=r.xml html=r.html json=r.json; do
+        run -1 conform --cases corpus --impl "$router" --report "$report"
+        shows '^Expected steps to drop'
+    done
+    grep -q 'Expected steps to drop' r.html
+    run -1 "$SSBROUTE" report merge r.json
+    shows '^Expected steps to drop'
 }
 
 # own_case ID: one line with a scenario that no built-in case has, in which a message must not be dropped.
