@@ -37,13 +37,19 @@ void withdraw_fix(Diagnostic& cause, Address const& address) {
 std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
                                      std::set<std::string> const& accepted, Task task, Limits const& limits) {
     std::vector<Diagnostic> causes;
-    bool const is_blocked =
+    bool const is_task_blocked =
         !task.causes.empty() &&
         (accepted.empty() || round_trip(plan.fixed, task.conversation, limits).is_blocked());
+    std::set<std::string> unsolved;
+    for (auto& [key, other] : task.related)
+        if (!is_task_blocked && !other.problems.empty() && other.trip(plan.fixed, limits).is_blocked())
+            unsolved.merge(other.problems);
     for (auto& found : task.causes) {
         auto& cause = causes.emplace_back(std::move(found.cause));
         if (!cause.fix) continue;
         auto const effect = effect_key(cause.fix_server, cause.fix->change, given.now());
+        bool const is_blocked = is_task_blocked || (unsolved.contains(problem_key(cause)) &&
+                                                    verified_version_of(plan, cause) == nullptr);
         if (accepted.contains(effect)) {
             grade(*cause.fix, std::nullopt);
         } else if (auto const futile = task.futile_fixes.find(effect);

@@ -137,6 +137,28 @@ TEST_F(Fixes, AStaleRouteIsBlamedOnlyForTheShardThatItLeadsTo) {
     EXPECT_THAT(diagnosis::diagnose(estate())->plan.remaining, testing::IsEmpty());
 }
 
+// The dialog to Prices gets the endpoint started. The stale route on hub blocks only messages that carry an
+// identifier.
+TEST_F(Fixes, AWarningAboutLaterMessagesKeepsItsFixWhileTheyAreBlocked) {
+    add_hub().front() = route_via("Stock", "depot").with(guid_3);
+    hosts["edge"].forwards = true;
+    hosts["edge"].databases["msdb"].routes = {route_via("Stock", "hub").with(guid_2)};
+    parts.services.emplace_back("Prices");
+    sales.routes = {route_via("Stock", "edge"), route_via("Prices", "depot")};
+    other_conversations = {order};
+    other_conversations[0].message.to_service_name = ServiceName("Prices");
+    hosts["shop"].background.facts.endpoint.state = Known<EndpointState>{EndpointState::stopped};
+    EXPECT_EQ(fixes(), "shop: ALTER ENDPOINT Broker STATE = STARTED;");
+    EXPECT_THAT(decisions(), MatchesRegex("hub: ALTER ROUTE ToStock .*" + std::string(guid_2) + ".*"));
+    auto const warning = answered().diagnostics.at(1);
+    EXPECT_EQ(warning.severity, Severity::warning);
+    EXPECT_EQ(warning.fix.value().grade, Grade::your_decision);
+
+    hosts["hub"].databases["msdb"].routes.front() = route_via("Stock", "depot").with(guid_2);
+    EXPECT_EQ(answered().diagnostics.size(), 1U);
+    EXPECT_EQ(decisions(), "");
+}
+
 TEST_F(Fixes, UseTheRealNameOfAServer) {
     hosts["depot"].background.facts.hosts = {"depot", "SQL07"};
     hosts["depot"].background.facts.server_name = Known<std::string>{"SQL07\\PARTS"};

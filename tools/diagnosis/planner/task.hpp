@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -11,6 +12,7 @@
 
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/planner/planner.hpp"
+#include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
 
@@ -29,6 +31,15 @@ struct RelatedConversation {
     Conversation conversation;
     /// Tells the user why its causes are reported.
     std::string_view note;
+    /// The problem_key of each cause that was found on it.
+    std::set<std::string> problems = {};
+
+    /// Without a sending service, only its outward walk counts.
+    [[nodiscard]] RoundTrip trip(Estate const& estate, Limits const& limits) const {
+        auto found = round_trip(estate, conversation, limits);
+        if (!conversation.from_service) found.walks.erase(found.walks.begin() + 1, found.walks.end());
+        return found;
+    }
 };
 
 /// A conversation to fix.

@@ -111,17 +111,16 @@ Trial TrialRunner::try_fixes(Estate const& start, Batch const& batch) {
 bool TrialRunner::examine(std::size_t index, Trial& trial, Round& round) {
     if (options_.progress) options_.progress(tasks_[index].conversation_index, conversation_count_);
     bool has_candidate = examine(index, nullptr, trial, round);
-    for (auto const& [key, other] : tasks_[index].related)
+    for (auto& [key, other] : tasks_[index].related)
         if (examine(index, &other, trial, round)) has_candidate = true;
     return has_candidate;
 }
 
-bool TrialRunner::examine(std::size_t index, RelatedConversation const* related, Trial& trial, Round& round) {
+bool TrialRunner::examine(std::size_t index, RelatedConversation* related, Trial& trial, Round& round) {
     auto const& conversation = related != nullptr ? related->conversation : tasks_[index].conversation;
     if (is_obsolete_probe(given_, trial.estate, conversation)) return false;
-    auto trip = round_trip(trial.estate, conversation, options_.limits);
-    if (related != nullptr && !conversation.from_service)
-        trip.walks.erase(trip.walks.begin() + 1, trip.walks.end());
+    auto const trip = related != nullptr ? related->trip(trial.estate, options_.limits)
+                                         : round_trip(trial.estate, conversation, options_.limits);
     bool has_candidate = false;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
@@ -150,6 +149,7 @@ bool TrialRunner::examine(std::size_t index, RelatedConversation const* related,
             if (auto dialog = related == nullptr ? replacing_dialog(at, cause) : std::nullopt)
                 tasks_[index].add_related({std::move(*dialog), blocks_new_dialogs});
             if (related != nullptr) {
+                related->problems.insert(problem_key(cause));
                 if (tasks_[index].positions.contains(problem_key(cause))) continue;
                 cause.severity = Severity::warning;
                 cause.notes.emplace_back(related->note);

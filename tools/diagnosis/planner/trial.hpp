@@ -61,7 +61,7 @@ private:
     struct Round;
 
     bool examine(std::size_t index, Trial& trial, Round& round);
-    bool examine(std::size_t index, RelatedConversation const* related, Trial& trial, Round& round);
+    bool examine(std::size_t index, RelatedConversation* related, Trial& trial, Round& round);
     bool propose(Diagnostic const& cause, Trial const& trial, Round& round) const;
     [[nodiscard]] bool is_ignored(std::size_t index, Diagnostic const& cause) const;
 

@@ -16,7 +16,6 @@
 #include "diagnosis/fixes/apply.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/fix_script.hpp"
-#include "diagnosis/planner/final_causes.hpp"
 #include "diagnosis/properties/estates/generator.hpp"
 
 namespace ssbroute::estates {
@@ -182,26 +181,22 @@ bool involves_shared_database(Deployment const& deployment, sql::FixPlan const& 
            });
 }
 
-// A limit of the fix policy: a warning about later messages can be reported as solved, until the next run.
-bool reports_warning_as_solved(diagnosis::MessageAnswer const& answer) {
-    return diagnosis::any_of(answer.diagnostics, [](auto const& one) {
-        return one.severity == Severity::warning && one.advice == diagnosis::solved_by_another_fix;
-    });
+bool is_harmful_or_not_established(sql::Fix const& fix) {
+    return fix.failed_condition == diagnosis::Condition::harmless ||
+           fix.failed_condition == diagnosis::Condition::established;
 }
 
 TEST(Estates, TheScriptFixesTheFault) {
     EXPECT_TRUE(rc::check([] {
         auto const before = with_faults(healthy_deployment());
         RC_PRE(!all_messages_arrive(before));
-        auto const found = diagnose_exports(before);
-        auto const& plan = found.plan;
+        auto const plan = diagnose_exports(before).plan;
         RC_PRE(!before.is_ambiguous || claims_to_be_complete(plan));
-        auto after = with_all_fixes(before, plan);
-        if (diagnosis::any_of(found.answers, reports_warning_as_solved))
-            after = with_all_fixes(after, diagnose_exports(after).plan);
-        RC_ASSERT(all_messages_arrive(after));
-        if (involves_shared_database(before, plan)) return;
-        for (auto const& step : plan.steps) RC_ASSERT(is_executable(step) || may_withhold(before, step.fix));
+        RC_ASSERT(all_messages_arrive(with_all_fixes(before, plan)));
+        bool const is_shared = involves_shared_database(before, plan);
+        for (auto const& step : plan.steps)
+            RC_ASSERT(is_executable(step) || may_withhold(before, step.fix) ||
+                      (is_shared && is_harmful_or_not_established(step.fix)));
     }));
 }
 
