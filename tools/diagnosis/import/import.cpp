@@ -72,6 +72,7 @@ private:
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
     std::optional<Error> read_export(InputFile& input, InputGroup const& group);
     void apply_export(ServerExport const& exported, Server& server);
+    void reveal_identifiers(ServerRows const& rows, Server& server);
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
     void add_script(ScriptResult script, std::string const& server);
@@ -443,6 +444,21 @@ bool is_configuration(CatalogueView view) {
     return view != CatalogueView::transmission_queue && view != CatalogueView::server_properties;
 }
 
+// An export shows what a placeholder stood for. Call this first, so that the rows do not look like changes.
+void Importer::reveal_identifiers(ServerRows const& rows, Server& server) {
+    RevealedIdentifiers revealed;
+    for (auto const& row : rows.databases) {
+        if (!row.service_broker_guid || !server.has_current_placeholder(row.name)) continue;
+        revealed.emplace(*server.identifier(row.name), *row.service_broker_guid);
+        server.set_identifier(row.name, *row.service_broker_guid);
+    }
+    if (revealed.empty()) return;
+    for (auto& one : servers_.all()) one.reveal_in_routes(revealed);
+    for (auto& one : result_.messages)
+        if (auto& identifier = one.message.to_broker_instance; identifier && revealed.contains(*identifier))
+            servers_.named(one.instance).reveal(identifier, revealed);
+}
+
 // The remarks stay with the export until its file has its turn.
 void Importer::apply_export(ServerExport const& exported, Server& server) {
     auto& rows = exported.rows();
@@ -463,6 +479,7 @@ void Importer::apply_export(ServerExport const& exported, Server& server) {
                          "give the original exports instead of the import",
               .is_advisory = true}});
     sequence_.replace_older(exported, server);
+    reveal_identifiers(rows, server);
     auto const known = time ? server.databases().size() : 0;
     remark(undone_.apply_export({file.name, file.folder, exported.group.server}, rows, server));
     if (time) sequence_.add_databases(server, known);

@@ -27,6 +27,7 @@ script_properties = executable(
         'scripts/fallback_routes_test.cpp',
         'scripts/findings_test.cpp',
         'scripts/identifiers_test.cpp',
+        'scripts/later_export_test.cpp',
         'scripts/liquibase_test.cpp',
         'scripts/omissions_test.cpp',
         'scripts/previews_test.cpp',

@@ -73,6 +73,12 @@ public:
             if (value) visit(*value);
     }
 
+    template <typename Visit>
+    void for_each(Visit visit) {
+        for (auto& value : values_)
+            if (value) visit(*value);
+    }
+
     template <typename Test>
     [[nodiscard]] bool any(Test test) const {
         return std::any_of(values_.begin(), values_.end(),

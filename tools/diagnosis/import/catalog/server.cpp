@@ -11,6 +11,7 @@
 #include "diagnosis/model/host_and_port.hpp"
 #include "formats/json/json_text.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::formats {
@@ -473,6 +474,25 @@ void Server::mark_incomplete(std::string_view database) {
 void Server::set_identifier(std::string_view database, BrokerIdentifier identifier) {
     auto& entry = database_or_new(database);
     set_state(entry, std::move(identifier), entry.broker);
+    entry.is_placeholder_newer_than_doubt = true;
+}
+
+bool Server::has_current_placeholder(std::string_view database) const {
+    auto const* entry = databases_.find(database);
+    return entry != nullptr && entry->service_broker_guid && is_stand_in(*entry->service_broker_guid) &&
+           (!entry->facts.doubted_identifier || entry->is_placeholder_newer_than_doubt);
+}
+
+void Server::reveal(std::optional<BrokerIdentifier>& identifier, RevealedIdentifiers const& revealed) const {
+    if (identifier && revealed.contains(*identifier) &&
+        !enabled_identifiers_.contains(identifier->canonical()))
+        identifier = revealed.at(*identifier);
+}
+
+void Server::reveal_in_routes(RevealedIdentifiers const& revealed) {
+    databases_.for_each([&](DatabaseEntry& entry) {
+        entry.routes.for_each([&](Route& route) { reveal(route.broker_instance, revealed); });
+    });
 }
 
 Complaints Server::set_routes(std::string_view database, std::vector<Route> routes) {

@@ -58,6 +58,9 @@ std::string routing_key(std::optional<std::string> const& service);
 /// The statements behind a server's doubts.
 std::vector<Assumption> assumptions_about_doubts(ServerFacts const& facts);
 
+/// The real identifiers behind placeholders.
+using RevealedIdentifiers = std::map<BrokerIdentifier, BrokerIdentifier>;
+
 /// A database that a script dropped.
 struct DroppedDatabase {
     std::string name;
@@ -236,6 +239,12 @@ public:
     [[nodiscard]] HostDomains const& route_domains() const { return route_domains_; }
     /// An identifier that stands for the unknown one of a database.
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
+    /// Whether the database has a placeholder, and no statement may have changed its identifier since.
+    [[nodiscard]] bool has_current_placeholder(std::string_view database) const;
+    /// Replaces an identifier that is a key of `revealed`, unless a database here still has it. Saved imports
+    /// number their placeholders independently, so two servers can have the same one.
+    void reveal(std::optional<BrokerIdentifier>& identifier, RevealedIdentifiers const& revealed) const;
+    void reveal_in_routes(RevealedIdentifiers const& revealed);
     /// master is shown in the instance only where it matters: where it has a route or a service, and after
     /// this.
     void show_master() { shows_master_ = true; }
@@ -290,6 +299,7 @@ private:
         std::map<std::pair<std::string, std::string>, std::set<std::string>> queue_users = {};
         std::map<std::string, std::set<std::string>> contract_users = {};
         bool started_empty = false;
+        bool is_placeholder_newer_than_doubt = false;
         /// The service of each remote service binding that a script created, by lowercase name.
         std::map<std::string, std::string> bindings = {};
         /// The services of the other bindings, whose names were not exported.

@@ -350,6 +350,7 @@ void Server::doubt_effect(Change const& effect, Doubt const& cause) {
         case Aspect::broker: return known.broker.put_in_doubt(cause);
         case Aspect::identifier:
             if (!known.doubted_identifier) known.doubted_identifier = cause;
+            entry->is_placeholder_newer_than_doubt = false;
             return;
         case Aspect::bindings: return known.bound_services.put_in_doubt(cause);
         case Aspect::route:

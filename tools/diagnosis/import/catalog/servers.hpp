@@ -44,6 +44,7 @@ public:
     [[nodiscard]] Strictness strictness() const { return strictness_; }
     [[nodiscard]] bool has(std::string_view name) const;
     [[nodiscard]] std::deque<Server> const& all() const { return servers_; }
+    std::deque<Server>& all() { return servers_; }
     /// Endpoints whose port nothing says are taken to have the conventional one, but where several servers
     /// are on one computer.
     void assume_ports();

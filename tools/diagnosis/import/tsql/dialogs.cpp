@@ -15,7 +15,7 @@ BrokerIdentifier identifier_of(Servers& servers, Server& server, std::string con
     auto stand_in = servers.stand_in();
     server.set_identifier(database, stand_in);
     remarks.add({place, Severity::note,
-                 fmt::format("the broker GUID of database '{}' was not given; using a placeholder",
+                 fmt::format("the broker GUID of database '{}' was not given so far; using a placeholder",
                              shortened(server.spelled(database)))});
     return stand_in;
 }
