@@ -120,6 +120,18 @@ TEST_F(Diagnose, HostNamesInTheirUsualForms) {
     EXPECT_EQ(result(), "arrives");
 }
 
+TEST_F(Diagnose, AnAliasForALoopbackAddressRequiresOneComputer) {
+    hosts["depot"].port = 4023;
+    auto const advice = [&](std::string const& host) {
+        sales.routes = {route_via("Stock", "").at("TCP://" + host + ":4023")};
+        return answered().diagnostics.at(0).advice;
+    };
+    for (auto const* host : {"127.0.0.1", "LocalHost", "[::1]"})
+        EXPECT_THAT(advice(host),
+                    HasSubstr("only if both servers are on one computer. If they are, add --alias"));
+    EXPECT_THAT(advice("retired"), HasSubstr("If retired is another name for that server, add --alias"));
+}
+
 TEST_F(Diagnose, AnUnreadableDatabaseMayHaveTheService) {
     parts.services.clear();
     EXPECT_EQ(result(), "blocked; service-missing depot");

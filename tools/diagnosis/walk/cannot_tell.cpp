@@ -33,11 +33,14 @@ Gap server_not_given(TripHop const& at) {
     auto const [host, port] = host_and_port(address);
     // The port keeps the alias from claiming other instances on that host, but would hide a wrong port.
     bool const is_its_port = port && server.port().value_or(*port) == *port;
-    gap.advice = fmt::format(
-        "Service '{}' is on {}. If {} is another name for that server, add --alias {}{}={}. Otherwise check "
-        "route {}.",
-        at.service().text(), server.name, host, host, is_its_port ? fmt::format(":{}", *port) : "",
-        server.name, at.lookup.route->name);
+    auto const condition =
+        is_loopback_host(host)
+            ? fmt::format("{} leads there only if both servers are on one computer. If they are", host)
+            : fmt::format("If {} is another name for that server", host);
+    gap.advice =
+        fmt::format("Service '{}' is on {}. {}, add --alias {}{}={}. Otherwise check route {}.",
+                    at.service().text(), server.name, condition, host,
+                    is_its_port ? fmt::format(":{}", *port) : "", server.name, at.lookup.route->name);
     return gap;
 }
 

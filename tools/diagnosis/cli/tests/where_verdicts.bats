@@ -200,6 +200,23 @@ local_dialog() {
     contains "Stock from Shop: deliver" "not used, at shop.sql:5" "dialog not evaluated"
 }
 
+@test "a dialog that cannot be parsed or evaluated is named as unused input, and fails no check" {
+    local dialog='BEGIN DIALOG @h FROM SERVICE Till TO SERVICE' lost
+    for lost in "CREATE PROC p AS $dialog [Stock]" \
+        "CREATE PROC p AS CREATE EVENT NOTIFICATION n ON DATABASE FOR CREATE_TABLE TO SERVICE 'a', 'current database'" \
+        "DECLARE @to sysname = dbo.Target() EXEC ('$dialog ' + @to)" \
+        "DECLARE @more sysname = dbo.Options() EXEC ('$dialog ''Other'' WITH ' + @more)" \
+        "$dialog \$(SQLCMDDBNAME)"; do
+        local_dialog "" "$lost"
+        run -0 ssbroute where --check shop.sql
+        contains "Stock from Shop: deliver" "not used, at shop.sql:5" "dialog not evaluated"
+        run -0 ssbroute lint --fail-on warning shop.sql
+    done
+    local_dialog "" "DECLARE @table sysname = dbo.Target() EXEC ('SET @a = 1 DROP ROUTE Spare ' + @table)"
+    run -0 ssbroute where shop.sql
+    [[ $output != *"dialog not evaluated"* ]]
+}
+
 @test "dynamic SQL that may not run keeps that note, and its errors stay silent" {
     local condition="IF OBJECT_ID('p', 'P') IS NULL"
     local_dialog "$condition" "EXEC ('CREATE PROC p AS EXEC (''BEGIN DIALOG @h FROM SERVICE Till TO SERVICE @to'')')"

@@ -142,7 +142,8 @@ private:
         auto const& endpoint = server_.facts().endpoint;
         if (endpoint.name && endpoint.exists) {
             reject(fmt::format(
-                "message 7862: Service Broker endpoint '{}' already exists, and a server can have only one",
+                "message 7862: Service Broker endpoint '{}' already exists, and a server can have only one; "
+                "if this is for another server, use :connect, or a separate file and --instance",
                 shortened(endpoint.name->value)));
             return false;
         }

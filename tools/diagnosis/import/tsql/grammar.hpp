@@ -276,10 +276,14 @@ struct authorization : seq<word<"AUTHORIZATION">, must<node<Kind::authorization,
 struct null : seq<node<Kind::null, keyword<"NULL">>, _> {};
 struct current_database : seq<node<Kind::current_database, word<"DB_NAME">, open_parenthesis, one<')'>>, _> {
 };
-struct character
-    : seq<node<Kind::character, sor<word<"NCHAR">, word<"CHAR">>, open_parenthesis, number, one<')'>>, _> {};
+/// A unary plus has no effect, even on text.
+template <typename Operand>
+struct with_unary_plus : seq<star<symbol<'+'>>, Operand> {};
+struct character : seq<node<Kind::character, sor<word<"NCHAR">, word<"CHAR">>, open_parenthesis,
+                            with_unary_plus<number>, one<')'>>,
+                       _> {};
 struct simple_operand;
-struct simple_sum : node<Kind::expression, separated<simple_operand, symbol<'+'>>> {};
+struct simple_sum : node<Kind::expression, separated<with_unary_plus<simple_operand>, symbol<'+'>>> {};
 struct simple_argument : understood<simple_sum> {};
 struct quoted_name : seq<node<Kind::text_function, word<"QUOTENAME">, open_parenthesis, simple_argument,
                               opt<comma, simple_argument>, one<')'>>,
@@ -363,7 +367,7 @@ struct operand : sor<seq<sor<simple_operand, text_function, case_expression, sub
                          at<end_of_operand<End>>>,
                      seq<sum_in_parentheses, opt<other_operand<End>>>, other_operand<End>> {};
 template <typename End>
-struct sum : separated<operand<End>, symbol<'+'>> {};
+struct sum : separated<with_unary_plus<operand<End>>, symbol<'+'>> {};
 /// An expression up to, not including, what ends it. Anything is one, but for nothing.
 template <typename End>
 struct expression : node<Kind::expression, sum<End>> {
@@ -584,13 +588,19 @@ struct string_or_variable : sor<string, variable> {
 struct name_or_variable : sor<string, variable, name> {
     static constexpr std::string_view expected = "a name or a variable";
 };
-struct number_or_variable : sor<number, variable> {
-    static constexpr std::string_view expected = "a number or a variable";
+/// One token, parenthesized group or CASE, with any signs before it and any members and arguments after it.
+struct option_operand : seq<star<one<'+', '-', '~', '.', '$'>, _>, not_at<sor<end, one<',', ')', '='>>>,
+                            sor<enclosed<token>, token>,
+                            star<sor<seq<plus<period>, token>, seq<at<one<'('>>, enclosed<token>>>>> {};
+/// No option's value affects routing, so only its end matters: the first operand that no operator follows.
+struct option_expression
+    : separated<option_operand, sor<seq<one<'+', '-', '*', '/', '%', '&', '^', '|'>, _>, word<"COLLATE">>> {
+    static constexpr std::string_view expected = "an expression";
 };
 struct target : node<Kind::to_service, must<string_or_variable>, opt<comma, must<string_or_variable>>> {};
 struct dialog_option
-    : sor<seq<sor<word<"RELATED_CONVERSATION">, word<"RELATED_CONVERSATION_GROUP">>, must<equals, variable>>,
-          seq<word<"LIFETIME">, must<equals, number_or_variable>>,
+    : sor<seq<sor<word<"RELATED_CONVERSATION">, word<"RELATED_CONVERSATION_GROUP">, word<"LIFETIME">>,
+              must<equals, option_expression>>,
           seq<word<"ENCRYPTION">, must<equals, on_or_off>>> {
     static constexpr std::string_view expected =
         "RELATED_CONVERSATION, RELATED_CONVERSATION_GROUP, LIFETIME or ENCRYPTION";
@@ -890,7 +900,9 @@ struct words_in_modules {
 struct told_of_modules
     : seq<at<keyword_among<words_in_modules>>,
           sor<node<Kind::hidden_statement, sor<word<"CREATE">, word<"ALTER">, word<"DROP">>, word<"ROUTE">>,
-              tried<sor<begin_dialog, declare, set_variable, set_by_method, select_variables>>>> {};
+              tried<sor<begin_dialog, declare, set_variable, set_by_method, select_variables>>,
+              node<Kind::malformed_dialog, word<"BEGIN">, word<"DIALOG">>,
+              node<Kind::hidden_notification, word<"CREATE">, notification_words>>> {};
 struct module_body : node<Kind::module_body, definition_of_module, opt<qualified_name>,
                           star<sor<told_of_modules, touches_by_name, token>>> {};
 

@@ -364,7 +364,7 @@ void Interpreter::doubt_batch(Batch const& batch) {
                        *batch.doubt);
     if (has_unknown_text(text))
         session_.doubt(changes_in_unknown_pieces(text, scope().database),
-                       {batch.place_of(text.find(unknown_text)), "a Liquibase property"});
+                       {batch.place_of(text.find(unknown_text)), batch.unknown_value});
 }
 
 void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {

@@ -242,7 +242,8 @@ TEST(RunScript, AnEndpointGivesPortAndForwarding) {
 TEST(RunScript, ThereIsOneServiceBrokerEndpointAtMost) {
     Ran ran(create_endpoint);
     ran.run("CREATE ENDPOINT F STATE = STARTED AS TCP (LISTENER_PORT = 5000) FOR SERVICE_BROKER ()");
-    EXPECT_THAT(ran.said(), ElementsAre(StartsWith("1:1 error: message 7862:")));
+    EXPECT_THAT(ran.said(), ElementsAre(AllOf(StartsWith("1:1 error: message 7862:"), HasSubstr(":connect"),
+                                              HasSubstr("--instance"))));
     EXPECT_EQ(ran.server().instance()->addresses().front().text(), "TCP://localhost:4022");
 }
 

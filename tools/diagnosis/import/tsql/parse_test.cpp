@@ -932,7 +932,50 @@ TEST(SkippedStatement, KeepsTheDialogsOfModules) {
     EXPECT_TRUE(std::holds_alternative<Assignment>(module.statements[0].what));
     EXPECT_TRUE(std::holds_alternative<BeginDialog>(module.statements[1].what));
     EXPECT_TRUE(std::holds_alternative<Assignment>(module.statements[2].what));
-    EXPECT_THAT(only<Module>("CREATE PROCEDURE p AS BEGIN DIALOG nonsense SET @s = 1").statements, IsEmpty());
+    EXPECT_THAT(reported_in("CREATE PROCEDURE p AS BEGIN DIALOG nonsense SET @s = 1"),
+                ElementsAre(StartsWith("1:23 note dialog not evaluated: ")));
+}
+
+TEST(SkippedStatement, ReportsTheEventNotificationsOfModules) {
+    std::string const notification = "CREATE EVENT NOTIFICATION n ON DATABASE FOR CREATE_TABLE TO SERVICE ";
+    auto const is_reported = ElementsAre(HasSubstr("note dialog not evaluated: "));
+    EXPECT_THAT(reported_in("CREATE PROCEDURE p AS " + notification + "'a', 'b'"), is_reported);
+    EXPECT_THAT(reported_in("CREATE TRIGGER t ON u AFTER INSERT AS EXEC ('" + notification + "' + @to)"),
+                is_reported);
+    EXPECT_THAT(reported_in("CREATE PROCEDURE p AS DROP EVENT NOTIFICATION n ON DATABASE -- " + notification),
+                IsEmpty());
+}
+
+TEST(SkippedStatement, ReportsBothAMalformedDialogAndARouteInAModule) {
+    EXPECT_THAT(reported_in("CREATE PROCEDURE p AS BEGIN DIALOG nonsense\nDROP ROUTE r"),
+                ElementsAre(HasSubstr("dialog not evaluated"), HasSubstr("add GO")));
+}
+
+constexpr auto dialog_with = "BEGIN DIALOG @h FROM SERVICE a TO SERVICE 'b' WITH ";
+
+TEST(DialogOption, TakesAnyExpression) {
+    for (auto const* option : {"LIFETIME", "RELATED_CONVERSATION", "RELATED_CONVERSATION_GROUP"})
+        for (auto const* value :
+             {"60 * 60", "-(@a + 1) % ~2", "NEWID()", "N'0f1e' COLLATE Latin1_General_BIN", "NULL", "1.5e+3",
+              "DATEDIFF(second, @a, @b)", "CAST(@a AS int) / 2", "dbo.Get(1, 2)", "[x]..[y]()",
+              "@x.value('.', 'int')", "(SELECT TOP 1 a FROM t)",
+              "CASE WHEN @a IN (1, 2) THEN 1 ELSE 2 END"}) {
+            auto const text = fmt::format("{}{} = {}", dialog_with, option, value);
+            EXPECT_FALSE(only<BeginDialog>(text + ", ENCRYPTION = OFF").is_encrypted) << text;
+            EXPECT_EQ(routes_in(text + " DROP ROUTE r"), "-r") << text;
+            EXPECT_EQ(
+                only<Module>("CREATE PROCEDURE p AS " + text + " SEND ON CONVERSATION @h").statements.size(),
+                1U);
+        }
+}
+
+TEST(DialogOption, SwallowsNeitherTheNextOptionNorTheNextStatement) {
+    for (auto const* rest : {"60 ENCRYPTION = OFF", "60 * ENCRYPTION = OFF", ", ENCRYPTION = OFF",
+                             "60 ON CONTRACT c", "60 *", ""}) {
+        auto const text = fmt::format("{}LIFETIME = {} DROP ROUTE r", dialog_with, rest);
+        EXPECT_THAT(reported_in(text), ElementsAre(HasSubstr("error BEGIN DIALOG: expected"))) << text;
+        EXPECT_EQ(routes_in(parse_text(text).statements), "-r") << text;
+    }
 }
 
 TEST(Service, GetsAContract) {

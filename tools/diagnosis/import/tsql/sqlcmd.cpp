@@ -24,6 +24,12 @@ constexpr std::size_t most_included_files = 1000;
 constexpr std::size_t most_replaced_bytes = std::size_t{64} << 20U;
 constexpr std::size_t longest_value = 100'000;
 
+// The variables that sqlcmd defines itself, from Microsoft's "Use sqlcmd with scripting variables".
+constexpr std::string_view built_in_variables =
+    " sqlcmdcolsep sqlcmdcolwidth sqlcmddbname sqlcmdeditor sqlcmderrorlevel sqlcmdheaders sqlcmdini"
+    " sqlcmdlogintimeout sqlcmdmaxfixedtypewidth sqlcmdmaxvartypewidth sqlcmdpacketsize sqlcmdpassword"
+    " sqlcmdserver sqlcmdstattimeout sqlcmduser sqlcmdworkstation ";
+
 // What a script is within, at some place of it.
 enum class Within : std::uint8_t { code, comment, string, bracketed_name, quoted_name };
 
@@ -161,6 +167,7 @@ private:
             report(Severity::note, fmt::format("the Liquibase property {} is treated as an unknown value",
                                                tsql::excerpt(reference)));
         batch_.refuse_end();
+        batch_.unknown_value = "a Liquibase property";
         batch_.append(unknown_text, file().position, Batch::Piece::in_its_place);
         leave_out(reference);
         position_ += reference.size();
@@ -177,6 +184,7 @@ private:
     void start_batch() {
         batch_ = Batch();
         has_code_ = false;
+        used_in_batch_.clear();
         for (auto& open : files_) open.position.file = batch_.add_file(open.name);
     }
 
@@ -191,7 +199,7 @@ private:
                 return end_batch(1);
             case set_variable: return set(line);
             case connect: return connect_to(replaced(line.argument.value_or("")));
-            case include: return read_included(replaced(line.argument.value_or("")));
+            case include: return read_included(shown_argument(replaced(line.argument.value_or(""))));
             case leave:
                 if (has_code_)
                     report(Severity::warning, "the batch before this line is not executed: GO is missing");
@@ -228,22 +236,38 @@ private:
     }
 
     void set(SqlcmdLine const& line) {
-        if (!line.argument) {
-            variables_.erase(line.variable);
-            return;
-        }
-        auto value = replaced(*line.argument);
-        if (value.size() > longest_value)
+        auto value = line.argument ? std::optional(replaced(*line.argument)) : std::nullopt;
+        if (value && value->size() > longest_value)
             return report(Severity::error, fmt::format("the value of {} is longer than {} bytes",
                                                        tsql::excerpt(line.variable), longest_value));
-        variables_.insert_or_assign(line.variable, std::move(value));
+        if (value != line.argument)
+            report(Severity::warning,
+                   "sqlcmd does not expand variables in the value of :setvar; write the value out");
+        auto const earlier = variables_.find(line.variable);
+        if (used_in_batch_.contains(line.variable) &&
+            (earlier == variables_.end() || earlier->second != value))
+            report(Severity::warning,
+                   fmt::format("sqlcmd substitutes variables when a batch ends, so this also changes the "
+                               "earlier uses of {}; add GO before :setvar",
+                               tsql::excerpt(line.variable)));
+        if (!value) return void(variables_.erase(line.variable));
+        variables_.insert_or_assign(line.variable, std::move(*value));
+    }
+
+    std::string shown_argument(std::string text) {
+        if (has_unknown_text(text))
+            report(Severity::warning,
+                   "this command uses a variable that sqlcmd sets; give its value with -v");
+        return shown(std::move(text));
     }
 
     void connect_to(std::string server) {
         if (has_code_)
             report(Severity::warning,
                    "earlier statements in this batch also run on the new server; add GO before :connect");
-        script_.steps.emplace_back(connection(std::move(server), here()));
+        // $(SQLCMDSERVER) is the server of the current connection.
+        if (server != unknown_text) server_ = shown_argument(std::move(server));
+        script_.steps.emplace_back(connection(server_, here()));
     }
 
     void skip_include(std::string problem) {
@@ -354,6 +378,8 @@ private:
         auto const reference = rest.substr(0, name->size() + 3);
         take();
         if (auto const* const value = value_of(*name)) {
+            used_in_batch_.emplace(*name);
+            if (has_unknown_text(*value)) batch_.refuse_end();
             batch_.append(*value, file().position, Batch::Piece::in_its_place);
             leave_out(reference);
         } else {
@@ -410,15 +436,19 @@ private:
 
     // Variables.
 
-    // nullptr if it has none, which is told once.
+    // Null if the variable is not defined. A missing value is reported once.
     std::string const* value_of(std::string_view name) {
         auto const found = variables_.find(name);
         if (found == variables_.end()) {
+            static std::string const unknown(unknown_text);
+            bool const is_built_in =
+                built_in_variables.find(" " + ascii::lower(name) + " ") != std::string_view::npos;
             if (undefined_.emplace(name).second)
-                report(Severity::error,
-                       fmt::format("the variable {} is not defined (-v {}=VALUE, or :setvar)",
-                                   tsql::excerpt(name), tsql::excerpt(name)));
-            return nullptr;
+                report(is_built_in ? Severity::note : Severity::error,
+                       fmt::format(
+                           "the variable {0} {1} (-v {0}=VALUE, or :setvar)", tsql::excerpt(name),
+                           is_built_in ? "is set by sqlcmd, so its value is unknown" : "is not defined"));
+            return is_built_in ? &unknown : nullptr;
         }
         replaced_bytes_ += found->second.size();
         if (replaced_bytes_ <= most_replaced_bytes) return &found->second;
@@ -460,6 +490,8 @@ private:
     std::size_t included_files_ = 0;
     std::size_t replaced_bytes_ = 0;
     std::set<std::string, LessWithoutCase> undefined_;
+    std::set<std::string, LessWithoutCase> used_in_batch_;
+    std::string server_{local_server};
 };
 
 }  // namespace

@@ -121,12 +121,48 @@ TEST(ReadScript, PutsVariablesIn) {
         steps_of(
             ":setvar Db \"my db\"\n:setvar x 1\nUSE [$(db)]; -- $(nothing)\nSELECT '$(X)$(x)' /* $(no) */"),
         ElementsAre("USE [my db]; -- $(nothing)\nSELECT '11' /* $(no) */"));
-    EXPECT_THAT(
-        steps_of(
-            "  :SETVAR a \"say \"\"hi\"\"\" -- x\n:setvar b \"$(a)!\"\n:setvar empty \"\"\n$(b)$(empty)"),
-        ElementsAre("say \"hi\"!"));
+    EXPECT_THAT(steps_of("  :SETVAR a \"say \"\"hi\"\"\" -- x\n:setvar empty \"\"\n$(a)$(empty)"),
+                ElementsAre("say \"hi\""));
     EXPECT_THAT(steps_of(":setvar a-b.c_1 x\n$(a-b.c_1) $5 $( a ) $(a b) $"),
                 ElementsAre("x $5 $( a ) $(a b) $"));
+}
+
+TEST(ReadScript, ExpandsAVariableInAValueAndWarns) {
+    auto const result = script(":setvar a x\n:setvar b \"$(a)!\"\n:setvar price $5\n$(b)$(price)");
+    EXPECT_THAT(steps_of(result), ElementsAre("x!$5"));
+    EXPECT_THAT(reported_by(result),
+                ElementsAre(AllOf(StartsWith("a.sql:2:1 warning"), HasSubstr("write the value out"))));
+}
+
+TEST(ReadScript, WarnsIfAVariableChangesAfterItsBatchUsedIt) {
+    auto const adds_go = ElementsAre(AllOf(StartsWith("a.sql:3:1 warning"), HasSubstr("add GO")));
+    auto const result = script(":setvar a x\n$(a)\n:setvar A y\n$(a)");
+    EXPECT_THAT(steps_of(result), ElementsAre("x\ny"));
+    EXPECT_THAT(reported_by(result), adds_go);
+    EXPECT_THAT(reported_by(script(":setvar a x\n$(a)\n:setvar a")), adds_go);
+    EXPECT_THAT(reported_by(Reading{{{"b.sql", "$(a)"}}}(":setvar a x\n:r b.sql\n:setvar a y")), adds_go);
+    for (auto const* middle : {"$(a)\nGO", "-- $(a)", ":connect $(a)", ""})
+        EXPECT_THAT(reported_by(script(fmt::format(":setvar a x\n{}\n:setvar a y\n$(a)", middle))), IsEmpty())
+            << middle;
+    EXPECT_THAT(steps_of(":setvar a x\n$(a)\n:setvar a x\n$(a)"), ElementsAre("x\nx"));
+}
+
+TEST(ReadScript, TreatsABuiltInVariableAsUnknownUnlessItIsSet) {
+    for (auto const* name : {"SQLCMDSERVER", "sqlcmddbname", "SqlcmdColSep", "SQLCMDWORKSTATION"})
+        EXPECT_THAT(reported_by(script(fmt::format("PRINT '$({0}) $({0})'", name))),
+                    ElementsAre(StartsWith("a.sql:1:8 note")));
+    for (auto const* name : {"SQLCMD", "SQLCMDSERVERS", "SERVER"})
+        EXPECT_THAT(reported_by(script(fmt::format("PRINT '$({})'", name))),
+                    ElementsAre(StartsWith("a.sql:1:8 error")));
+    EXPECT_THAT(steps_of(Reading{{}, {{"SQLCMDSERVER", "a"}}}("$(SQLCMDSERVER)")), ElementsAre("a"));
+}
+
+TEST(ReadScript, ReconnectsToTheCurrentServerByItsBuiltInVariable) {
+    EXPECT_THAT(steps_of(script(":connect $(SQLCMDSERVER)\n:connect a\n:connect $(SQLCMDSERVER)")),
+                ElementsAre("-> (local)", "-> a", "-> a"));
+    for (auto const* command : {":connect $(SQLCMDSERVER)\\OTHER", ":r $(SQLCMDDBNAME).sql"})
+        EXPECT_THAT(reported_by(command),
+                    testing::Contains(AllOf(HasSubstr("warning"), HasSubstr("with -v"))));
 }
 
 TEST(ReadScript, ChangesTheVariablesThatItIsGiven) {

@@ -114,6 +114,10 @@ bool has_one_assignment(Node const& select) {
     return count == 1;
 }
 
+bool mentions_dialog(std::string_view text) {
+    return has_phrase(text, "begin dialog") || has_phrase(text, "create event notification");
+}
+
 // The database in database.schema.object.
 std::optional<Name> database_in(std::vector<std::optional<Name>> const& parts) {
     return parts.size() >= 3 ? parts[parts.size() - 3] : std::nullopt;
@@ -157,8 +161,8 @@ private:
                kind == Kind::while_statement;
     }
 
-    // Whether the node has a Liquibase property, and no undefined SQLCMD variable.
-    [[nodiscard]] bool has_property(Node const& node) const {
+    // Whether the node has an unknown value that the client supplies, and no undefined SQLCMD variable.
+    [[nodiscard]] bool has_client_value(Node const& node) const {
         auto const text = source_.text(node);
         return source_.is_refused(node) && has_unknown_text(text) &&
                text.find("$(") == std::string_view::npos;
@@ -176,7 +180,7 @@ private:
         Statements parsed(std::make_move_iterator(added), std::make_move_iterator(statements.end()));
         statements.erase(added, statements.end());
         if (concerns_routing(parsed)) damaged_.push_back({node.begin, node.end});
-        bool const is_partly_known = has_property(node);
+        bool const is_partly_known = has_client_value(node);
         for (auto& one : parsed) {
             if (is_partly_known && accepts_unknown_values(one)) {
                 statements.push_back(std::move(one));
@@ -191,7 +195,7 @@ private:
             if (std::holds_alternative<ExecuteString>(one.what) || !changes_of(one, "").empty())
                 put(node, statements,
                     Unsimulated{shown(first_words(source_.text(), node.begin)) +
-                                    (is_partly_known ? " with a Liquibase property" : ""),
+                                    (is_partly_known ? " with " + source_.batch().unknown_value : ""),
                                 "",
                                 {std::move(one)}});
             else
@@ -205,9 +209,13 @@ private:
         count(source_.text(node).size() / 2);  // its tokens
         Tokens const tokens(source_.text(node));
         Statement unparsed{
-            place, Unsimulated{has_property(node) ? "a statement with a Liquibase property" : "syntax error",
+            place, Unsimulated{has_client_value(node) ? "a statement with " + source_.batch().unknown_value
+                                                      : "syntax error",
                                std::string(source_.text(node)),
                                {}}};
+        // The syntax error is not reported if an unknown piece may have caused it.
+        if (has_unknown_text(source_.text(node)) && mentions_dialog(source_.text(node)))
+            report_omitted_dialog(node.begin, "a part of its statement is only known at run time");
         bool matters = !changes_of(unparsed, "").empty();
         if (matters) statements.push_back(std::move(unparsed));
         for (std::size_t at = 0; at < tokens.size(); ++at) {
@@ -232,6 +240,14 @@ private:
         findings_.push_back({node.begin, severity, std::move(message)});
     }
     void fail(Node const& node, std::string message) { remark(node, Severity::error, std::move(message)); }
+
+    void report_omitted_dialog(std::uint32_t offset, std::string_view reason) {
+        count(elements_of_a_statement);
+        findings_.push_back({.offset = offset,
+                             .severity = Severity::note,
+                             .message = fmt::format("{}{}", dialog_not_evaluated, reason),
+                             .is_omission = true});
+    }
 
     void reject_batch(Node const& node, std::string message) {
         findings_.push_back({node.begin, Severity::error, std::move(message), true});
@@ -322,6 +338,11 @@ private:
             case Kind::if_statement: return add_if(node, statements);
             case Kind::while_statement: return add_while(node, statements);
             case Kind::module_body: return add_module(node, statements);
+            case Kind::malformed_dialog:
+                return report_omitted_dialog(node.begin, "its statement cannot be parsed");
+            case Kind::hidden_notification:
+                return report_omitted_dialog(node.begin,
+                                             "it is an event notification in a procedure or trigger");
             case Kind::go_to:
             case Kind::label: return add_goto_or_label(node, statements);
             case Kind::malformed: return add_malformed(node, statements);
@@ -825,15 +846,11 @@ private:
     }
 
     void report_quoted_dialogs(Node const& module) {
-        if (!has_phrase(source_.text(module), "begin dialog")) return;
+        if (!mentions_dialog(source_.text(module))) return;
         for (auto const token : split_into_tokens(source_.text(module)))
-            if (token.ends_with('\'') && has_phrase(token, "begin dialog"))
-                findings_.push_back(
-                    {.offset = static_cast<std::uint32_t>(token.data() - source_.text().data()),
-                     .severity = Severity::note,
-                     .message = fmt::format("{}it is in the dynamic SQL of a procedure or trigger",
-                                            dialog_not_evaluated),
-                     .is_omission = true});
+            if (token.ends_with('\'') && mentions_dialog(token))
+                report_omitted_dialog(static_cast<std::uint32_t>(token.data() - source_.text().data()),
+                                      "it is in the dynamic SQL of a procedure or trigger");
     }
 
     SourceText source_;

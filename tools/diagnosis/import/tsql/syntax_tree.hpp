@@ -144,9 +144,11 @@ enum class Kind : std::uint8_t {
     raise_error,  // with its severity and state, where they are numbers
     stop_executing,
     go_on_executing,
-    malformed,         // a statement with a syntax error
-    module_body,       // of CREATE PROCEDURE and the like: dialogs, and what assigns variables
-    hidden_statement,  // a statement about routes in it
+    malformed,            // a statement with a syntax error
+    module_body,          // of CREATE PROCEDURE and the like: dialogs, and what assigns variables
+    hidden_statement,     // a statement about routes in it
+    malformed_dialog,     // a BEGIN DIALOG in it that cannot be parsed
+    hidden_notification,  // a CREATE EVENT NOTIFICATION in it
     // Conditions.
     any_of,
     all_of,

@@ -46,6 +46,29 @@ std::string queried(std::string const& statements) {
 
 std::string literal(std::size_t length) { return "'" + std::string(length, 'x') + "'"; }
 
+TEST(UnaryPlus, IsIgnoredInEveryExpression) {
+    EXPECT_EQ(value_of("+ 'Or' + + + 'ders'"), "Orders");
+    EXPECT_EQ(value_of("CONCAT(+'a', +(+'b' + +'c')) + +QUOTENAME(+'d') + CHAR(+101)"), "abc[d]e");
+    EXPECT_EQ(value_of("CASE WHEN +'a' = 'a' + +'' THEN +'yes' ELSE 'no' END"), "yes");
+    EXPECT_EQ(value_after("DECLARE @v sysname SET @v = +'a' SELECT @v += +'b' + +'c'"), "abc");
+    EXPECT_EQ(value_of("'a' + + dbo.Name()"), "unknown");
+}
+
+TEST(UnaryPlus, DoesNotHideTheRestOfDynamicSql) {
+    EXPECT_EQ(verdicts_after("DECLARE @sql nvarchar(200) SET @sql = 'PRINT 1;' + CHAR(13) +\n"
+                             "+ 'ALTER DATABASE Store SET DISABLE_BROKER' EXEC (+@sql)"),
+              "---");
+}
+
+TEST(BuiltInVariable, IsAnUnknownValue) {
+    EXPECT_EQ(value_of("'$(SQLCMDDBNAME)'"), "unknown");
+    EXPECT_EQ(value_after(":setvar Copy $(SQLCMDDBNAME)\nDECLARE @v sysname = '$(Copy)'"), "unknown");
+    EXPECT_EQ(verdicts_after("ALTER ROUTE Out WITH ADDRESS = 'TCP://$(SQLCMDSERVER):4022'"), "++?");
+    EXPECT_EQ(verdicts_after("CREATE PROCEDURE Post AS PRINT '$(SQLCMDSERVER)'\n"
+                             "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'stock'"),
+              "+++-");
+}
+
 TEST(TextLength, TruncatesInEachKindOfAssignment) {
     EXPECT_EQ(value_after("DECLARE @v nvarchar(5) = N'Orders'"), "Order");
     EXPECT_EQ(value_after("DECLARE @a int, @V AS [VARCHAR] ( 3 ) /* short */ SET @v = 'Orders'"), "Ord");
