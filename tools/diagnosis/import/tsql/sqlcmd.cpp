@@ -198,8 +198,8 @@ private:
                 report(Severity::error, "only a count or a comment can follow GO");
                 return end_batch(1);
             case set_variable: return set(line);
-            case connect: return connect_to(replaced(line.argument.value_or("")));
-            case include: return read_included(shown_argument(replaced(line.argument.value_or(""))));
+            case connect: return connect_to(line.argument.value_or(""));
+            case include: return read_included(expanded_argument(line.argument.value_or("")));
             case leave:
                 if (has_code_)
                     report(Severity::warning, "the batch before this line is not executed: GO is missing");
@@ -254,19 +254,21 @@ private:
         variables_.insert_or_assign(line.variable, std::move(*value));
     }
 
-    std::string shown_argument(std::string text) {
-        if (has_unknown_text(text))
-            report(Severity::warning,
-                   "this command uses a variable that sqlcmd sets; give its value with -v");
-        return shown(std::move(text));
+    // The argument stays as it is written if its value is unknown.
+    std::string expanded_argument(std::string const& written) {
+        auto text = replaced(written);
+        if (!has_unknown_text(text)) return text;
+        report(Severity::warning, "this command uses a variable that sqlcmd sets; give its value with -v");
+        return written;
     }
 
-    void connect_to(std::string server) {
+    void connect_to(std::string const& argument) {
         if (has_code_)
             report(Severity::warning,
                    "earlier statements in this batch also run on the new server; add GO before :connect");
         // $(SQLCMDSERVER) is the server of the current connection.
-        if (server != unknown_text) server_ = shown_argument(std::move(server));
+        if (!ascii::equal_without_case(argument, "$(SQLCMDSERVER)") || variables_.contains("SQLCMDSERVER"))
+            server_ = expanded_argument(argument);
         script_.steps.emplace_back(connection(server_, here()));
     }
 

@@ -160,7 +160,11 @@ TEST(ReadScript, TreatsABuiltInVariableAsUnknownUnlessItIsSet) {
 TEST(ReadScript, ReconnectsToTheCurrentServerByItsBuiltInVariable) {
     EXPECT_THAT(steps_of(script(":connect $(SQLCMDSERVER)\n:connect a\n:connect $(SQLCMDSERVER)")),
                 ElementsAre("-> (local)", "-> a", "-> a"));
-    for (auto const* command : {":connect $(SQLCMDSERVER)\\OTHER", ":r $(SQLCMDDBNAME).sql"})
+    EXPECT_THAT(steps_of(":setvar SQLCMDSERVER b\n:connect $(sqlcmdserver)"), ElementsAre("-> b"));
+    EXPECT_THAT(steps_of(script(":setvar First $(SQLCMDSERVER)\n:connect a\n:connect $(First)")),
+                ElementsAre("-> a", "-> $(First)"));
+    for (auto const* command :
+         {":connect $(SQLCMDWORKSTATION)", ":connect $(SQLCMDSERVER)\\OTHER", ":r $(SQLCMDDBNAME).sql"})
         EXPECT_THAT(reported_by(command),
                     testing::Contains(AllOf(HasSubstr("warning"), HasSubstr("with -v"))));
 }
