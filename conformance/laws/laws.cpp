@@ -431,10 +431,7 @@ void avoid_exceptions(generation::ScenarioParts& parts, Profile const& profile) 
     auto const& target = parts.message.to_service_name;
     if (answer_in<TransportSelfAddress>(profile) == TransportSelfAddress::send)
         std::erase(parts.addresses, Address::that_begins(target.text()));
-    bool const counts_routes =
-        answer_in<OnlyRoute>(profile) == OnlyRoute::taken && !generation::is_offered(parts, target);
     for (auto& database : parts.databases) {
-        if (counts_routes) database.service_broker_guid.reset();
         auto& routes = database.routes;
         if (answer_in<IdentifierOnlyRoute>(profile) == IdentifierOnlyRoute::last_resort)
             for (auto& route : routes)
