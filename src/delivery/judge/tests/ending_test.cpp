@@ -94,6 +94,15 @@ TEST_F(ValidatorTest, LetsATargetGiveUpOneMessageAndSendAnotherAfterTheInitiator
               "permitted");
 }
 
+TEST_F(ValidatorTest, LetsOnlyTheTargetRejectAMessageAfterItGetsANewIdentifier) {
+    set_up({route_to("store")}, {send(0, "m"), restore(10), send(20, "n"), end(25)});
+    EXPECT_THAT(verdict(joined({direct(0), {step(20, "shop", "n", Kind::error)}})), StartsWith("2 "));
+
+    set_up({route_to("store")},
+           {send(0, "m"), restore(10), event(20, SendMessage{"r", 0, SentBy::target}), end(25)});
+    EXPECT_EQ(verdict(joined({direct(0), {step(20, "store", "r", Kind::error)}})), "permitted");
+}
+
 TEST_F(ValidatorTest, RepeatsADeliveryThatCoincidedWithARestoreOnlyOnce) {
     set_up({route_to("store")}, {send(0, "m"), restore(0), end(10)});
     parts.parameters.resend_after = {4};

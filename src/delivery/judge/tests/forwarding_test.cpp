@@ -1,4 +1,5 @@
 // Copies at a forwarder (FORWARD-2, LOOP-2).
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <string>
 #include <utility>
@@ -46,6 +47,27 @@ TEST_F(ValidatorTest, LetsAForwarderGiveUpForAsLongAsTheNextHopIsDown) {
                        step(when, "hub", "m", Kind::drop)};
     };
     EXPECT_EQ(verdict(joined({given_up(0), given_up(100), given_up(200)})), "permitted");
+}
+
+TEST_F(ValidatorTest, LetsAForwarderDiscardADelayedCopyOnlyOnceItHasARoute) {
+    auto const discarded_with_route_at = [&](Seconds when) {
+        set_up({route_to("hub")},
+               {send(0, "m"), event(when, RouteCreated{{at_hub, "msdb"}, route_to("store")}), end(80)});
+        parts.instances[at_hub] = forwarder("hub", {});
+        return verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::delay),
+                        step(60, "hub", "m", Kind::discard)});
+    };
+    EXPECT_EQ(discarded_with_route_at(10), "permitted");
+    EXPECT_THAT(discarded_with_route_at(70), StartsWith("2 "));
+}
+
+TEST_F(ValidatorTest, LetsAForwarderDiscardADelayedCopyThatItFailedToForward) {
+    set_up({route_to("hub")},
+           {down(0, at_store), send(0, "m"), event(10, RouteDropped{{at_hub, "msdb"}, "Out"}), end(400)});
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::unreachable, "store"),
+                 step(60, "hub", "m", Kind::delay), step(120, "hub", "m", Kind::discard)}),
+        "permitted");
 }
 
 TEST_F(ValidatorTest, DoesNotCountAnEarlyMessageAgainstAForwardersMemory) {

@@ -105,6 +105,17 @@ TEST_F(ValidatorTest, DelaysANewMessageWithItsConversationAndMakesNoRequest) {
     EXPECT_THAT(suggestions(overtaking), ElementsAre("delay DELAY-1"));
 }
 
+TEST_F(ValidatorTest, KeepsAConversationDelayedAfterItsBrokerIsEnabled) {
+    Endpoint const shop{at_shop, "Shop"};
+    set_up({route_to("store")}, {event(0, BrokerChanged{shop, Broker::disabled}), send(5, "m"),
+                                 event(10, BrokerChanged{shop, Broker::enabled}), send(20, "n"), end(100)});
+    auto const delayed = step(5, "shop", "m", Kind::delay);
+    EXPECT_EQ(verdict(joined({{delayed, step(20, "shop", "n", Kind::delay)}, direct(65), direct(65, "n")})),
+              "permitted");
+    EXPECT_EQ(verdict(joined({{delayed}, direct(20, "n", Kind::hold), direct(65), {delivery(65, "n")}})),
+              "1 DELAY-1");
+}
+
 TEST_F(ValidatorTest, LetsADelayContinueAfterAStepThatAnotherCopyMayHaveTaken) {
     set_up({route_to("hub")}, {send(0, "m"), event(10, DatabaseMoved{{at_shop, "Shop"}, at_hub}),
                                event(40, RouteCreated{{at_hub, "msdb"}, route("Local")}), send(70, "n")});

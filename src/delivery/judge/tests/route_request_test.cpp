@@ -126,6 +126,33 @@ TEST_F(ValidatorTest, RepeatsAFruitlessRequestAfterTheTimeout) {
     EXPECT_EQ(verdict({route_request(0), route_request(70)}), "1 DYNAMIC-1");
 }
 
+TEST_F(ValidatorTest, RequiresARetryThatWouldRequestARouteDespiteTheDefaultRoute) {
+    set_up({dynamic_route(), route("Local")}, {send(0, "m"), request_ended(10), end(400)});
+    EXPECT_EQ(verdict({route_request(0), route_request(70)}), "permitted");
+    EXPECT_EQ(verdict({route_request(0)}), "missing DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, ResumesAMessageThatMatchedOnlyTheDefaultRouteWhenTheRequestEnds) {
+    set_up({dynamic_route(), route("Local")},
+           {send(0, "m"), event(5, SendMessage{"other", 1}),
+            event(20, RouteCreated{{at_shop, "Shop"}, route_to("store")}), request_ended(20), end(400)});
+    add_second_conversation();
+    auto const first_sent = joined({{route_request(0), step(5, "shop", "other", Kind::delay)}, direct(20)});
+    EXPECT_EQ(verdict(joined({first_sent, direct(20, "other")})), "permitted");
+    EXPECT_EQ(verdict(joined({first_sent, direct(65, "other")})), "4 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, ExcusesALateRequestOnlyIfEveryWaitingMessageLogsADelay) {
+    profile.prefer(ReadingOverTime::fruitless_request, 1);
+    set_up({dynamic_route()}, {send(0, "m"), event(1, SendMessage{"other", 1}), request_ended(10), end(400)});
+    add_second_conversation();
+    History const first_delayed = {route_request(0), step(1, "shop", "other", Kind::delay),
+                                   step(10, "shop", "m", Kind::delay)};
+    EXPECT_EQ(verdict(joined({first_delayed, {step(10, "shop", "other", Kind::delay), route_request(70)}})),
+              "permitted");
+    EXPECT_EQ(verdict(joined({first_delayed, {route_request(70)}})), "3 DYNAMIC-1");
+}
+
 // A retry may come early, and the failed attempt at the end of the request need not be logged.
 TEST_F(ValidatorTest, AcceptsARequestOneSecondAfterAFruitlessOne) {
     set_up({dynamic_route()}, {send(0, "m"), request_ended(10), end(20)});

@@ -56,6 +56,7 @@ TEST_F(TwoRepliesTest, RequiresAnUnpinnedInitiatorToAcceptBothReplies) {
     set_up_replies({});
     EXPECT_EQ(verdict(joined({sent, replies, {own, other(Kind::deliver, "Shop")}})), "permitted");
     EXPECT_THAT(verdict(joined({sent, replies, {own, other(Kind::drop)}})), StartsWith("7 "));
+    EXPECT_THAT(verdict(joined({sent, replies, {own, other(Kind::refuse, guid_2)}})), StartsWith("7 "));
 }
 
 TEST_F(TwoRepliesTest, LetsTheNextTargetFinishTheBurstOfARefusedOne) {
