@@ -64,7 +64,22 @@ Error unknown_argument(CLI::App const& command, std::string const& argument) {
     return {"", fmt::format("{} '{}'{}", problem, name, advice)};
 }
 
-// A mistyped option often causes further errors, such as a missing required one, so it is reported first.
+// CLI11 takes the next argument as the value, even if it is an option. An unset variable would then remove
+// that option from the command line.
+std::optional<Error> first_missing_value(CLI::App const& program) {
+    for (auto const* command : parsed_commands(program))
+        for (auto const* option : command->get_options(&CLI::Option::nonpositional))
+            for (auto const& value : option->results())
+                if (auto const name = value.substr(0, value.find('='));
+                    name.starts_with("--") && command->get_option_no_throw(name) != nullptr)
+                    return Error{
+                        option->get_name(),
+                        fmt::format("the value is missing before the option {}; check for an unset variable",
+                                    name)};
+    return std::nullopt;
+}
+
+// A mistyped option often causes further errors, such as a missing required one, so it precedes them.
 std::optional<Error> first_unknown_argument(CLI::App const& program) {
     for (auto const* command : parsed_commands(program))
         for (auto const& argument : command->remaining())
@@ -114,6 +129,7 @@ std::optional<ExitStatus> parse_arguments(CLI::App& program, int argc, char cons
     try {
         program.parse(arguments);
     } catch (CLI::ParseError const& stop) {
+        if (auto const missing = first_missing_value(program)) return complain(*missing);
         if (auto const unknown = first_unknown_argument(program)) return complain(*unknown);
         if (stop.get_exit_code() != 0)
             return complain({"", fmt::format("{}; see `{}`", stop.what(),
@@ -122,9 +138,15 @@ std::optional<ExitStatus> parse_arguments(CLI::App& program, int argc, char cons
         program.exit(stop, help_or_version, std::cerr);
         return print_result(help_or_version.str());
     }
+    if (auto const missing = first_missing_value(program)) return complain(*missing);
     if (!program.get_subcommands().empty()) return std::nullopt;
     print_result(program.help());
     return ExitStatus::unusable;
+}
+
+void warn_if_empty(CLI::App const& command, std::string const& option) {
+    if (command.count(option) > 0 && command.get_option(option)->results().back().empty())
+        complain({option, "warning: the value is empty, so the option is ignored"});
 }
 
 }  // namespace ssbroute::cli

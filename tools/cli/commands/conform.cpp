@@ -13,6 +13,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "cli/arguments.hpp"
 #include "cli/bundled.hpp"
 #include "cli/commands/conform_laws.hpp"
 #include "cli/interrupts.hpp"
@@ -247,6 +248,7 @@ ExitStatus Conform::run_chosen_mode() const {
     formats::record_inputs({profile_, known_, results_});
     if (auto const sound = reports_.check(known_to_update_); !sound) return complain(sound.error());
     if (auto const error = contradiction()) return complain(*error);
+    for (auto const* name : {"--profile", "--known", "--update-known"}) warn_if_empty(*command_, name);
     if (!conformance::shard_from(shard_))
         return complain({"--shard " + shard_, "expected K/N with K from 1 to N"});
     if (exhaustive_) return run_exhaustive();

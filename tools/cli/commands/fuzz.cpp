@@ -7,6 +7,7 @@
 #include <system_error>
 #include <utility>
 
+#include "cli/arguments.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/given_options.hpp"
 #include "cli/options/numbers.hpp"
@@ -126,6 +127,7 @@ ExitStatus Fuzz::run() const {
     if (time_) options.time = milliseconds(*time_);
     if (time_ && command_->count("--cases") == 0) options.cases = SIZE_MAX;
     if (first_) options.after_disagreement = conformance::FuzzOptions::AfterDisagreement::stop;
+    warn_if_empty(*command_, "--profile");
     if (!profile_.empty()) {
         auto const declared = load_profile(profile_);
         if (!declared) return complain(declared.error());

@@ -187,6 +187,44 @@ misused() {
     misused "--sample" ssbroute decide send.json --sample
 }
 
+@test "an option is not taken for the value of the option before it" {
+    local conform=(conform --cases group.json --impl "${SSBROUTE@Q} serve")
+    local missing='the value is missing before the option'
+    refused "--update-known: $missing --strict;" ssbroute "${conform[@]}" --update-known= --strict
+    refused "--update-known: $missing --strict;" ssbroute "${conform[@]}" --update-known --strict
+    [ ! -e ./--strict ]
+    refused "--update-known: $missing --profile;" ssbroute "${conform[@]}" --update-known --profile=preferred
+    # These have a second error, which only follows from the first.
+    refused "--known: $missing --profile;" ssbroute "${conform[@]}" --known --profile preferred
+    refused "--jobs: $missing --strict;" ssbroute "${conform[@]}" --jobs --strict
+    refused "--output: $missing --strict;" ssbroute fuzz --impl true --output= --strict
+    refused "--profile: $missing --json;" ssbroute decide send.json --profile --json
+    refused "--report: $missing --help;" ssbroute report merge a.json --report --help
+}
+
+@test "a value may contain or resemble an option" {
+    local conform=(conform --cases group.json --impl "${SSBROUTE@Q} serve --sample 1 # --strict")
+    run -0 ssbroute "${conform[@]}" --update-known ./--strict
+    [ -s ./--strict ]
+    # Only other commands have this option.
+    run -0 ssbroute "${conform[@]}" --update-known --explain
+    [ -s ./--explain ]
+    cp send.json ./--json
+    prints "$sent" ssbroute decide --json -- --json
+}
+
+@test "conform and fuzz warn that they ignore an empty file name" {
+    local option impl=(--impl "${SSBROUTE@Q} serve") warning='warning: the value is empty, so the option is ignored'
+    for option in --profile --known --update-known; do
+        run -0 --separate-stderr ssbroute conform --cases group.json "${impl[@]}" "$option" ''
+        [ "$stderr" = "ssbroute: $option: $warning" ]
+    done
+    run -0 --separate-stderr ssbroute fuzz --cases 1 --seed 1 "${impl[@]}" --profile ''
+    [ "$stderr" = "ssbroute: --profile: $warning" ]
+    run -0 --separate-stderr ssbroute conform --cases group.json "${impl[@]}" --profile preferred
+    [ -z "$stderr" ]
+}
+
 @test "help and version are results: standard output that takes no more is told" {
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" --help >/dev/full'
     refused "standard output: could not be written completely" sh -c '"$SSBROUTE" --version >&-'
