@@ -37,6 +37,15 @@ TEST(Decode, TakesByteOrderMarksOutOfJoinedFiles) {
     EXPECT_EQ(text_of("USE a\n\x1A"), "USE a\n");
 }
 
+TEST(Decode, RemovesByteOrderMarksFromAFileThatIsNotUtf8) {
+    EXPECT_EQ(text_of("\xEF\xBB\xBFUSE a -- caf\xE9"), "USE a -- caf\u00E9");
+    EXPECT_EQ(text_of("-- caf\xE9\n\xEF\xBB\xBFUSE a\n\xEF\xBB\xBF"), "-- caf\u00E9\nUSE a\n");
+    EXPECT_TRUE(decode("\xEF\xBB\xBF\xE9").value().is_taken_for_windows_1252);
+    // Part of a mark is text, and so are its three letters in UTF-8.
+    EXPECT_EQ(text_of("\xEF\xBB \xBF"), "\u00EF\u00BB \u00BF");
+    EXPECT_EQ(text_of("\u00EF\u00BB\u00BF"), "\u00EF\u00BB\u00BF");
+}
+
 TEST(Decode, EndsLinesOfOldMacintoshProgramsAsOthers) {
     EXPECT_EQ(text_of("USE a\rGO\r"), "USE a\nGO\n");
     EXPECT_EQ(text_of("USE a\r\nGO\r\n"), "USE a\r\nGO\r\n");

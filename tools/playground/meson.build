@@ -3,6 +3,7 @@ if get_option('b_sanitize') == 'none'
     foreach name : [
         'answering',
         'corpus',
+        'estate/local-files',
         'estate/state',
         'history',
         'notes',

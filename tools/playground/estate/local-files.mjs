@@ -56,6 +56,7 @@ export function editableText(content) {
     try {
         return new TextDecoder('utf-8', { fatal: true }).decode(content);
     } catch {
-        return new TextDecoder('windows-1252').decode(content);
+        // Joined files can have UTF-8 byte order marks, which become these three letters.
+        return new TextDecoder('windows-1252').decode(content).replaceAll('\xEF\xBB\xBF', '');
     }
 }
