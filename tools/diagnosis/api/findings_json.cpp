@@ -41,12 +41,6 @@ std::string uri(std::string_view given) {
     return (path.starts_with('/') ? "file://" : "") + percent_encoded(path);
 }
 
-// Nothing for standard input, which is no file.
-std::optional<OrderedJson> in_file(std::string_view path) {
-    if (path.empty() || path == "-") return std::nullopt;
-    return OrderedJson{{"artifactLocation", {{"uri", uri(path)}}}};
-}
-
 // Braces mark placeholders (SARIF 2.1.0, 3.11.5), and [text](target) is a link (3.11.6). Other brackets and
 // backslashes need no escape, and are common in SQL Server names.
 OrderedJson sarif_message(std::string_view text) {
@@ -100,15 +94,16 @@ std::string text_of(diagnosis::Diagnostic const& finding) {
     return text;
 }
 
+// Returns nothing for standard input, which is not a file. GitHub requires the region.
 std::optional<OrderedJson> at_place(Place const& place) {
-    auto file = in_file(place.file);
-    if (file) (*file)["region"] = {{"startLine", place.line}, {"startColumn", place.column}};
-    return file;
+    if (place.file.empty() || place.file == "-") return std::nullopt;
+    return OrderedJson{{"artifactLocation", {{"uri", uri(place.file)}}},
+                       {"region", {{"startLine", place.line}, {"startColumn", place.column}}}};
 }
 
 OrderedJson result_location(Place const& place, std::string const& default_file) {
     OrderedJson location = OrderedJson::object();
-    if (auto file = place.file.empty() ? in_file(default_file) : at_place(place))
+    if (auto file = at_place(place.file.empty() ? Place{default_file} : place))
         location["physicalLocation"] = std::move(*file);
     return location;
 }

@@ -16,7 +16,8 @@ inline constexpr auto input_rule = "invalid-input";
 formats::OrderedJson write_findings(diagnosis::LintReport const& report,
                                     std::vector<formats::Reported> const& reported, UtcTime now);
 
-/// A finding without a location is placed in `default_file`, because code scanning services require a file.
+/// A finding without a location is placed on the first line of `default_file`, because code scanning
+/// services require a file and a line.
 formats::OrderedJson write_sarif(diagnosis::LintReport const& report,
                                  std::vector<formats::Reported> const& reported,
                                  std::string const& default_file);

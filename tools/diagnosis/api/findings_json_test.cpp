@@ -181,6 +181,14 @@ TEST(Sarif, AFindingHasTheFileAndLineOfItsSubject) {
         "artifactLocation": {"uri": "routes.sql"}, "region": {"startLine": 12, "startColumn": 5}})"));
 }
 
+TEST(Sarif, AResultWithoutAPlaceIsOnTheFirstLineOfTheFirstFile) {
+    auto const results = sarif({about_routes()}, {remark("")}, "first.sql").at("results");
+    ASSERT_EQ(results.size(), 2U);
+    for (auto const& result : results)
+        EXPECT_EQ(result.at("locations").at(0).at("physicalLocation"), Json::parse(R"({
+            "artifactLocation": {"uri": "first.sql"}, "region": {"startLine": 1, "startColumn": 1}})"));
+}
+
 TEST(Sarif, ARemarkIsANotificationWithItsPlace) {
     auto const notification =
         sarif({}, {remark("a.sql")}).at("invocations").at(0).at("toolExecutionNotifications").at(0);
