@@ -32,6 +32,7 @@
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::formats {
@@ -89,8 +90,9 @@ private:
     // Null if the file was only included.
     [[nodiscard]] ImportedSource const* source_at(Place const& place) const;
     [[nodiscard]] std::string cleanup_advice(Place const& place) const;
-    // The remark on a message that was discarded or replaced later, or whose source was removed.
-    std::optional<Reported> removal(ImportedMessage const& message, std::size_t index);
+    // The remark on a message that was discarded or replaced later, or whose senders were all removed.
+    // If a sender remains, the message takes the name and place of the first that does.
+    std::optional<Reported> settle_removal(ImportedMessage& message, std::size_t index);
     // Leaves out the messages whose database or sender was removed.
     void leave_out_lost_messages();
     // Names the statement that dropped the database of a message's sender or target.
@@ -122,7 +124,7 @@ private:
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
     // The senders of each message from a script, by its index in the result.
-    std::map<std::size_t, std::vector<std::shared_ptr<Sender const>>> senders_;
+    std::map<std::size_t, std::vector<SendingStatement>> senders_;
     std::vector<std::size_t> for_current_database_;  // indexes of messages
     // The last NEW_BROKER, by lowercase server name and database.
     std::map<std::string, ByName<Renewal>> renewals_;
@@ -167,6 +169,14 @@ std::optional<UtcTime> scenario_time(std::vector<InputGroup> const& groups, std:
     return std::nullopt;
 }
 
+// A saved placeholder can be in a database, or remain only in a route or a message.
+void reserve_placeholders(Json const& json, Servers& servers) {
+    if (json.is_structured())
+        for (auto const& child : json) reserve_placeholders(child, servers);
+    else if (json.is_string() && has_stand_in_identifier(json.get_ref<std::string const&>()))
+        servers.reserve_stand_in(BrokerIdentifier(json.get<std::string>()));
+}
+
 std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
     if (!groups) return std::move(groups.error());
@@ -181,6 +191,7 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     options_.now = result_.scenario_time.value_or(options_.now);
     for (auto const& group : *groups)
         for (auto const& input : group.inputs) {
+            if (auto const* json = std::get_if<Json>(&input.content)) reserve_placeholders(*json, servers_);
             if (std::holds_alternative<Project>(input.content)) ++projects_;
             if (std::holds_alternative<Export>(input.content)) ++unread_exports_;
             if (input.is_fix && std::holds_alternative<ScriptText>(input.content))
@@ -609,7 +620,7 @@ std::string Importer::cleanup_advice(Place const& place) const {
                : "; if it is cleanup code, comment it out";
 }
 
-std::optional<Reported> Importer::removal(ImportedMessage const& message, std::size_t index) {
+std::optional<Reported> Importer::settle_removal(ImportedMessage& message, std::size_t index) {
     auto const senders = senders_.find(index);
     if (senders == senders_.end()) {
         if (!message.is_waiting()) return std::nullopt;
@@ -626,9 +637,9 @@ std::optional<Reported> Importer::removal(ImportedMessage const& message, std::s
     }
     Sender last;
     for (auto const& sender : senders->second) {
-        last = sender ? *sender : Sender();
+        last = sender.definition ? *sender.definition : Sender();
         // A script that begins a dialog itself has finished by the time that another file drops its service.
-        if (!sender && message.from_service_name) {
+        if (!sender.definition && message.from_service_name) {
             auto const& dropped =
                 servers_.named(message.instance).facts(*message.message.origin_database).dropped_services;
             if (auto const drop = dropped.find(message.from_service_name->text());
@@ -636,7 +647,10 @@ std::optional<Reported> Importer::removal(ImportedMessage const& message, std::s
                 std::greater()(source_at(drop->second), source_at(message.place)))
                 last.removed_at = drop->second;
         }
-        if (!last.removed_at) return std::nullopt;
+        if (last.removed_at) continue;
+        message.place = sender.place;
+        message.dialog.notification = sender.notification;
+        return std::nullopt;
     }
     return Reported{
         *last.removed_at, last.is_replaced ? Severity::note : Severity::warning,
@@ -651,20 +665,23 @@ void Importer::leave_out_lost_messages() {
     for (auto const& one : result_.instances) instances.emplace(ascii::lower(one.name), &one.instance);
     auto& messages = result_.messages;
     std::set<std::pair<std::string, std::string>> omissions;  // by file and text
-    auto const is_lost = [&](ImportedMessage const& message) {
+    auto kept = messages.begin();
+    for (std::size_t index = 0; index < messages.size(); ++index) {
+        auto& message = messages[index];
         auto const instance = instances.find(ascii::lower(message.instance));
         auto const& origin = message.message.origin_database;
         bool const is_here =
             instance != instances.end() && (!origin || instance->second->database(*origin) != nullptr);
-        auto const removed =
-            is_here ? removal(message, static_cast<std::size_t>(&message - messages.data())) : std::nullopt;
+        auto const removed = is_here ? settle_removal(message, index) : std::nullopt;
         auto warning = removed ? removed : cleanup_warning(message, is_here);
         if (warning &&
             (!warning->is_omission || omissions.emplace(warning->place.file, warning->message).second))
             result_.reported.push_back(std::move(*warning));
-        return !is_here || removed;
-    };
-    messages.erase(std::remove_if(messages.begin(), messages.end(), is_lost), messages.end());
+        if (!is_here || removed) continue;
+        if (&*kept != &message) *kept = std::move(message);
+        ++kept;
+    }
+    messages.erase(kept, messages.end());
     for (auto& one : result_.instances)
         for (auto const& [database, renewal] : renewals_[ascii::lower(one.name)])
             if (renewal.discarded.count > 0) one.discarded[database] = renewal.discarded;

@@ -32,6 +32,8 @@ script_properties = executable(
         'scripts/omissions_test.cpp',
         'scripts/previews_test.cpp',
         'scripts/queues_test.cpp',
+        'scripts/saved_placeholders_test.cpp',
+        'scripts/senders_test.cpp',
         'scripts/values_test.cpp',
         'scripts/wrong_identifiers_test.cpp',
     ),

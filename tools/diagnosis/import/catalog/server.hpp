@@ -237,7 +237,7 @@ public:
     [[nodiscard]] std::vector<std::string> const& hosts() const { return facts_.hosts; }
     /// The domains in the addresses of all routes that it has or had.
     [[nodiscard]] HostDomains const& route_domains() const { return route_domains_; }
-    /// An identifier that stands for the unknown one of a database.
+    /// Gives a database a placeholder, or the real identifier that an export reveals for one.
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
     /// Whether the database has a placeholder, and no statement may have changed its identifier since.
     [[nodiscard]] bool has_current_placeholder(std::string_view database) const;
@@ -299,6 +299,8 @@ private:
         std::map<std::pair<std::string, std::string>, std::set<std::string>> queue_users = {};
         std::map<std::string, std::set<std::string>> contract_users = {};
         bool started_empty = false;
+        /// The placeholder was assigned after the last statement that may have changed the identifier, so it
+        /// is current even if `facts.doubted_identifier` is set.
         bool is_placeholder_newer_than_doubt = false;
         /// The service of each remote service binding that a script created, by lowercase name.
         std::map<std::string, std::string> bindings = {};

@@ -68,6 +68,9 @@ std::vector<std::string> Servers::take_used() {
     return names;
 }
 
-BrokerIdentifier Servers::stand_in() { return stand_in_identifier(++stand_ins_); }
+BrokerIdentifier Servers::stand_in() {
+    while (reserved_stand_ins_.contains(stand_in_identifier(stand_ins_ + 1))) ++stand_ins_;
+    return stand_in_identifier(++stand_ins_);
+}
 
 }  // namespace ssbroute::formats

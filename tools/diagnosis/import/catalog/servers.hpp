@@ -63,8 +63,9 @@ public:
     std::vector<std::string> take_used();
 
     /// An identifier for a database whose own is not known, where a message has to carry it. No two are the
-    /// same: 00000000-0000-0000-0000-000000000001 and so on.
+    /// same: 00000000-0000-0000-0000-000000000001 and so on, without the reserved ones.
     BrokerIdentifier stand_in();
+    void reserve_stand_in(BrokerIdentifier identifier) { reserved_stand_ins_.insert(std::move(identifier)); }
 
 private:
     Strictness strictness_;
@@ -75,6 +76,7 @@ private:
     std::set<std::string> broker_files_;
     std::set<std::size_t> used_;
     unsigned stand_ins_ = 0;
+    std::set<BrokerIdentifier> reserved_stand_ins_;
 };
 
 }  // namespace ssbroute::formats

@@ -87,15 +87,11 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
         messages_.size());
     Message const message{origin, SentBy::initiator, ServiceName(service.text), std::move(identifier)};
     if (is_new)
-        messages_.push_back({server.name(),
-                             message,
-                             context.place,
-                             std::move(from_service),
-                             std::move(dialog),
-                             {},
-                             is_deferred});
+        messages_.push_back(
+            {server.name(), message, context.place, std::move(from_service), dialog, {}, is_deferred});
     auto& senders = messages_[position->second].senders;
-    if (senders.empty() || senders.back() != context.sender) senders.push_back(context.sender);
+    if (senders.empty() || senders.back().definition != context.sender)
+        senders.push_back({context.sender, context.place, std::move(dialog.notification)});
 }
 
 }  // namespace ssbroute::formats

@@ -340,7 +340,7 @@ void Interpreter::skip_cleanup() {
         if (auto const& sender = sender_named(*one)) dropped[sender] = one->name;
     for (auto const& one : dialogs_.messages()) {
         auto const& database = *one.message.origin_database;
-        auto const sender = dropped.find(one.senders.front());
+        auto const sender = dropped.find(one.senders.front().definition);
         bool const drops_database = cleanup_.dropped_databases.contains(ascii::lower(database));
         if (!drops_database && sender == dropped.end()) continue;
         is_over_ = true;

@@ -17,6 +17,15 @@
 
 namespace ssbroute::formats {
 
+/// One of the statements that send equal messages.
+struct SendingStatement {
+    /// Null for a BEGIN DIALOG that the script runs itself.
+    std::shared_ptr<Sender const> definition;
+    Place place;
+    /// As in DialogFacts.
+    std::string notification;
+};
+
 /// A message that BEGIN DIALOG or an event notification would send.
 struct ScriptMessage {
     /// The name of the server that it is in.
@@ -26,8 +35,7 @@ struct ScriptMessage {
     /// Empty if the name is only known at run time.
     std::optional<ServiceName> from_service_name = std::nullopt;
     DialogFacts dialog = {};
-    /// The definitions that send it. Null stands for a BEGIN DIALOG that the script runs itself.
-    std::vector<std::shared_ptr<Sender const>> senders = {};
+    std::vector<SendingStatement> senders = {};
     /// A procedure or trigger names 'CURRENT DATABASE', so the database's final identifier applies.
     bool is_for_current_database = false;
 };
