@@ -83,6 +83,19 @@ delivery::Histories filtered(delivery::Histories const& all, Filter const& filte
     return result;
 }
 
+bool confirms_delivery(delivery::Observation const& one) {
+    return one.kind == delivery::ObservationKind::pin || one.kind == delivery::ObservationKind::acknowledge;
+}
+
+std::int64_t messages_sent(delivery::Timeline const& timeline, std::optional<std::size_t> only) {
+    std::int64_t count = 0;
+    for (auto const& event : timeline.events())
+        if (auto const* send = std::get_if<delivery::SendMessage>(&event.kind))
+            if (!only || send->conversation == *only)
+                count += static_cast<std::int64_t>(send->count.value_or(1));
+    return count;
+}
+
 }  // namespace
 
 Simulate::Simulate(CLI::App& program, std::unique_ptr<TimelineInput> input)
@@ -123,11 +136,14 @@ ExitStatus Simulate::run() const {
                          "--case ID or --conversation ID"});
     Output output;
     auto status = ExitStatus::done;
+    bool has_failure = false;
     for (auto const& one : *asked) {
-        auto const shown = all_ ? run_all(one, *profile, output) : run_one(one, *profile, output);
+        auto const shown =
+            all_ ? run_all(one, *profile, output, has_failure) : run_one(one, *profile, output, has_failure);
         if (shown != ExitStatus::done) status = shown;
     }
     auto const printed = output.finish();
+    if (has_failure) note_failure(asked->front().named);
     return printed == ExitStatus::done ? status : printed;
 }
 
@@ -172,7 +188,7 @@ Expected<std::vector<Simulate::Asked>> Simulate::asked() const {
         for (auto const& group : groups) {
             if (!is_wanted(group)) continue;
             is_found = true;
-            Asked part{{named.id, named.title, with_only(timeline, group)}};
+            Asked part{{named.id, named.title, with_only(timeline, group), named.failure_note}};
             for (auto const one : group) {
                 if (conversations[one].id == conversation_) part.only = one;
                 if (used.contains(one)) part.conversations.push_back(conversations[one].id);
@@ -185,14 +201,17 @@ Expected<std::vector<Simulate::Asked>> Simulate::asked() const {
     return tl::unexpected(Error{"--conversation " + conversation_, "expected the id of a conversation"});
 }
 
-ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const& profile,
-                             Output& output) const {
+ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const& profile, Output& output,
+                             bool& has_failure) const {
     auto const& [named, conversations, only] = asked;
     auto const found = explore(named.timeline, profile, bounds_, delivery::Statuses::explained);
     if (found.end == delivery::Histories::End::too_many_states)
         return complain_of_bound(named, found, bounds_);
     auto const shown = filtered(found, {named.timeline, only});
     auto const& histories = shown.histories;
+    auto const sent = messages_sent(named.timeline, only);
+    for (auto const& history : histories)
+        has_failure |= std::count_if(history.begin(), history.end(), confirms_delivery) < sent;
     if (!histories.empty())
         if (auto const drawn = draw(named.timeline, histories.front());
             drawn != ExitStatus::done || diagram_.name() == "-")
@@ -219,8 +238,8 @@ ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const
 }
 
 // It is printed as it happens, and not kept: it may be long.
-ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const& profile,
-                             Output& output) const {
+ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const& profile, Output& output,
+                             bool& has_failure) const {
     auto const& [named, conversations, only] = asked;
     Filter const filter(named.timeline, only);
     delivery::History history;
@@ -235,16 +254,19 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
             printer.hear(one);
     };
     if (!json_ && !keep) output.write(heading(named));
+    auto unconfirmed = messages_sent(named.timeline, only);
     auto const backlog = sample(
         named.timeline, seed_.value_or(0), profile,
         [&](delivery::Observation const& one) {
             if (!filter.passes(one)) return;
+            if (confirms_delivery(one)) --unconfirmed;
             if (keep)
                 history.push_back(one);
             else
                 print(one);
         },
         delivery::Statuses::explained);
+    has_failure |= unconfirmed > 0;
     if (keep) {
         if (auto const drawn = draw(named.timeline, history);
             drawn != ExitStatus::done || diagram_.name() == "-")

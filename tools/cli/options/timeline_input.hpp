@@ -17,7 +17,12 @@ struct NamedTimeline {
     std::string id;
     std::string title;
     delivery::Timeline timeline;
+    /// A caveat on any conversation that fails. Empty unless the timeline was built from other input.
+    std::string failure_note = {};
 };
+
+/// Prints the timeline's `failure_note`, if it has one.
+void note_failure(NamedTimeline const& named);
 
 /// Whether a golden group gives one timeline per case, or only the base timeline that its cases vary.
 enum class GroupPart : std::uint8_t { cases, base };

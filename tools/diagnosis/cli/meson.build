@@ -50,6 +50,7 @@ command_tests += files(
     'tests/live_servers.bats',
     'tests/output_files.bats',
     'tests/previews.bats',
+    'tests/simulated_failures.bats',
     'tests/where.bats',
     'tests/where_verdicts.bats',
 )

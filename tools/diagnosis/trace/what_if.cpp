@@ -97,6 +97,7 @@ LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime
     for (auto const& group : equivalent_conversations(timeline)) {
         auto const& conversation = timeline.conversations()[group.front()];
         auto const now = trace_route(timeline, conversation, at, profile);
+        result.has_existing_failure |= first_failure(now) != nullptr;
         if (auto const reason = why_unchecked(now); !reason.empty()) {
             for (auto const one : group) result.unchecked.emplace(one, reason);
             continue;

@@ -16,6 +16,9 @@
 namespace ssbroute::cli {
 namespace {
 
+constexpr auto failure_note =
+    "anything that was not given counts as absent here; `ssbroute where` says whether the failure is certain";
+
 // Skips leading comments, so that the JSON reader can report them.
 bool starts_with_json_object(std::string_view text) {
     text = trim_start(text, " \t\r\n\xEF\xBB\xBF");
@@ -70,9 +73,9 @@ Expected<std::vector<NamedTimeline>> NetworkInput::timelines() const {
     return read(GroupPart::cases, no_origin);
 }
 
-Expected<delivery::Timeline> NetworkInput::timeline(std::string& origin) const {
+Expected<NamedTimeline> NetworkInput::timeline(std::string& origin) const {
     return read(GroupPart::base, origin).map([](std::vector<NamedTimeline> one) {
-        return std::move(one.front().timeline);
+        return std::move(one.front());
     });
 }
 
@@ -88,7 +91,7 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::str
         return timelines_in(sources.front(), part);
     }
     return network(*all, origin).map([](delivery::Timeline timeline) {
-        return std::vector{NamedTimeline{"", "", std::move(timeline)}};
+        return std::vector{NamedTimeline{"", "", std::move(timeline), failure_note}};
     });
 }
 

@@ -25,7 +25,7 @@ public:
     [[nodiscard]] Expected<std::vector<NamedTimeline>> timelines() const override;
     /// For a golden group, returns the base timeline that its cases vary. Changes `origin`, a
     /// `[SERVER/]DATABASE`, to use the timeline's name for the server.
-    [[nodiscard]] Expected<delivery::Timeline> timeline(std::string& origin) const;
+    [[nodiscard]] Expected<NamedTimeline> timeline(std::string& origin) const;
 
 private:
     [[nodiscard]] Expected<std::vector<NamedTimeline>> read(GroupPart part, std::string& origin) const;
