@@ -443,8 +443,7 @@ void record_step(HistoryState& state, MessageRecord& message, std::vector<Candid
 void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& message,
                                     std::vector<CandidateStep> const& candidates) {
     for (auto const& one : candidates) {
-        bool const counts =
-            one.step.kind == ObservationKind::acknowledge || one.step.kind == ObservationKind::pin;
+        bool const counts = confirms_delivery(one.step);
         if (!counts || one.broken_rule) continue;
         auto& log = state.side(message).acknowledgements[one.header.acknowledger];
         auto const left = departure_of(state, one);

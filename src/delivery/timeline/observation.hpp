@@ -115,6 +115,11 @@ struct Observation {
     }
 };
 
+/// Whether the sender accepts an acknowledgement in this step.
+inline bool confirms_delivery(Observation const& step) {
+    return step.kind == ObservationKind::pin || step.kind == ObservationKind::acknowledge;
+}
+
 /// What is shown of its object.
 inline std::string const& shown_object(Observation const& one) {
     return one.spelled.empty() ? one.object : one.spelled;

@@ -83,10 +83,6 @@ delivery::Histories filtered(delivery::Histories const& all, Filter const& filte
     return result;
 }
 
-bool confirms_delivery(delivery::Observation const& one) {
-    return one.kind == delivery::ObservationKind::pin || one.kind == delivery::ObservationKind::acknowledge;
-}
-
 std::int64_t messages_sent(delivery::Timeline const& timeline, std::optional<std::size_t> only) {
     std::int64_t count = 0;
     for (auto const& event : timeline.events())
@@ -142,9 +138,9 @@ ExitStatus Simulate::run() const {
             all_ ? run_all(one, *profile, output, has_failure) : run_one(one, *profile, output, has_failure);
         if (shown != ExitStatus::done) status = shown;
     }
-    auto const printed = output.finish();
-    if (has_failure) note_failure(asked->front().named);
-    return printed == ExitStatus::done ? status : printed;
+    if (auto const printed = output.finish(); printed != ExitStatus::done) return printed;
+    if (has_failure && status != ExitStatus::unusable) note_failure(asked->front().named);
+    return status;
 }
 
 // The timelines that --case selects from the input, or from the built-in ones if there is no input.
@@ -211,7 +207,7 @@ ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const
     auto const& histories = shown.histories;
     auto const sent = messages_sent(named.timeline, only);
     for (auto const& history : histories)
-        has_failure |= std::count_if(history.begin(), history.end(), confirms_delivery) < sent;
+        has_failure |= std::count_if(history.begin(), history.end(), delivery::confirms_delivery) < sent;
     if (!histories.empty())
         if (auto const drawn = draw(named.timeline, histories.front());
             drawn != ExitStatus::done || diagram_.name() == "-")

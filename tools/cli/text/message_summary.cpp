@@ -56,8 +56,7 @@ void MessageSummary::record(Observation const& step) {
     auto& progress = progress_[step.message];
     auto& attempt = progress.last_attempt;
     if (step.kind == ObservationKind::duplicate) ++progress.duplicates;
-    if (step.kind == ObservationKind::pin || step.kind == ObservationKind::acknowledge)
-        progress.is_acknowledged = true;
+    if (confirms_delivery(step)) progress.is_acknowledged = true;
     if (step.kind == ObservationKind::deliver && !progress.delivered_at) {
         progress.delivered_at = step.at;
         attempt.clear();

@@ -63,6 +63,11 @@ notes() {
     notes 1 trace-route --from Sales --to Prices --identifier "$guid" servers.sql
 }
 
+@test "a run that stops before it shows the failure has no note" {
+    servers
+    refused "missing/a.svg: could not be written" ssbroute simulate --diagram missing/a.svg servers.sql
+}
+
 @test "a failure in a timeline has no note" {
     cat >timeline.json <<'JSON'
 {"start": "2026-01-01T00:00:00Z",
