@@ -129,7 +129,7 @@ Expected<DecodedText> decoded(std::string_view bytes) {
     if (begins_with("\xFE\xFF"sv)) return from_utf16(bytes.substr(2), ByteOrder::big_endian).map(plain);
     if (auto const order = order_without_mark(bytes)) return from_utf16(bytes, *order).map(plain);
     if (is_utf_8(bytes)) return plain(std::string(bytes));
-    // A UTF-8 file may have been joined with it, and the conversion would turn its mark into three letters.
+    // Joined files can contain UTF-8 byte order marks, which Windows-1252 would turn into three letters.
     std::string unmarked(bytes);
     take_out_byte_order_marks(unmarked);
     return DecodedText{from_windows_1252(unmarked), true};

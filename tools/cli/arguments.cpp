@@ -79,7 +79,7 @@ std::optional<Error> first_missing_value(CLI::App const& program) {
     return std::nullopt;
 }
 
-// A mistyped option often causes further errors, such as a missing required one, so it precedes them.
+// A mistyped option often causes further errors, so it is reported before CLI11's own error.
 std::optional<Error> first_unknown_argument(CLI::App const& program) {
     for (auto const* command : parsed_commands(program))
         for (auto const& argument : command->remaining())

@@ -17,7 +17,7 @@ struct NamedTimeline {
     std::string id;
     std::string title;
     delivery::Timeline timeline;
-    /// A caveat on any conversation that fails. Empty unless the timeline was built from other input.
+    /// The note to print if a conversation fails. Empty unless the timeline comes from scripts or exports.
     std::string failure_note = {};
 };
 

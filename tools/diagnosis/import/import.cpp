@@ -92,7 +92,7 @@ private:
     [[nodiscard]] std::string cleanup_advice(Place const& place) const;
     // The remark on a message that was discarded or replaced later, or whose senders were all removed.
     // If a sender remains, the message takes the name and place of the first that does.
-    std::optional<Reported> settle_removal(ImportedMessage& message, std::size_t index);
+    std::optional<Reported> apply_removals(ImportedMessage& message, std::size_t index);
     // Leaves out the messages whose database or sender was removed.
     void leave_out_lost_messages();
     // Names the statement that dropped the database of a message's sender or target.
@@ -620,7 +620,7 @@ std::string Importer::cleanup_advice(Place const& place) const {
                : "; if it is cleanup code, comment it out";
 }
 
-std::optional<Reported> Importer::settle_removal(ImportedMessage& message, std::size_t index) {
+std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::size_t index) {
     auto const senders = senders_.find(index);
     if (senders == senders_.end()) {
         if (!message.is_waiting()) return std::nullopt;
@@ -672,7 +672,7 @@ void Importer::leave_out_lost_messages() {
         auto const& origin = message.message.origin_database;
         bool const is_here =
             instance != instances.end() && (!origin || instance->second->database(*origin) != nullptr);
-        auto const removed = is_here ? settle_removal(message, index) : std::nullopt;
+        auto const removed = is_here ? apply_removals(message, index) : std::nullopt;
         auto warning = removed ? removed : cleanup_warning(message, is_here);
         if (warning &&
             (!warning->is_omission || omissions.emplace(warning->place.file, warning->message).second))

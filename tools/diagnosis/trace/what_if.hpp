@@ -31,7 +31,7 @@ struct LinkFailures {
     /// Why a conversation could not be checked, at all or for one of its links, by its index. The failure of
     /// another link can still stop it.
     std::map<std::size_t, std::string> unchecked;
-    /// A conversation fails even if no further link does.
+    /// A conversation already fails, before any link is taken down.
     bool has_existing_failure = false;
 };
 

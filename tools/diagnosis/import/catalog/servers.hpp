@@ -63,8 +63,9 @@ public:
     std::vector<std::string> take_used();
 
     /// An identifier for a database whose own is not known, where a message has to carry it. No two are the
-    /// same: 00000000-0000-0000-0000-000000000001 and so on, without the reserved ones.
+    /// same: 00000000-0000-0000-0000-000000000001 and so on.
     BrokerIdentifier stand_in();
+    /// Keeps `stand_in` from returning an identifier that an input already uses.
     void reserve_stand_in(BrokerIdentifier identifier) { reserved_stand_ins_.insert(std::move(identifier)); }
 
 private:

@@ -54,5 +54,13 @@ TEST(EqualMessages, PointToTheFirstDialogThatRemains) {
     EXPECT_THAT(remaining(three, "DROP PROCEDURE A, B"), ElementsAre("7 "));
 }
 
+// A teardown is skipped, so its procedure remains. Any other closing DROP is applied.
+TEST(EqualMessages, HaveATeardownOnlyIfTheScriptDropsTheirFirstSender) {
+    std::string const body = " AS BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock'\nGO\n";
+    auto const two = "GO\nCREATE PROCEDURE A" + body + "CREATE PROCEDURE B" + body;
+    EXPECT_THAT(remaining(two + "DROP PROCEDURE A", "DROP PROCEDURE B"), ElementsAre("3 "));
+    EXPECT_THAT(remaining(two + "DROP PROCEDURE B", "DROP PROCEDURE A"), IsEmpty());
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::senders
