@@ -4,13 +4,10 @@
 #include <cstddef>
 #include <fmt/format.h>
 #include <utility>
-#include <variant>
 
 #include "conformance/deduplication/shapes.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "formats/json/scenario_json.hpp"
-#include "text/escape.hpp"
-#include "text/phrases.hpp"
 
 namespace ssbroute::conformance::deduplication {
 namespace {
@@ -43,130 +40,88 @@ Route const* route_taken(generation::ScenarioParts const& scenario, Response con
     return nullptr;
 }
 
-std::vector<std::string> table_lines(Scenario const& scenario) {
-    auto const json = formats::write_scenario(scenario);
-    std::vector<std::string> lines = {"message: " + formats::to_line(json.at("message"))};
-    if (json.contains("now")) lines.push_back("now: " + formats::to_line(json.at("now")));
-    for (auto const& database : json.at("instance").at("databases")) {
-        if (!database.contains("routes") || database.at("routes").empty()) continue;
-        lines.push_back(fmt::format("routes of {}:", database.at("name").get<std::string>()));
-        for (auto const& route : database.at("routes")) lines.push_back("  " + formats::to_line(route));
-    }
-    return lines;
-}
-
 // The result for a reply that does not take one of the routes.
-ShapeResult unmeasured(Shape const& shape, Scenario const& scenario, OrFault<Response> const& response) {
-    if (auto const* declined = response ? std::get_if<Unsupported>(&*response) : nullptr)
-        return {shape.id, Finding::unsupported, "unsupported: " + declined->why};
-    auto judgement = assess(scenario, {}, response, conventions_required_if(true)).judgement;
-    if (!is_failure(judgement.verdict))
-        return {shape.id, Finding::answered_with_set, "a set of outcomes does not show their shares"};
-    auto details = table_lines(scenario);
-    if (!response && !response.error().error_tail.empty())
-        details.push_back("end of standard error: " + response.error().error_tail);
-    return {shape.id, Finding::wrong_answer, std::move(judgement.explanation), std::move(details)};
+std::optional<ShapeResult> unmeasured(Scenario const& scenario, OrFault<Response> const& response) {
+    auto judgement = assess(scenario, {}, response, Conventions::required).judgement;
+    if (judgement.verdict < Verdict::unsupported) return std::nullopt;
+    return ShapeResult{std::move(judgement), scenario, response};
 }
 
-ShapeResult measure(Shape const& shape, generation::Dice& dice, Ask const& ask) {
+std::string shares_text(Shape const& shape, std::size_t copied_count, std::size_t rival_count) {
+    if (shape.layout == Layout::interleaved)
+        return fmt::format("two routes with {} copies each got {} messages, and the other two routes got {}",
+                           copies, copied_count, rival_count);
+    return fmt::format("{} identical routes got {} messages, and the other route got {}", copies,
+                       copied_count, rival_count);
+}
+
+std::string raised_share_text(Shape const& shape, std::string const& shares) {
+    if (shape.only_warns()) return "copies of a route raise the share of its identifier (MATCH-3): " + shares;
+    auto text = "copies of a route raise its share (CHOOSE-0): " + shares;
+    if (shape.difference == Difference::mirror)
+        text += "; routes are identical even if their mirror addresses differ";
+    return text;
+}
+
+// The index of the shape is also the seed of its tables.
+std::optional<ShapeResult> measure_shape(std::size_t index, Ask const& ask) {
+    auto const& shape = shapes.at(index);
+    generation::SeededDice dice(index);
     std::size_t copied_count = 0;
     std::size_t rival_count = 0;
-    auto const counts = [&] {
-        if (shape.layout == Layout::interleaved)
-            return fmt::format(
-                "two routes with {} copies each got {} messages, and the other two routes got {}", copies,
-                copied_count, rival_count);
-        return fmt::format("{} identical routes got {} messages, and the other route got {}", copies,
-                           copied_count, rival_count);
-    };
-    std::vector<std::string> first_table;
+    std::optional<ShapeResult> result;
     for (auto const side : copied_sides(dice)) {
         auto const contest = draw_contest(shape, side, dice);
         auto const scenario = contest.scenario.built();
         auto const json = formats::to_line(formats::write_scenario(scenario));
-        if (first_table.empty()) first_table = table_lines(scenario);
         for (std::size_t i = 0; i < requests_per_block; ++i) {
             auto const response = ask(scenario, json);
             auto const* route = response ? route_taken(contest.scenario, *response) : nullptr;
-            if (route == nullptr) return unmeasured(shape, scenario, response);
+            if (route == nullptr) return unmeasured(scenario, response);
+            if (!result) result = ShapeResult{{Verdict::conforms, ""}, scenario, response, true};
             auto const& copied = contest.copied_addresses;
             ++(std::find(copied.begin(), copied.end(), route->address) != copied.end() ? copied_count
                                                                                        : rival_count);
         }
         // The remaining blocks cannot raise the share to the threshold.
-        if (rival_count > max_failing_rival_count) return {shape.id, Finding::fair_share, counts()};
+        if (rival_count > max_failing_rival_count) break;
     }
-    std::string const problem = shape.layout == Layout::two_identifiers
-                                    ? "copies of a route raise the share of its identifier (MATCH-3): "
-                                    : "copies of a route raise its share (CHOOSE-0): ";
-    return {shape.id, Finding::raised_share, problem + counts(), std::move(first_table)};
+    auto const shares = shares_text(shape, copied_count, rival_count);
+    result.value().judgement = rival_count > max_failing_rival_count
+                                   ? Judgement{Verdict::conforms, shares}
+                                   : Judgement{Verdict::violates, raised_share_text(shape, shares)};
+    return result;
 }
 
-bool is_passed(ShapeResult const& result) { return result.finding == Finding::fair_share; }
-
-bool is_wrong(ShapeResult const& result) {
-    return result.finding == Finding::raised_share || result.finding == Finding::wrong_answer;
-}
-
-bool is_failed(ShapeResult const& result, bool is_strict) {
-    return !result.only_warns && (is_wrong(result) || (is_strict && result.finding == Finding::unsupported));
-}
+// So a case has the same index as its shape.
+static_assert(shapes.back().only_warns());
 
 }  // namespace
 
-std::vector<ShapeResult> probe(Ask const& ask) {
-    std::vector<ShapeResult> results;
-    bool has_fault = false;
-    for (auto const& shape : shapes) {
-        generation::SeededDice dice(results.size());
-        results.push_back(measure(shape, dice, [&](Scenario const& scenario, std::string const& json) {
-            auto response = ask(scenario, json);
-            has_fault = !response;
-            return response;
-        }));
-        results.back().only_warns = shape.only_warns();
-        if (has_fault) break;
-    }
-    return results;
+std::vector<std::string> const& case_ids() {
+    static auto const all = [] {
+        std::vector<std::string> ids;
+        for (auto const& shape : shapes)
+            if (!shape.only_warns()) ids.push_back(fmt::format("deduplication/{}", shape.id));
+        return ids;
+    }();
+    return all;
 }
 
-bool is_warning(ShapeResult const& result) { return result.only_warns && is_wrong(result); }
-
-bool passes(std::vector<ShapeResult> const& results, bool is_strict) {
-    return std::any_of(results.begin(), results.end(),
-                       [](auto const& one) { return is_passed(one) && !one.only_warns; }) &&
-           std::none_of(results.begin(), results.end(),
-                        [&](auto const& one) { return is_failed(one, is_strict); });
+bool is_case(std::string_view case_id) {
+    return std::find(case_ids().begin(), case_ids().end(), case_id) != case_ids().end();
 }
 
-std::string results_text(std::vector<ShapeResult> const& results, bool is_strict, std::string_view caveats) {
-    std::string text;
-    std::size_t passed = 0;
-    std::size_t failed = 0;
-    std::size_t warned = 0;
-    bool has_details = false;
-    for (auto const& result : results) {
-        std::string_view status = "skipped";
-        if (is_passed(result)) {
-            status = "passed";
-            ++passed;
-        } else if (is_failed(result, is_strict)) {
-            status = "failed";
-            ++failed;
-        } else if (is_warning(result)) {
-            status = "warning";
-            ++warned;
-        }
-        text += fmt::format("{} {}: {}\n", status, result.shape, printable(result.summary));
-        if (!result.details.empty() && !std::exchange(has_details, true))
-            for (auto const& line : result.details) text += fmt::format("    {}\n", printable(line));
-    }
-    if (failed == 0 && !passes(results, is_strict))
-        return text + "failed: no shape was measured for CHOOSE-0; the test needs single outcomes\n";
-    if (failed == 0) text += caveats;
-    return text + fmt::format("{} of {} shapes passed, {} failed, {} skipped{}\n", passed, shapes.size(),
-                              failed, shapes.size() - passed - failed - warned,
-                              warned == 0 ? "" : ", " + counted(warned, "warning"));
+std::optional<ShapeResult> measure(std::string_view case_id, Ask const& ask) {
+    auto const found = std::find(case_ids().begin(), case_ids().end(), case_id);
+    return measure_shape(static_cast<std::size_t>(found - case_ids().begin()), ask);
+}
+
+std::string identifier_warning(Ask const& ask) {
+    auto const result = measure_shape(shapes.size() - 1, ask);
+    return result && result->is_measured && is_failure(result->judgement.verdict)
+               ? result->judgement.explanation
+               : "";
 }
 
 }  // namespace ssbroute::conformance::deduplication

@@ -1,14 +1,15 @@
 // Measures whether copies of a route raise its share of the messages, which CHOOSE-0 forbids.
 #pragma once
 
-#include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "conformance/protocol/fault.hpp"
 #include "conformance/protocol/reply.hpp"
+#include "conformance/verdicts/verdict.hpp"
 #include "model/scenario.hpp"
 
 namespace ssbroute::conformance::deduplication {
@@ -16,30 +17,24 @@ namespace ssbroute::conformance::deduplication {
 /// Asks the router once. The second argument is the scenario as JSON.
 using Ask = std::function<OrFault<Response>(Scenario const&, std::string const&)>;
 
-enum class Finding : std::uint8_t { fair_share, raised_share, wrong_answer, answered_with_set, unsupported };
+/// `deduplication/SHAPE`, for each shape that can fail.
+std::vector<std::string> const& case_ids();
+bool is_case(std::string_view case_id);
 
 struct ShapeResult {
-    std::string_view shape;
-    Finding finding = Finding::fair_share;
-    /// One line with the counts, or the reason why there are none.
-    std::string summary;
-    /// The lines that show the table and the message of a failure.
-    std::vector<std::string> details = {};
-    /// The shape can neither fail a run nor make it pass.
-    bool only_warns = false;
+    /// The explanation of a measured shape has the counts.
+    Judgement judgement;
+    /// The request that ended the shape early, or else the first one.
+    Scenario scenario;
+    OrFault<Response> response;
+    /// False if a reply did not take one of the routes.
+    bool is_measured = false;
 };
 
-/// One result for each shape. A crash, timeout or protocol mistake ends the probe.
-std::vector<ShapeResult> probe(Ask const& ask);
+/// Runs one of `case_ids()`. Returns nothing if the router answers with a correct set, which shows no shares.
+std::optional<ShapeResult> measure(std::string_view case_id, Ask const& ask);
 
-/// Whether a shape that only warns has found a raised share or a wrong answer.
-bool is_warning(ShapeResult const& result);
-
-/// Whether a shape was measured and none failed. If `is_strict`, an unsupported shape fails.
-bool passes(std::vector<ShapeResult> const& results, bool is_strict);
-
-/// A line for each shape, the details of the first failure or warning, a pass's `caveats`, and the totals.
-std::string results_text(std::vector<ShapeResult> const& results, bool is_strict,
-                         std::string_view caveats = {});
+/// Runs the shape `two-identifiers`, which is no case. Returns a warning if the copies raise their share.
+std::string identifier_warning(Ask const& ask);
 
 }  // namespace ssbroute::conformance::deduplication

@@ -29,16 +29,12 @@ void spell_times(formats::OrderedJson& scenario, generation::ScenarioParts const
     });
 }
 
-generation::ConventionUse first_convention_use(formats::GoldenCase const& golden) {
+std::string_view convention_of(formats::GoldenCase const& golden) {
     auto parts = generation::ScenarioParts::of(golden.scenario);
     for_each_time(golden.scenario_json, [&](formats::OrderedJson const& text, UtcTime time) {
         if (text != time.text()) parts.time_spellings[time] = text.get<std::string>();
     });
-    return generation::first_convention_use(parts);
-}
-
-std::string_view convention_of(formats::GoldenCase const& golden) {
-    return first_convention_use(golden).convention;
+    return generation::convention_of(parts);
 }
 
 formats::OrderedJson request_json(generation::ScenarioParts const& parts) {

@@ -15,6 +15,5 @@ formats::OrderedJson request_json(generation::ScenarioParts const& parts);
 
 /// The convention that makes a case optional, given how its request spells times. Empty if it is required.
 std::string_view convention_of(formats::GoldenCase const& golden);
-generation::ConventionUse first_convention_use(formats::GoldenCase const& golden);
 
 }  // namespace ssbroute::conformance

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <fmt/format.h>
 #include <set>
 #include <string>
 #include <utility>
@@ -12,7 +11,6 @@
 #include "conformance/generation/substitution.hpp"
 #include "model/ascii.hpp"
 #include "routing/route_definition.hpp"
-#include "text/phrases.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::generation {
@@ -24,11 +22,6 @@ constexpr std::string_view tcp_scheme = "tcp://";
 template <typename Values, typename Test>
 bool has_any(Values const& values, Test const& test) {
     return std::any_of(values.begin(), values.end(), test);
-}
-
-// Each `find_` function describes the first value that needs its convention, or returns an empty string.
-std::string described(std::string_view noun, std::string_view value) {
-    return fmt::format("the {} {}", noun, in_quotes(value));
 }
 
 bool consists_of(std::string_view text, std::string_view characters) {
@@ -57,13 +50,8 @@ std::vector<Refusal> refusals_beyond_example_3(Route const& route) {
 
 bool is_invalid_route(Route const& route) { return !refusals_beyond_example_3(route).empty(); }
 
-std::string find_invalid_route(ScenarioParts const& parts) {
-    for (auto const& database : parts.databases)
-        for (auto const& route : database.routes)
-            if (auto const broken = refusals_beyond_example_3(route); !broken.empty())
-                return fmt::format("{} in {}, which breaks {}: {}", described("route", route.name),
-                                   in_quotes(database.name), id(broken.front().rule), broken.front().message);
-    return {};
+bool has_invalid_route(ScenarioParts const& parts) {
+    return has_any(parts.databases, [](auto const& one) { return has_any(one.routes, is_invalid_route); });
 }
 
 // ---- identifier-notation
@@ -72,15 +60,13 @@ bool is_unusual_identifier(std::optional<BrokerIdentifier> const& identifier) {
     return identifier && (!identifier->is_guid() || identifier->text().starts_with('{'));
 }
 
-std::string find_unusual_identifier(ScenarioParts const& parts) {
+bool has_unusual_identifier(ScenarioParts const& parts) {
     std::vector identifiers = {&parts.message.to_broker_instance};
     for (auto const& database : parts.databases) {
         identifiers.push_back(&database.service_broker_guid);
         for (auto const& route : database.routes) identifiers.push_back(&route.broker_instance);
     }
-    for (auto const* one : identifiers)
-        if (is_unusual_identifier(*one)) return described("identifier", (*one)->text());
-    return {};
+    return has_any(identifiers, [](auto const* one) { return is_unusual_identifier(*one); });
 }
 
 // ---- address-notation
@@ -167,7 +153,7 @@ bool is_loopback_alias(Address const& hop, std::vector<Address> const& hops,
                                        }));
 }
 
-std::string find_unusual_address(ScenarioParts const& parts) {
+bool has_unusual_address(ScenarioParts const& parts) {
     std::vector<Address> hops;
     for (auto const& database : parts.databases)
         for (auto const& route : database.routes) {
@@ -176,15 +162,12 @@ std::string find_unusual_address(ScenarioParts const& parts) {
         }
     if (has_any(hops, [](Address const& hop) { return hop.is_transport(); })) {
         auto const& service = parts.message.to_service_name.text();
-        if (is_nearly_an_address(service)) return described("service name", service);
+        if (is_nearly_an_address(service)) return true;
         if (auto const named = Address::that_begins(service)) hops.push_back(*named);
     }
-    for (auto const& hop : hops)
-        if (is_unusual_address(hop) || is_loopback_alias(hop, hops, parts.addresses))
-            return described("address", hop.text());
-    for (auto const& own : parts.addresses)
-        if (is_unusual_network_address(own)) return described("address", own.text());
-    return {};
+    return has_any(parts.addresses, is_unusual_network_address) || has_any(hops, [&](Address const& hop) {
+               return is_unusual_address(hop) || is_loopback_alias(hop, hops, parts.addresses);
+           });
 }
 
 // ---- time-precision and time-notation
@@ -204,7 +187,7 @@ bool exceeds_datetime(UtcTime time) {
 
 // `is_unusual` gets each time, and its spelling in the request.
 template <typename Test>
-std::string find_time(ScenarioParts const& parts, Test const& is_unusual) {
+bool has_time(ScenarioParts const& parts, Test const& is_unusual) {
     std::vector times = {parts.now, parts.message.conversation_begun_at};
     for (auto const& database : parts.databases)
         for (auto const& route : database.routes) times.push_back(route.lifetime);
@@ -212,17 +195,17 @@ std::string find_time(ScenarioParts const& parts, Test const& is_unusual) {
         if (!time) continue;
         auto const found = parts.time_spellings.find(*time);
         auto const spelling = found == parts.time_spellings.end() ? time->text() : found->second;
-        if (is_unusual(*time, spelling)) return described("time", spelling);
+        if (is_unusual(*time, spelling)) return true;
     }
-    return {};
+    return false;
 }
 
-std::string find_time_beyond_datetime(ScenarioParts const& parts) {
-    return find_time(parts, [](UtcTime time, std::string const&) { return exceeds_datetime(time); });
+bool has_time_beyond_datetime(ScenarioParts const& parts) {
+    return has_time(parts, [](UtcTime time, std::string const&) { return exceeds_datetime(time); });
 }
 
-std::string find_unusual_time_notation(ScenarioParts const& parts) {
-    return find_time(parts, [&](UtcTime time, std::string const& spelling) {
+bool has_unusual_time_notation(ScenarioParts const& parts) {
+    return has_time(parts, [&](UtcTime time, std::string const& spelling) {
         return parts.time_spellings.contains(time) &&
                (spelling.find_first_of("tz") != std::string::npos || fraction_of(spelling).size() > 7);
     });
@@ -230,17 +213,17 @@ std::string find_unusual_time_notation(ScenarioParts const& parts) {
 
 // ---- name-length
 
-std::string find_name_of_invalid_length(ScenarioParts const& parts) {
-    std::string found;
-    auto const check = [&](std::string_view noun, std::string const& name, std::size_t limit = 128) {
-        if (found.empty() && (name.empty() || utf_16_length(name) > limit)) found = described(noun, name);
+bool has_name_of_invalid_length(ScenarioParts const& parts) {
+    bool found = false;
+    auto const check = [&](std::string const& name, std::size_t limit = 128) {
+        found = found || name.empty() || utf_16_length(name) > limit;
     };
-    check("service name", parts.message.to_service_name.text(), 256);
-    for (auto const& service : parts.pending_route_requests) check("service name", service.text(), 256);
+    check(parts.message.to_service_name.text(), 256);
+    for (auto const& service : parts.pending_route_requests) check(service.text(), 256);
     for (auto const& database : parts.databases) {
-        check("database name", database.name);
-        for (auto const& service : database.services) check("service name", service.text());
-        for (auto const& route : database.routes) check("route name", route.name);
+        check(database.name);
+        for (auto const& service : database.services) check(service.text());
+        for (auto const& route : database.routes) check(route.name);
     }
     return found;
 }
@@ -248,20 +231,19 @@ std::string find_name_of_invalid_length(ScenarioParts const& parts) {
 // ---- name-collation
 
 template <typename Named>
-std::string find_collated_name_in(std::vector<Named> const& objects, std::string_view noun) {
+bool has_collated_name_in(std::vector<Named> const& objects) {
     auto const is_combining_accent = [](char32_t letter) { return letter >= 0x300 && letter <= 0x36F; };
     std::set<std::string> folded;
     for (auto const& one : objects)
         if (one.name.ends_with(' ') || has_any(letters_of(one.name), is_combining_accent) ||
             !folded.insert(ascii::lower(one.name)).second)
-            return described(noun, one.name);
-    return {};
+            return true;
+    return false;
 }
 
-std::string find_collated_name(ScenarioParts const& parts) {
-    for (auto const& database : parts.databases)
-        if (auto found = find_collated_name_in(database.routes, "route name"); !found.empty()) return found;
-    return find_collated_name_in(parts.databases, "database name");
+bool has_collated_name(ScenarioParts const& parts) {
+    return has_collated_name_in(parts.databases) ||
+           has_any(parts.databases, [](auto const& one) { return has_collated_name_in(one.routes); });
 }
 
 // ---- Avoiding the conventions
@@ -289,36 +271,29 @@ void make_plain(Route& route) {
 
 }  // namespace
 
-ConventionUse first_convention_use(ScenarioParts const& parts) {
-    using Finder = std::string (*)(ScenarioParts const&);
-    constexpr std::array<std::pair<std::string_view, Finder>, 7> finders = {
-        {{"invalid-route", find_invalid_route},
-         {"identifier-notation", find_unusual_identifier},
-         {"address-notation", find_unusual_address},
-         {"time-precision", find_time_beyond_datetime},
-         {"time-notation", find_unusual_time_notation},
-         {"name-length", find_name_of_invalid_length},
-         {"name-collation", find_collated_name}}};
-    for (auto const& [convention, find] : finders)
-        if (auto value = find(parts); !value.empty()) return {convention, std::move(value)};
+std::string_view convention_of(ScenarioParts const& parts) {
+    using Test = bool (*)(ScenarioParts const&);
+    constexpr std::array<std::pair<std::string_view, Test>, 7> tests = {
+        {{"invalid-route", has_invalid_route},
+         {"identifier-notation", has_unusual_identifier},
+         {"address-notation", has_unusual_address},
+         {"time-precision", has_time_beyond_datetime},
+         {"time-notation", has_unusual_time_notation},
+         {"name-length", has_name_of_invalid_length},
+         {"name-collation", has_collated_name}}};
+    for (auto const& [convention, is_needed_by] : tests)
+        if (is_needed_by(parts)) return convention;
     return {};
 }
 
-ConventionUse first_convention_use(delivery::Timeline const& timeline) {
+std::string_view convention_of(delivery::Timeline const& timeline) {
     for (auto const& setup : timeline.instances()) {
         auto const scenario =
             Scenario::create(setup.instance, {.to_service_name = ServiceName("Any")}, noon());
-        if (auto const use = first_convention_use(ScenarioParts::of(scenario.value()));
-            !use.convention.empty())
-            return {use.convention, fmt::format("an instance {} with {}", in_quotes(setup.name), use.value)};
+        if (auto const convention = convention_of(ScenarioParts::of(scenario.value())); !convention.empty())
+            return convention;
     }
     return {};
-}
-
-std::string_view convention_of(ScenarioParts const& parts) { return first_convention_use(parts).convention; }
-
-std::string_view convention_of(delivery::Timeline const& timeline) {
-    return first_convention_use(timeline).convention;
 }
 
 void avoid_conventions(ScenarioParts& parts) {

@@ -1,7 +1,6 @@
 // Our conventions about values, on which correct implementations can differ (spec/routing.md, "Conventions").
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "conformance/generation/scenario_parts.hpp"
@@ -15,16 +14,6 @@ namespace ssbroute::generation {
 std::string_view convention_of(ScenarioParts const& parts);
 /// Looks only at the initial configuration of each instance.
 std::string_view convention_of(delivery::Timeline const& timeline);
-
-struct ConventionUse {
-    std::string_view convention;
-    /// Completes "The case has", as in "the address 'local'".
-    std::string value;
-};
-
-/// The result of `convention_of`, with the first route or value that needs it.
-ConventionUse first_convention_use(ScenarioParts const& parts);
-ConventionUse first_convention_use(delivery::Timeline const& timeline);
 
 /// Replaces the identifiers, addresses and routes that would make a random scenario optional. This can change
 /// its outcomes. Names and times are kept, so a few results are still optional.

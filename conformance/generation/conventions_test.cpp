@@ -60,29 +60,6 @@ TEST(Conventions, RequireTheTimesThatDatetimeHolds) {
     EXPECT_EQ(at("2026-01-01t00:00:00z"), "time-notation");
 }
 
-TEST(Conventions, NameTheValueThatNeedsThem) {
-    auto const value_after = [](auto const& change) {
-        auto parts = routed_to("TCP://a:1");
-        change(parts);
-        return first_convention_use(parts).value;
-    };
-    EXPECT_EQ(value_after([](auto&) {}), "");
-    EXPECT_EQ(value_after([](auto& parts) { parts.message.to_broker_instance = BrokerIdentifier("one"); }),
-              "the identifier 'one'");
-    EXPECT_EQ(value_after([](auto& parts) {
-                  parts.addresses = {Address("TCP://b:1"), Address("TCP://b:01")};
-              }),
-              "the address 'TCP://b:01'");
-    EXPECT_EQ(value_after([](auto& parts) { parts.now = spell_time(parts, "2026-01-01t00:00:00z"); }),
-              "the time '2026-01-01t00:00:00z'");
-    EXPECT_EQ(value_after([](auto& parts) { parts.searched().routes.front().name = ""; }),
-              "the route name ''");
-    EXPECT_EQ(value_after([](auto& parts) { parts.databases.push_back({.name = "MSDB"}); }),
-              "the database name 'MSDB'");
-    EXPECT_EQ(first_convention_use(routed_to("TRANSPORT", "TCP://a/Orders")).value,
-              "the service name 'TCP://a/Orders'");
-}
-
 TEST(Conventions, AreAvoidedInMostRandomScenarios) {
     SeededDice dice(1);
     int required = 0;

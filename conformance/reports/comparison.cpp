@@ -39,12 +39,17 @@ std::vector<std::string> parameter_lines(std::span<Report const> reports) {
     return lines;
 }
 
-// The lines below the totals: the parameters, and the caveats of each implementation that passes.
+// The lines below the totals: the parameters, and the caveats or failures of each implementation.
 std::vector<std::string> closing_lines(std::span<Report const> reports) {
     auto lines = parameter_lines(reports);
-    for (auto const& report : reports)
-        for (auto const& caveat : pass_caveats(report, summarize(report)))
-            lines.push_back(fmt::format("{}: {}", visible(report.command), caveat));
+    for (auto const& report : reports) {
+        auto const summary = summarize(report);
+        auto remarks = pass_caveats(report, summary);
+        for (auto const& score : summary.failing_rules) remarks.push_back(failures_text(score));
+        for (auto const& check : report.checks)
+            if (check.held == Held::no) remarks.push_back("failed check: " + check.id);
+        for (auto const& one : remarks) lines.push_back(fmt::format("{}: {}", visible(report.command), one));
+    }
     return lines;
 }
 

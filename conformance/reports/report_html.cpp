@@ -32,7 +32,7 @@ std::string heading(Report const& report, Summary const& summary) {
                      : "";
     if (auto const parameters = parameters_text(report); !parameters.empty())
         level += fmt::format("<p>Declared parameters: <code>{}</code></p>\n", escaped(parameters));
-    std::string caveats;
+    auto caveats = fails_untested(report) ? fmt::format("<p>{}</p>\n", untested_text) : "";
     for (auto const& one : pass_caveats(report, summary)) caveats += fmt::format("<p>{}</p>\n", escaped(one));
     return fmt::format("<h1>{} {} {}</h1>\n{}{}", escaped(report.implementation.name),
                        escaped(report.implementation.version), result, caveats, level);
@@ -70,6 +70,12 @@ std::string causes(Summary const& summary) {
                             escaped(cause.evidence), link_to(cause.simplest),
                             escaped(summary.rule_text(cause.rule)));
     return text;
+}
+
+std::string failing_rules_section(Summary const& summary) {
+    std::vector<std::string> lines;
+    for (auto const& score : summary.failing_rules) lines.push_back(failures_text(score));
+    return bullet_section("Where the failures concentrate", lines);
 }
 
 std::string smallest_failure_section(Report const& report, Summary const& summary) {
@@ -260,6 +266,7 @@ std::string html_report(Report const& report, Summary const& summary) {
         return page("Conformance run without results",
                     heading(report, summary) + checks(report) + about(report), "");
     auto const findings = smallest_failure_section(report, summary) + causes(summary) +
+                          failing_rules_section(summary) +
                           bullet_section("Lines to change in the list of known failures", report.ratchet) +
                           bullet_section("Notes", report.notes) +
                           bullet_section("Warnings", all_warnings(report)) + unsupported(summary);

@@ -124,6 +124,10 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
         value["summary"][std::string(verdicts[i])] = summary.by_verdict[i];
     value["likely_causes"] = OrderedJson::array();
     for (auto const& cause : summary.causes) value["likely_causes"].push_back(write_cause(cause));
+    value["failing_rules"] = OrderedJson::array();
+    for (auto const& score : summary.failing_rules)
+        value["failing_rules"].push_back(
+            {{"rule", score.rule}, {"failing", score.failing}, {"cases", score.cases}});
     value["rules"] = OrderedJson::object();
     for (auto const& score : summary.by_rule)
         value["rules"][std::string(score.rule)] = {{"cases", score.cases}, {"conform", score.conform}};
@@ -325,37 +329,14 @@ std::string json_report(Report const& report, Summary const& summary) {
 }
 
 Expected<Report> read_report(Json const& value) {
-    ObjectReader reader(value, {"ssbroute_report",
-                                "about",
-                                "passed",
-                                "implementation",
-                                "suite_version",
-                                "platform",
-                                "command",
-                                "reproduce",
-                                "repeat",
-                                "shard",
-                                "ending",
-                                "selected",
-                                "selection",
-                                "strict",
-                                "summary",
-                                "likely_causes",
-                                "rules",
-                                "declared",
-                                "profile",
-                                "checks",
-                                "known_failures",
-                                "cases",
-                                "timeline_profile",
-                                "level",
-                                "tolerance",
-                                "network_timeout",
-                                "parameters",
-                                "warnings",
-                                "requires_optional",
-                                "notes",
-                                "caveats"});
+    ObjectReader reader(
+        value, {"ssbroute_report", "about",           "passed",     "implementation",   "suite_version",
+                "platform",        "command",         "reproduce",  "repeat",           "shard",
+                "ending",          "selected",        "selection",  "strict",           "summary",
+                "likely_causes",   "failing_rules",   "rules",      "declared",         "profile",
+                "checks",          "known_failures",  "cases",      "timeline_profile", "level",
+                "tolerance",       "network_timeout", "parameters", "warnings",         "requires_optional",
+                "notes",           "caveats"});
     reader.made("ssbroute_report", reader.require("ssbroute_report"), read_report_version);
     Report report;
     report.suite = reader.made("about", reader.require("about"), read_suite).value_or(Suite::decisions);

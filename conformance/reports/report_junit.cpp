@@ -74,6 +74,8 @@ void add_checks(pugi::xml_node suite, Report const& report, Summary const& summa
             auto one = add_case(suite, "profile", std::string(reading.id));
             set_text(one.append_child("system-out"), text(reading, summary.profile.of(reading)));
         }
+    if (fails_untested(report))
+        add_failure(add_case(suite, "checks", "tested"), "failure", "check", untested_text);
     if (report.ending == Ending::interrupted)
         add_failure(add_case(suite, "checks", "complete"), "failure", "interrupted",
                     early_ending_text(report));

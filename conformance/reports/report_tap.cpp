@@ -44,7 +44,9 @@ std::string case_line(Report const& report, CaseReport const& one, std::size_t n
 
 std::string tap_report(Report const& report, Summary const& summary) {
     auto const listed = has_results(report) ? readings_of(report) : std::span<AnyReading const>();
-    auto const count = report.checks.size() + report.cases.size() + listed.size() + report.ratchet.size();
+    bool const is_untested = fails_untested(report);
+    auto const count = report.checks.size() + report.cases.size() + listed.size() + report.ratchet.size() +
+                       (is_untested ? 1 : 0);
     auto text = fmt::format("TAP version 13\n1..{}\n", count);
     if (report.suite == Suite::timelines)
         text += diagnostic(fmt::format("level: {}", level_in_words(report.implementation.level))) +
@@ -65,6 +67,7 @@ std::string tap_report(Report const& report, Summary const& summary) {
     for (auto const& warning : all_warnings(report)) text += diagnostic("warning: " + warning);
     for (auto const& caveat : ci_caveats(report, summary)) text += diagnostic("caveat: " + caveat);
     for (auto const& line : report.ratchet) text += fmt::format("not ok {} - {}\n", ++number, for_tap(line));
+    if (is_untested) text += fmt::format("not ok {} - {}\n", ++number, untested_text);
     if (report.ending == Ending::interrupted) text += "Bail out! " + early_ending_text(report) + "\n";
     return text;
 }

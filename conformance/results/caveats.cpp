@@ -43,7 +43,7 @@ std::vector<std::string> pass_caveats(Report const& report, Summary const& summa
     if (!passes(report, summary)) return {};
     auto caveats = run_caveats(report);
     caveats.push_back(replacement_caveat(report));
-    caveats.push_back(contested_caveat(contested_answers(report), report.declared));
+    caveats.push_back(contested_caveat(contested_answers(report)));
     std::erase(caveats, "");
     std::transform(caveats.begin(), caveats.end(), caveats.begin(), visible);
     return caveats;

@@ -35,28 +35,17 @@ ContestedAnswers contested_answers(Report const& report) {
     ContestedAnswers found;
     for (auto const& one : report.cases) {
         if (one.verdict != Verdict::contested) continue;
-        if (!is_required(report, one)) {
-            ++found.optional;
-            continue;
-        }
-        ++found.count;
-        // If the case departs from its passage, the contested outcome is Microsoft's own.
-        if (!one.transcribes.empty() && one.departure.empty()) ++found.against_passage;
+        ++(is_required(report, one) ? found.count : found.optional);
     }
     return found;
 }
 
-std::string contested_caveat(ContestedAnswers const& answers, PartialProfile const& declared) {
+std::string contested_caveat(ContestedAnswers const& answers) {
     if (answers.count == 0) return "";
     auto text = "This pass depends on " + counted(answers.count, "contested answer");
     if (answers.optional > 0)
         text += fmt::format(" (not counting {})", counted(answers.optional, "optional case"));
-    text += declared.fixed == 0 ? ", which --profile preferred would fail."
-                                : ", whose readings the profile leaves open.";
-    if (answers.against_passage > 0)
-        text += fmt::format(" {} Microsoft's examples.",
-                            counted(answers.against_passage, "answer contradicts", "answers contradict"));
-    return text;
+    return text + ", whose readings the profile leaves open.";
 }
 
 }  // namespace ssbroute::conformance

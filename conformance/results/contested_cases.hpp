@@ -18,14 +18,12 @@ std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report c
 /// The contested answers to the cases that can fail a run.
 struct ContestedAnswers {
     std::size_t count = 0;
-    /// Those that contradict the passage that their case transcribes.
-    std::size_t against_passage = 0;
     /// The contested answers to optional cases, which `count` leaves out.
     std::size_t optional = 0;
 };
 ContestedAnswers contested_answers(Report const& report);
 
-/// The sentences that qualify a pass with such answers. Empty if there are none.
-std::string contested_caveat(ContestedAnswers const& answers, PartialProfile const& declared);
+/// The sentence that qualifies a pass with such answers. Empty if there are none.
+std::string contested_caveat(ContestedAnswers const& answers);
 
 }  // namespace ssbroute::conformance

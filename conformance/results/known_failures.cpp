@@ -2,8 +2,6 @@
 
 #include <cstddef>
 
-#include "conformance/results/relaxed_cases.hpp"
-
 namespace ssbroute::conformance {
 namespace {
 
@@ -26,16 +24,11 @@ NamesExistingCase names_one_of(CaseIds const& existing) {
 RunStatus status_of(Report const& report) {
     RunStatus run{report.suite, report.is_strict, report.requires_optional, report.is_partial};
     for (auto const& one : report.cases) run.cases.push_back(status_of_case(one));
-    run.was_stricter = [&report](std::size_t place, std::size_t edition) {
-        return was_stricter(edition, report.cases[place], report.suite);
-    };
-    run.is_whole_run = true;
     return run;
 }
 
 void apply(KnownFailures const& known, CaseIds const& existing, EditionOf const& edition, Report& report) {
     auto const comparison = compare_with_list(status_of(report), known, names_one_of(existing), edition);
-    report.is_strict = comparison.is_strict;
     for (std::size_t i = 0; i < report.cases.size(); ++i)
         if (comparison.is_known[i]) report.cases[i].known = Known::yes;
     report.ratchet.insert(report.ratchet.end(), comparison.changes.begin(), comparison.changes.end());

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/deduplication/probe.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/mistakes/mistakes.hpp"
 #include "conformance/results/json_members.hpp"
@@ -19,12 +20,11 @@ namespace {
 using mistakes::Mistake;
 using CaseList = std::vector<CaseReport const*>;
 
-// Known failures, unsupported cases and protocol mistakes say nothing new about routing.
+// A deduplication case fails by its counts, which no single scenario shows.
 CaseList routing_failures(Report const& report) {
     CaseList failing;
     for (auto const& one : report.cases)
-        if (fails(report, one) && is_failure(one.verdict) && one.verdict != Verdict::garbage && one.was_asked)
-            failing.push_back(&one);
+        if (fails_a_rule(report, one) && !deduplication::is_case(one.id)) failing.push_back(&one);
     return failing;
 }
 
@@ -120,7 +120,8 @@ std::vector<Cause> likely_causes(Report const& report, PartialProfile const& fol
     // The failures go first, because they rule out most mistakes at once.
     auto answered = failing;
     for (auto const& one : report.cases)
-        if (one.verdict <= Verdict::contested && is_required(report, one)) answered.push_back(&one);
+        if (one.verdict <= Verdict::contested && is_required(report, one) && !deduplication::is_case(one.id))
+            answered.push_back(&one);
     auto const mistakes = mistakes_explaining(answered, followed);
     auto const has_other_rule = [&](Mistake const* one) {
         return one->symptom->rule != mistakes.front()->symptom->rule;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <fmt/format.h>
 #include <iterator>
 #include <map>
@@ -18,6 +19,7 @@
 #include "delivery/rules/rule_over_time.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "routing/rule.hpp"
+#include "text/phrases.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -96,10 +98,25 @@ std::vector<RuleScore> scores_of(Report const& report) {
                                         [&](RuleScore const& entry) { return entry.rule == rule; });
             ++score.cases;
             if (one.verdict == Verdict::conforms) ++score.conform;
+            if (fails_a_rule(report, one)) ++score.failing;
         }
     scores.erase(
         std::remove_if(scores.begin(), scores.end(), [](RuleScore const& score) { return score.cases == 0; }),
         scores.end());
+    return scores;
+}
+
+// Ranks by the Ochiai coefficient, failing / sqrt(all failures * the rule's cases), without its common
+// factor.
+std::vector<RuleScore> most_failing(std::vector<RuleScore> scores) {
+    constexpr std::size_t max_rules = 3;
+    auto const rank = [](RuleScore const& one) {
+        return static_cast<double>(one.failing) / std::sqrt(static_cast<double>(one.cases));
+    };
+    std::erase_if(scores, [](RuleScore const& one) { return one.failing == 0; });
+    std::stable_sort(scores.begin(), scores.end(),
+                     [&](RuleScore const& a, RuleScore const& b) { return rank(a) > rank(b); });
+    scores.resize(std::min(scores.size(), max_rules));
     return scores;
 }
 
@@ -191,11 +208,17 @@ Summary summarize(Report const& report) {
         for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
     }
     summary.by_rule = scores_of(report);
+    summary.failing_rules = most_failing(summary.by_rule);
     summary.profile = derive_profile(evidence);
     summary.causes = likely_causes(report, summary.profile.followed(report.declared));
     if (report.suite == Suite::decisions) summary.smallest_failure = smallest_failure(report);
     summary.unsupported = reasons_of(report);
     return summary;
+}
+
+std::string failures_text(RuleScore const& score) {
+    return fmt::format("{}: {} of {} {}", score.rule, score.failing, counted(score.cases, "case"),
+                       inflected(score.failing, "fails", "fail"));
 }
 
 std::string parameters_text(Report const& report) {
@@ -215,7 +238,6 @@ void excuse_optional_failures(Report& report) {
     for (auto& one : report.cases) {
         if (!is_failure(one.verdict) || is_required(report, one) || !one.was_asked) continue;
         auto judgement = excused({one.verdict, one.explanation}, one.convention);
-        one.is_excused = true;
         one.verdict = judgement.verdict;
         one.explanation = std::move(judgement.explanation);
     }
@@ -224,6 +246,10 @@ void excuse_optional_failures(Report& report) {
 bool fails(Report const& report, CaseReport const& one) {
     return fails_unless_known(one.verdict, report.is_strict, is_required(report, one)) &&
            one.known == Known::no;
+}
+
+bool fails_a_rule(Report const& report, CaseReport const& one) {
+    return fails(report, one) && is_failure(one.verdict) && one.verdict != Verdict::garbage && one.was_asked;
 }
 
 Rank rank_of(CaseReport const& one) {
@@ -268,8 +294,19 @@ std::span<AnyReading const> readings_of(Report const& report) {
 bool passes(Report const& report, Summary const& summary) {
     bool const is_sound = std::all_of(report.checks.begin(), report.checks.end(),
                                       [](Check const& check) { return check.held == Held::yes; });
-    return report.ending == Ending::complete && is_sound && !report.cases.empty() &&
+    return report.ending == Ending::complete && is_sound && !fails_untested(report) &&
            summary.new_failures == 0 && report.ratchet.empty() && summary.profile.is_consistent();
+}
+
+bool fails_untested(Report const& report) {
+    bool has_known = false;
+    bool has_unknown = false;
+    for (auto const& one : report.cases) {
+        if (one.verdict != Verdict::unsupported && one.verdict != Verdict::differs) return false;
+        has_known = has_known || one.known == Known::yes;
+        has_unknown = has_unknown || (one.known == Known::no && is_required(report, one));
+    }
+    return report.ending == Ending::complete && (!has_known || has_unknown);
 }
 
 bool passes_untested(Report const& report, Summary const& summary) {
@@ -351,7 +388,9 @@ Expected<Report> merge(std::vector<Report> shards) {
             return tl::unexpected(Error{"", fmt::format("duplicate case {}", result.cases[i].id)});
     result.shard = {};
     result.checks = merged_checks(result.checks);
-    overrule_minority(result, [](CaseReport const& one) { return one.known == Known::yes; });
+    overrule_minority(result, [](CaseReport const& one) {
+        return one.known == Known::yes && one.verdict != Verdict::differs;
+    });
     excuse_optional_failures(result);
     return result;
 }

@@ -65,10 +65,6 @@ struct CaseReport {
     std::string transcribes = {};
     /// Why the verdict does not follow from that passage. Empty if it does.
     std::string departure = {};
-    /// Whether the verdict is `differs` only because the case is optional. Reports do not store this.
-    bool is_excused = false;
-    /// Describes the route or value that makes a failing case optional. Reports do not store this.
-    std::string optional_value = {};
     /// Whether the failure in `explanation` would pass under other readings.
     bool some_reading_permits = false;
     /// Whether the case fails only because a permitted outcome contradicts the other answers.
@@ -140,7 +136,7 @@ struct Report {
     std::vector<std::string> warnings;
     /// One line for each kind of warning or note that qualifies a pass (caveats.hpp).
     std::vector<std::string> caveats;
-    /// Remarks on known failures and excused answers. They do not fail the run.
+    /// Remarks on known failures. They do not fail the run.
     std::vector<std::string> notes;
     /// How the processes failed to exit cleanly, if they did. The terminal shows this on standard error, and
     /// a report file lists it with the other warnings.
@@ -167,6 +163,8 @@ struct RuleScore {
     std::string_view rule;
     std::size_t cases = 0;
     std::size_t conform = 0;
+    /// The cases that fail the run with a wrong answer.
+    std::size_t failing = 0;
 };
 
 /// A rule that the answers show to be broken.
@@ -209,6 +207,8 @@ struct Summary {
     VerdictCounts by_verdict{};
     /// Of the rules that a case passes, in the order of the specification.
     std::vector<RuleScore> by_rule;
+    /// The rules in which the failures concentrate, which need not be their cause.
+    std::vector<RuleScore> failing_rules;
     /// Inferred from the required cases. The answer to an optional one may only reflect how a value is
     /// parsed.
     ReadingProfile profile;
@@ -235,6 +235,9 @@ struct Summary {
 
 Summary summarize(Report const& report);
 
+/// For example, "EXPIRY-1: 53 of 69 cases fail".
+std::string failures_text(RuleScore const& score);
+
 /// The declared parameters as JSON on one line. Empty if there are none, or the run had no timelines.
 std::string parameters_text(Report const& report);
 
@@ -249,6 +252,9 @@ void excuse_optional_failures(Report& report);
 
 /// Whether the case fails the run.
 bool fails(Report const& report, CaseReport const& one);
+
+/// Whether it does so with a wrong answer. Unsupported cases and protocol mistakes say nothing about a rule.
+bool fails_a_rule(Report const& report, CaseReport const& one);
 
 /// How well a case shows a bug. Every choice of cases for a reader starts with the lowest value.
 enum class Rank : std::uint8_t {
@@ -272,15 +278,18 @@ std::vector<CaseReport const*> informative_cases(Report const& report);
 /// The readings that the report's cases can show.
 std::span<AnyReading const> readings_of(Report const& report);
 
-/// Whether the run is a success: complete, honest, with cases, without new failures and lines to change, and
-/// with one reading of each question.
+/// Whether the run is a success: complete, honest, with tested or listed cases, without new failures and
+/// lines to change, and with one reading of each question.
 bool passes(Report const& report, Summary const& summary);
 
-/// Whether every case is unsupported or differs, so that a pass means "nothing tested".
+/// Whether every case is unsupported or differs, which fails a run unless a list names them.
 constexpr bool is_nothing_tested(std::size_t cases, std::size_t unsupported, std::size_t differing) {
     return unsupported + differing == cases;
 }
-/// Whether the run passes in that way.
+/// Whether the run fails for that reason.
+bool fails_untested(Report const& report);
+inline constexpr auto untested_text = "nothing was tested: no case got an answer that conforms or fails";
+/// Whether it passes because a list names them.
 bool passes_untested(Report const& report, Summary const& summary);
 
 /// How often a permitted outcome or history came.

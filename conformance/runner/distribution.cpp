@@ -1,13 +1,16 @@
 #include "conformance/runner/distribution.hpp"
 
 #include <array>
+#include <chrono>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <optional>
 #include <string_view>
 #include <utility>
 
+#include "conformance/deduplication/probe.hpp"
 #include "conformance/results/caveats.hpp"
+#include "conformance/runner/recording.hpp"
+#include "conformance/verdicts/generated_case.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -61,6 +64,21 @@ std::optional<int> sent_to_first(Implementation& implementation, std::string con
     return count;
 }
 
+CaseReport shape_report(std::string const& case_id, deduplication::ShapeResult const& result,
+                        RunOptions const& options) {
+    auto const golden = generated_case(result.scenario);
+    DecisionCase const asked(golden, options.declared, options.conventions(), Traces::left_out);
+    auto report = asked.report();
+    report.id = case_id;
+    report.title = "Copies of a route do not raise its share of the messages";
+    report.source = "spec/routing.md, CHOOSE-0";
+    // A wrong answer keeps the rules of its scenario.
+    if (result.is_measured) report.rules = {id(Rule::choose_0)};
+    add_reply(report, asked, result.response, result.judgement);
+    report.evidence.clear();
+    return report;
+}
+
 }  // namespace
 
 void warn_of_fixed_picks(Report& report, Implementation& implementation) {
@@ -76,44 +94,37 @@ void warn_of_fixed_picks(Report& report, Implementation& implementation) {
     }
 }
 
-std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Implementation& implementation) {
-    bool is_interrupted = false;
-    auto results = deduplication::probe([&](Scenario const& /*scenario*/, std::string const& json) {
-        return implementation.ask(json).map([&](std::optional<Response> response) {
-            is_interrupted = is_interrupted || !response;
-            return std::move(response).value_or(Unsupported{});
-        });
-    });
-    if (is_interrupted) return std::nullopt;
-    implementation.end();
-    return results;
-}
-
-void warn_of_raised_shares(Report& report, Implementation& implementation) {
-    auto const results = probe_deduplication(implementation);
-    if (!results) return;
-    std::vector<std::string_view> raised;
-    std::vector<std::string> permitted;
-    for (auto const& result : *results) {
-        if (result.finding != deduplication::Finding::raised_share) continue;
-        if (result.only_warns)
-            permitted.push_back(result.summary);
-        else
-            raised.push_back(result.shape);
+void run_deduplication_cases(Report& report, std::span<std::string const> case_ids,
+                             std::size_t first_position, RunOptions const& options, Stop const& stop) {
+    report.selected += case_ids.size();
+    if (case_ids.empty() || report.ending != Ending::complete) return;
+    Implementation implementation(options.command, options.limits, stop);
+    auto const ask = [&](Scenario const& /*scenario*/, std::string const& json) {
+        return implementation.ask(json).map(
+            [](std::optional<Response> response) { return std::move(response).value_or(Unsupported{}); });
+    };
+    for (auto const& case_id : case_ids) {
+        auto const begun = std::chrono::steady_clock::now();
+        auto const result = deduplication::measure(case_id, ask);
+        if (stop.requested()) {
+            report.ending = Ending::interrupted;
+            return;
+        }
+        if (!result) {
+            --report.selected;
+            continue;
+        }
+        auto& one = report.cases.emplace_back(shape_report(case_id, *result, options));
+        one.position = first_position++;
+        one.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
     }
-    // A router that does not deduplicate usually picks identifiers by row too, which needs no second caveat.
-    auto const* const caveat =
-        raised.empty()
-            ? "A broker identifier with more routes is picked more often, which is permitted (MATCH-3)."
-            : "Copies of a route attract extra messages; run `conform --deduplication`.";
-    for (auto& warning : permitted) add_warning(report, std::move(warning), caveat);
-    if (!raised.empty())
-        add_warning(report,
-                    fmt::format("copies of a route raise its share, although identical routes count as one "
-                                "(CHOOSE-0), in these "
-                                "shapes: {}. `conform --deduplication` shows the table and the counts",
-                                fmt::join(raised, ", ")),
-                    caveat);
+    if (report.cases.empty())
+        report.notes.emplace_back("a set of outcomes shows no shares; answer with single outcomes");
+    if (case_ids.size() < deduplication::case_ids().size()) return;
+    if (auto warning = deduplication::identifier_warning(ask); !warning.empty())
+        add_warning(
+            report, std::move(warning),
+            "A broker identifier with more routes is picked more often, which is permitted (MATCH-3).");
 }
 
 }  // namespace ssbroute::conformance

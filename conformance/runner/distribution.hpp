@@ -1,13 +1,12 @@
 // Samples how an implementation distributes messages among equally good routes.
 #pragma once
 
-#include <optional>
+#include <span>
 #include <string>
-#include <vector>
 
-#include "conformance/deduplication/probe.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/results/report.hpp"
+#include "conformance/runner/runner.hpp"
 
 namespace ssbroute::conformance {
 
@@ -15,10 +14,9 @@ namespace ssbroute::conformance {
 /// implementation that answers with sets, or that does not choose one of the routes.
 void warn_of_fixed_picks(Report& report, Implementation& implementation);
 
-/// Runs the deduplication probe, and ends the process. Returns nothing if the run is interrupted.
-std::optional<std::vector<deduplication::ShapeResult>> probe_deduplication(Implementation& implementation);
-
-/// Runs the same probe, and reports only a raised share.
-void warn_of_raised_shares(Report& report, Implementation& implementation);
+/// Runs these deduplication cases in a new process, and appends them to the report, from `first_position` on.
+/// A case that is answered with a correct set is left out.
+void run_deduplication_cases(Report& report, std::span<std::string const> case_ids,
+                             std::size_t first_position, RunOptions const& options, Stop const& stop);
 
 }  // namespace ssbroute::conformance

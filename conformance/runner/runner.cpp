@@ -145,14 +145,32 @@ CaseFilter filter_of(std::vector<std::string> const& globs) {
             }};
 }
 
-std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<std::string> const& globs,
-                                Shard shard) {
+CaseFilter candidates_for(std::vector<std::string> const& filters) {
+    bool const has_rule = std::any_of(filters.begin(), filters.end(),
+                                      [](std::string const& one) { return rule_id(one).has_value(); });
+    return has_rule ? CaseFilter{} : filter_of(filters);
+}
+
+Expected<std::vector<std::size_t>> select(std::span<CaseLabel const> cases,
+                                          std::vector<std::string> const& filters, Shard shard) {
+    std::vector<bool> is_selected(cases.size(), filters.empty());
+    for (auto const& filter : filters) {
+        auto const by_id = filter_of({filter});
+        bool has_match = false;
+        for (std::size_t i = 0; i < cases.size(); ++i) {
+            auto const& [case_id, case_rules] = cases[i];
+            if (by_id.selects(case_id) || std::count(case_rules.begin(), case_rules.end(), filter) > 0)
+                is_selected[i] = has_match = true;
+        }
+        if (!has_match)
+            return tl::unexpected(
+                Error{"--filter " + filter, "no case matches; `ssbroute conform --list` prints the ids"});
+    }
     std::vector<std::size_t> places;
     std::size_t matching = 0;
-    auto const filter = filter_of(globs);
-    for (std::size_t i = 0; i < ids.size(); ++i) {
-        if (!filter.selects(ids[i])) continue;
-        if (matching == 0 || !continues_sequence(ids[i])) ++matching;
+    for (std::size_t i = 0; i < cases.size(); ++i) {
+        if (!is_selected[i]) continue;
+        if (matching == 0 || !continues_sequence(cases[i].id)) ++matching;
         if ((matching - 1) % shard.of == shard.number - 1) places.push_back(i);
     }
     return places;
@@ -183,11 +201,7 @@ void settle(Report& report, std::span<SelectedCase const> cases, RunOptions cons
     auto selected = cases.begin();
     for (auto& one : report.cases) {
         while (selected->position != one.position) ++selected;
-        if (is_failure(one.verdict))
-            selected->suite_case->explain_failure(one);
-        else if (one.has_too_many_histories)
-            add_caveat(report,
-                       "Timeline " + one.id + " has too many histories to check that the set is complete.");
+        if (is_failure(one.verdict)) selected->suite_case->explain_failure(one);
     }
     excuse_optional_failures(report);
 }
@@ -211,10 +225,10 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
     bool const has_right_answers =
         std::any_of(report.cases.begin(), report.cases.end(),
                     [](CaseReport const& one) { return one.verdict == Verdict::conforms; });
-    if (options.suite != Suite::decisions || !is_complete || !has_right_answers) return report;
-    Implementation implementation(options.command, options.limits, stop);
-    if (options.repeat > 1) warn_of_fixed_picks(report, implementation);
-    if (options.probes_deduplication) warn_of_raised_shares(report, implementation);
+    if (options.suite == Suite::decisions && is_complete && has_right_answers && options.repeat > 1) {
+        Implementation implementation(options.command, options.limits, stop);
+        warn_of_fixed_picks(report, implementation);
+    }
     return report;
 }
 

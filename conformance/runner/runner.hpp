@@ -24,8 +24,6 @@ struct RunOptions {
     /// How many processes work at a time.
     std::size_t jobs = 1;
     std::size_t repeat = 1;
-    /// Whether a run of decisions ends with the deduplication probe, which only warns.
-    bool probes_deduplication = false;
     /// What the cases are judged under, for the report.
     PartialProfile declared;
     /// The run ends after so many failures, of cases that are not among `known`.
@@ -41,10 +39,28 @@ struct RunOptions {
 /// its cases.
 CaseFilter filter_of(std::vector<std::string> const& globs);
 
-/// The places of the ids that match one of the globs (any, if there are none), of these every N-th for a
-/// shard K/N. The cases of a sequence stay in one shard.
-std::vector<std::size_t> select(std::span<std::string const> ids, std::vector<std::string> const& globs,
-                                Shard shard);
+/// A filter that keeps at least the cases that `select` picks, so that the others need not be built.
+CaseFilter candidates_for(std::vector<std::string> const& filters);
+
+/// What a filter can match.
+struct CaseLabel {
+    std::string id;
+    std::vector<std::string_view> rules = {};
+};
+
+template <typename Case>
+CaseLabel label_of(Case const& one) {
+    CaseLabel label{one.id};
+    if constexpr (requires { one.rules; })
+        for (auto const rule : one.rules) label.rules.push_back(id(rule));
+    return label;
+}
+
+/// The places of the cases that match a filter (all, if there is none), and of these every N-th for a shard
+/// K/N. The cases of a sequence stay in one shard. A filter is a glob, a group or the id of a rule. One that
+/// matches no case is an Error, even beside others.
+Expected<std::vector<std::size_t>> select(std::span<CaseLabel const> cases,
+                                          std::vector<std::string> const& filters, Shard shard = {});
 
 /// A case that is to be run, and its place in the corpus.
 struct SelectedCase {

@@ -71,6 +71,8 @@ SelfChecks run_with(SuiteCase const& canary, Implementation& implementation, Ide
     SelfChecks result;
     result.implementation = identity;
     result.checks.push_back({"handshake", Held::yes, "the implementation reports its name and version"});
+    if (auto text = disabled_rule_text(identity.parameters); subject == Subject::timeline && !text.empty())
+        result.checks.push_back({"parameters", Held::no, std::move(text)});
 
     auto const question = canary.question();
     auto const first = implementation.ask(question);

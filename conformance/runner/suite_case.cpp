@@ -104,7 +104,6 @@ CaseReport DecisionCase::report() const {
 
 void DecisionCase::explain_failure(CaseReport& report) const {
     if (traces_ == Traces::on_failure) report.permitted = permitted_with_traces();
-    if (!report.convention.empty()) report.optional_value = first_convention_use(golden_).value;
 }
 
 bool DecisionCase::contradicts_oracle() const {
@@ -115,7 +114,7 @@ bool DecisionCase::contradicts_oracle() const {
 }
 
 bool DecisionCase::needs_profile(Response const& response, Verdict verdict) const {
-    if (declared_.fixed == 0) return false;
+    if (declared_.answers == 0) return false;
     auto const as_listed = conformance::judge(golden_, expectation(), {}, response);
     // An unlisted outcome passes as contested only while its reading is open.
     return is_failure(as_listed.verdict) ||
@@ -174,10 +173,6 @@ CaseReport TimelineCase::report() const {
     report.permitted = write_histories(golden_.permitted);
     report.contested = std::move(contested);
     return report;
-}
-
-void TimelineCase::explain_failure(CaseReport& report) const {
-    report.optional_value = generation::first_convention_use(golden_.timeline).value;
 }
 
 bool TimelineCase::contradicts_oracle() const {

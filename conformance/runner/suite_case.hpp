@@ -50,7 +50,8 @@ public:
         return false;
     }
 
-    /// The case is not built in, so its outcomes are the user's expectation.
+    /// The case is not built in, so its outcomes are the user's expectation, and it is required unless
+    /// marked.
     bool is_users_own = false;
 
     SuiteCase() = default;
@@ -69,7 +70,9 @@ public:
                  Traces traces);
 
     [[nodiscard]] std::string question() const override { return question_; }
-    [[nodiscard]] std::string_view convention() const override { return convention_of(golden_); }
+    [[nodiscard]] std::string_view convention() const override {
+        return is_users_own ? golden_.convention : convention_of(golden_);
+    }
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
@@ -101,13 +104,12 @@ public:
     void adapt_to(DeclaredParameters const& parameters) override;
     [[nodiscard]] std::string question() const override;
     [[nodiscard]] std::string_view convention() const override {
-        return generation::convention_of(golden_.timeline);
+        return is_users_own ? original_.convention : generation::convention_of(golden_.timeline);
     }
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
     [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
     [[nodiscard]] CaseReport report() const override;
-    void explain_failure(CaseReport& report) const override;
     [[nodiscard]] bool contradicts_oracle() const override;
     [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
     [[nodiscard]] bool has_too_many_histories(Response const& response, Verdict verdict) const override;

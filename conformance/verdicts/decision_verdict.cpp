@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "conformance/derived/request_json.hpp"
-#include "conformance/verdicts/ratchet.hpp"
 
 namespace ssbroute::conformance {
 
@@ -21,13 +20,6 @@ std::vector<Response> tolerated_replies(formats::GoldenCase const& golden) {
         return judge(golden, expectation, {}, reply).verdict != Verdict::differs;
     });
     return replies;
-}
-
-bool was_stricter(std::size_t edition, Scenario const& scenario) {
-    if (edition >= first_relaxed_edition) return false;
-    Expectation const expectation(scenario);
-    Response const drop = OneOutcome{Drop{}};
-    return !expectation.tolerance(drop, {}).empty() && expectation.fit(drop).can_be_right();
 }
 
 }  // namespace ssbroute::conformance

@@ -1,7 +1,6 @@
 // The complete verdict on a single decision.
 #pragma once
 
-#include <cstddef>
 #include <vector>
 
 #include "conformance/verdicts/verdict.hpp"
@@ -15,9 +14,5 @@ Judgement judge_decision(formats::GoldenCase const& golden, Response const& resp
 
 /// The replies to a case that are tolerated when no reading is declared, for an exported case.
 std::vector<Response> tolerated_replies(formats::GoldenCase const& golden);
-
-/// Whether that edition could give `violates` to a reply that now passes. Before edition 5, a drop that is
-/// permitted under one reading and tolerated under the other could contradict the other answers of a run.
-bool was_stricter(std::size_t edition, Scenario const& scenario);
 
 }  // namespace ssbroute::conformance

@@ -62,10 +62,6 @@ std::size_t KnownFailures::edition(Suite suite) const {
     return found == editions.end() ? 1 : found->second;
 }
 
-std::size_t KnownFailures::edition() const {
-    return std::max({edition(Suite::decisions), edition(Suite::timelines), edition(Suite::errors)});
-}
-
 ListedVerdicts KnownFailures::listed_verdicts() const {
     ListedVerdicts listed;
     for (auto const& failure : failures) listed.emplace(failure.cases, failure.verdict);

@@ -44,8 +44,6 @@ struct KnownFailures {
     std::map<Suite, std::size_t> editions = {};
 
     [[nodiscard]] std::size_t edition(Suite suite) const;
-    /// The newest edition of any section.
-    [[nodiscard]] std::size_t edition() const;
     [[nodiscard]] ListedVerdicts listed_verdicts() const;
 };
 

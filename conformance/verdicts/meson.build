@@ -11,6 +11,7 @@ outcome_judge_library = static_library(
         'profile.cpp',
         'reading_fit.cpp',
         'readings.cpp',
+        'settled_readings.cpp',
         'suspects.cpp',
         'tolerance.cpp',
         'verdict.cpp',

@@ -21,9 +21,6 @@ bool is_wrong_outcome(Verdict verdict) {
     return verdict == Verdict::violates || verdict == Verdict::incomplete;
 }
 
-// Unlike a crash, a timeout or garbage, a well-formed reply may be accepted by a later edition.
-bool is_rejected_reply(Verdict verdict) { return is_wrong_outcome(verdict) || verdict == Verdict::error; }
-
 // A tolerated reply also matches the failing verdict that it gets with --optional, so one list serves both
 // runs.
 bool matches_line(CaseStatus const& one, Verdict listed) {
@@ -75,25 +72,11 @@ public:
             if (is_described(run.cases[i])) places_.emplace(run.cases[i].id, i);
     }
 
-    // Whether the line of an older list may be outdated by a change in the suite, not in the implementation.
-    [[nodiscard]] bool is_outdated(KnownFailure const& failure, std::size_t listed_edition) const {
-        auto const found = places_.find(failure.cases);
-        if (found == places_.end()) return false;
-        auto const& one = run_.cases[found->second];
-        if (!is_rejected_reply(failure.verdict) || !is_accepted(one.verdict)) return false;
-        if (one.verdict == Verdict::differs)
-            return one.is_tolerated() && listed_edition < first_relaxed_edition;
-        return failure.verdict == Verdict::violates && run_.was_stricter(found->second, listed_edition);
-    }
-
-    [[nodiscard]] bool names_missing_case(KnownFailure const& failure) const {
-        return failure.section.value_or(run_.suite) == run_.suite && !exists_(failure);
-    }
-
     // The change that a line needs. Empty if it holds.
     [[nodiscard]] std::string change_to(KnownFailure const& failure) const {
         auto const line = [&] { return fmt::format("`{} {}`", id(failure.verdict), failure.cases); };
-        if (names_missing_case(failure)) return fmt::format("remove {}: there is no such case", line());
+        if (failure.section.value_or(run_.suite) == run_.suite && !exists_(failure))
+            return fmt::format("remove {}: there is no such case", line());
         if (failure.has_wildcards()) {
             // What fails can be listed beside the pattern.
             for (auto const& one : run_.cases)
@@ -118,7 +101,7 @@ private:
 
     [[nodiscard]] bool may_hold_in_another_run(CaseStatus const& one, Verdict listed) const {
         // A run with --optional needs the line.
-        if (one.verdict == Verdict::differs) return is_failure(listed) && !needs_line(one);
+        if (one.verdict == Verdict::differs) return is_failure(listed) && one.is_optional;
         if (one.verdict != Verdict::contested) return false;
         // A run without --optional can tolerate the reply.
         if (listed == Verdict::differs) return run_.requires_optional;
@@ -132,55 +115,6 @@ private:
     std::map<std::string_view, std::size_t> places_;
 };
 
-// Whether the id may be that of a derived case that a corrected result has removed since the list was
-// written. A misspelled golden case or transformation is in no earlier edition.
-bool may_be_withdrawn(std::string const& case_id, KnownFailures const& known, EditionOf const& edition) {
-    return is_derived(case_id) && known.edition(Suite::decisions) < current_edition &&
-           edition(case_id) < current_edition;
-}
-
-void check_lines(LineChecker const& checker, KnownFailures const& known, std::size_t listed_edition,
-                 EditionOf const& edition, ListComparison& result) {
-    std::vector<std::string_view> outdated;
-    std::vector<std::string_view> withdrawn;
-    for (auto const& failure : known.failures) {
-        if (checker.is_outdated(failure, listed_edition))
-            outdated.emplace_back(failure.cases);
-        else if (checker.names_missing_case(failure) && may_be_withdrawn(failure.cases, known, edition))
-            withdrawn.emplace_back(failure.cases);
-        else if (auto const change = checker.change_to(failure); !change.empty())
-            result.changes.push_back(fmt::format("{}:{}: {}", known.file, failure.line, change));
-    }
-    if (!outdated.empty())
-        result.notes.push_back(
-            fmt::format("{} lists {}, such as {}; this version accepts more replies, so run --update-known",
-                        known.file, counted(outdated.size(), "passing case"), outdated.front()));
-    if (!withdrawn.empty())
-        result.notes.push_back(
-            fmt::format("{} lists {} that this edition does not have, such as {}; run --update-known",
-                        known.file, counted(withdrawn.size(), "derived case"), withdrawn.front()));
-}
-
-// Without a section, the list does not say which cases should be answered.
-void require_a_tested_case(RunStatus const& run, KnownFailures const& known, ListComparison& result) {
-    auto const is_untested = [](CaseStatus const& one) {
-        return one.verdict == Verdict::unsupported || one.verdict == Verdict::differs;
-    };
-    if (known.complete.contains(run.suite) || run.cases.empty() ||
-        !std::all_of(run.cases.begin(), run.cases.end(), is_untested))
-        return;
-    // An empty list has no edition, so it does not get the allowance for older lists.
-    bool const is_empty = known.failures.empty() && known.complete.empty();
-    if (known.edition() >= first_edition_listing_tolerated || (is_empty && run.is_whole_run))
-        result.changes.push_back(fmt::format(
-            "{}: add the section `{}`: nothing was tested, and the list does not cover this suite",
-            known.file, section_header(run.suite, current_edition)));
-    else
-        result.notes.push_back(fmt::format(
-            "nothing was tested, and {} has no section for this suite; run --update-known to add it",
-            known.file));
-}
-
 // The number of the last line of the suite's section, or of the file if there is no such section.
 std::size_t end_of_section(KnownFailures const& known, Suite suite) {
     auto end = known.lines.size();
@@ -192,24 +126,23 @@ std::size_t end_of_section(KnownFailures const& known, Suite suite) {
 
 }  // namespace
 
-ListComparison compare_with_list(RunStatus run, KnownFailures const& known, NamesExistingCase const& exists,
-                                 EditionOf const& edition) {
-    if (known.complete.contains(run.suite)) run.is_strict = true;
+ListComparison compare_with_list(RunStatus const& run, KnownFailures const& known,
+                                 NamesExistingCase const& exists, EditionOf const& edition) {
     Entries entries;
-    for (auto const& failure : known.failures) {
-        entries.add(failure);
-        if (failure.verdict == Verdict::unsupported) run.is_strict = true;
-    }
+    for (auto const& failure : known.failures) entries.add(failure);
     auto const listed_edition = known.edition(run.suite);
     bool const lists_tolerated = listed_edition >= first_edition_listing_tolerated;
     auto const is_new = [&](CaseStatus const& one) {
-        return !entries.names(one.id) && edition(std::string(one.id)) > listed_edition;
+        return known.complete.contains(run.suite) && !entries.names(one.id) &&
+               edition(std::string(one.id)) > listed_edition;
     };
     LineChecker const checker(run, exists, lists_tolerated,
                               [&](CaseStatus const& one) { return !is_new(one) && run.is_required(one); });
 
-    ListComparison result{run.is_strict};
-    check_lines(checker, known, listed_edition, edition, result);
+    ListComparison result;
+    for (auto const& failure : known.failures)
+        if (auto const change = checker.change_to(failure); !change.empty())
+            result.changes.push_back(fmt::format("{}:{}: {}", known.file, failure.line, change));
 
     // One new line for a golden case is enough for the cases derived from it.
     Entries proposed;
@@ -223,20 +156,18 @@ ListComparison compare_with_list(RunStatus run, KnownFailures const& known, Name
     std::vector<std::string_view> unchecked;
     for (auto const& one : run.cases) {
         bool const is_covered = entries.cover(one);
-        result.is_known.push_back(is_covered && one.verdict != Verdict::differs);
+        result.is_known.push_back(is_covered);
         if (is_covered) continue;
         if (one.is_tolerated()) {
             if (lists_tolerated && !is_new(one))
                 propose(one, one.has_error ? "tolerated error" : "tolerated drop");
             else
                 unchecked.push_back(one.id);
+        } else if (one.verdict == Verdict::unsupported && run.is_required(one) && is_new(one)) {
+            result.is_known.back() = true;
+            ++result.newer_than_list;
         } else if (fails_unless_known(one.verdict, run.is_strict, run.is_required(one))) {
-            if (one.verdict == Verdict::unsupported && is_new(one)) {
-                result.is_known.back() = true;
-                ++result.newer_than_list;
-            } else {
-                propose(one, "failure");
-            }
+            propose(one, "failure");
         }
     }
     if (!unchecked.empty())
@@ -244,7 +175,6 @@ ListComparison compare_with_list(RunStatus run, KnownFailures const& known, Name
             "{} does not list {}, such as that of {}; run --update-known, so that a new one fails the run",
             known.file, counted(unchecked.size(), "tolerated reply", "tolerated replies"),
             unchecked.front()));
-    require_a_tested_case(run, known, result);
     return result;
 }
 
@@ -256,7 +186,7 @@ std::string updated_list(RunStatus const& run, KnownFailures const& known, Names
     for (auto const& line : known.lines) lines.push_back(line + "\n");
     Entries entries;
     for (auto const& failure : known.failures) {
-        if (checker.change_to(failure).empty() && !checker.is_outdated(failure, listed_edition))
+        if (checker.change_to(failure).empty())
             entries.add(failure);
         else
             lines[failure.line].clear();

@@ -11,9 +11,7 @@
 
 namespace ssbroute::conformance {
 
-/// This edition accepts replies that earlier ones rejected. An older list can still name them as failures.
-inline constexpr std::size_t first_relaxed_edition = 5;
-/// From this edition on, a section lists tolerated replies, and a run without a section must test something.
+/// From this edition on, a section lists tolerated replies.
 inline constexpr std::size_t first_edition_listing_tolerated = 6;
 
 /// Whether a line names a case of any suite, whether it is run or not.
@@ -23,9 +21,7 @@ using NamesExistingCase = std::function<bool(KnownFailure const&)>;
 using EditionOf = std::function<std::size_t(std::string const& case_id)>;
 
 struct ListComparison {
-    /// A list with a section for the suite, or with an `unsupported` line, makes the run strict.
-    bool is_strict = false;
-    /// For each case of the run, whether it is a known failure.
+    /// For each case of the run, whether the list excuses it.
     std::vector<bool> is_known = {};
     /// The lines to change. Each fails the run.
     std::vector<std::string> changes = {};
@@ -40,11 +36,9 @@ struct ListComparison {
 /// ignored.
 ///
 /// A line for a golden case also covers the cases derived from it that have the same verdict. A case of a
-/// later edition than the list may be unsupported or tolerated without being listed. A listed case that may
-/// pass only because a later edition accepts more replies gets a note. So does a missing derived case in an
-/// older list, if its golden case and transformations were released.
-ListComparison compare_with_list(RunStatus run, KnownFailures const& known, NamesExistingCase const& exists,
-                                 EditionOf const& edition);
+/// later edition than the suite's section may be unsupported or tolerated without being listed.
+ListComparison compare_with_list(RunStatus const& run, KnownFailures const& known,
+                                 NamesExistingCase const& exists, EditionOf const& edition);
 
 /// The text of the list for this run and the current edition. Comments and lines that still hold are kept.
 std::string updated_list(RunStatus const& run, KnownFailures const& known, NamesExistingCase const& exists);

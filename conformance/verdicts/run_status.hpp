@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
 #include <string_view>
 #include <vector>
 
@@ -28,15 +27,11 @@ struct CaseStatus {
 
 struct RunStatus {
     Suite suite = Suite::decisions;
-    bool is_strict = false;
+    bool is_strict = true;
     bool requires_optional = false;
     /// Whether a filter or shard left out cases that could contradict an answer.
     bool is_partial = false;
     std::vector<CaseStatus> cases = {};
-    /// Whether an older edition could give `violates` to the replies that now pass at this index.
-    std::function<bool(std::size_t place, std::size_t edition)> was_stricter = {};
-    /// False for a test of the library, which is only part of a run.
-    bool is_whole_run = false;
 
     [[nodiscard]] bool is_required(CaseStatus const& one) const {
         return !one.is_optional || requires_optional;

@@ -6,6 +6,7 @@
 
 #include "conformance/generation/scenario_parts.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
+#include "conformance/verdicts/settled_readings.hpp"
 #include "model/match.hpp"
 
 namespace ssbroute::conformance {
@@ -84,18 +85,25 @@ std::optional<Judgement> excluded_by_profile(ReadingFit const& fit, PartialProfi
     PartialProfile const in_force{declared.fixed & changed, declared.answers & changed};
     // The oracle fills in every answer that the user did not give.
     bool const may_be_default = in_force.answers == 0 && declared.fixed == fully_declared({}).fixed;
-    return Judgement{
-        Verdict::violates,
-        fmt::format("{}; {} {}, {} {}", explanation, accepted_as, only_under(excluded),
-                    may_be_default ? "not under the preferred" : "and the profile declares", text(in_force))};
+    auto reason = fmt::format(
+        "{} {}", may_be_default ? "not under the preferred" : "and the profile declares", text(in_force));
+    if (auto const objection = objection_to(excluded.front()); !may_be_default && !objection.empty())
+        reason = "but " + objection;
+    return Judgement{Verdict::violates,
+                     fmt::format("{}; {} {}, {}", explanation, accepted_as, only_under(excluded), reason)};
 }
 
-// What the case itself says an outcome would need.
-std::optional<PartialProfile> listed(GoldenCase const& golden, Response const& response) {
+bool is_left_open(formats::ContestedOutcomeRead const& contested, PartialProfile const& declared) {
+    return (answers_in(contested.readings) & declared.fixed) == 0;
+}
+
+// What the case itself says an outcome would need, unless the profile rules that out.
+std::optional<PartialProfile> listed(GoldenCase const& golden, PartialProfile const& declared,
+                                     Response const& response) {
     auto const* one = std::get_if<OneOutcome>(&response);
     if (one == nullptr) return std::nullopt;
     for (auto const& contested : golden.contested)
-        if (same(contested.outcome, one->outcome))
+        if (same(contested.outcome, one->outcome) && is_left_open(contested, declared))
             return PartialProfile{answers_in(contested.readings), answers_in(contested.readings)};
     return std::nullopt;
 }
@@ -105,7 +113,7 @@ Judgement judge_other(GoldenCase const& golden, Expectation const& expectation,
                       PartialProfile const& declared, Response const& response,
                       std::string const& explanation) {
     auto const fit = expectation.fit(response);
-    if (auto const needed = listed(golden, response))
+    if (auto const needed = listed(golden, declared, response))
         return contested_under(*needed, fit, declared, explanation);
     if (auto judgement = judge_by_readings(fit, declared, explanation)) return std::move(*judgement);
     return excluded_by_profile(expectation.tolerant_fit(response), declared, explanation, "tolerated")
@@ -223,7 +231,8 @@ std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile
 }
 
 GoldenCase under(PartialProfile const& declared, GoldenCase golden) {
-    if (declared.fixed == 0) return golden;
+    std::erase_if(golden.contested, [&](auto const& one) { return !is_left_open(one, declared); });
+    if (declared.answers == 0) return golden;
     auto const profile = profile_of(declared.answers);
     RoutingProcess process(golden.scenario);
     auto const passed = rules_passed(process, profile);
@@ -235,7 +244,9 @@ GoldenCase under(PartialProfile const& declared, GoldenCase golden) {
         if (passed.contains(rule.rule) || (rule.kind == RuleKind::without_step && is_named(rule.rule)))
             golden.rules.push_back(rule.rule);
     auto all = answer(process, profile);
-    golden.permitted = std::move(all.permitted);
+    auto const preferred = answer(process, {}, OtherReadings::left_out).permitted;
+    if (all.permitted.size() != preferred.size() || !contains_all(all.permitted, preferred))
+        golden.permitted = std::move(all.permitted);
     golden.contested.clear();
     for (auto& one : all.contested)
         if ((answers_in(one.readings) & declared.fixed) == 0)
@@ -245,8 +256,8 @@ GoldenCase under(PartialProfile const& declared, GoldenCase golden) {
 
 Judgement judge(GoldenCase const& golden, Expectation const& expectation, PartialProfile const& declared,
                 Response const& response) {
-    // Most runs declare nothing, and copy no case.
-    if (declared.fixed == 0) return judge_as_listed(golden, expectation, declared, response);
+    // Most runs reverse no answer, and copy no case.
+    if (declared.answers == 0) return judge_as_listed(golden, expectation, declared, response);
     return judge_as_listed(under(declared, golden), expectation, declared, response);
 }
 

@@ -82,7 +82,8 @@ Judgement contested_under(PartialProfile const& needed, ReadingFit const& fit, P
 std::optional<Judgement> judge_by_readings(ReadingFit const& fit, PartialProfile const& declared,
                                            std::string const& explanation);
 
-/// The case with what the oracle permits, and by which rules, if these readings are followed.
+/// The case under these readings. The oracle's outcomes replace the permitted ones only if the profile
+/// reverses a preferred answer that changes them.
 formats::GoldenCase under(PartialProfile const& declared, formats::GoldenCase golden);
 
 /// Judges an answer to a golden case. What the case lists is the measure, or with `declared` readings what it

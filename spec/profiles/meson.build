@@ -1,10 +1,10 @@
-install_data('literal.json', 'preferred.json', 'reported.json', install_dir: get_option('datadir') / 'ssbroute' / 'profiles')
+install_data('default.json', 'literal.json', 'preferred.json', 'reported.json', install_dir: get_option('datadir') / 'ssbroute' / 'profiles')
 
 if with_tests
     test(
         'profiles',
         python,
-        args: [files('check_profiles.py'), program.full_path(), 'preferred', 'reported'],
+        args: [files('check_profiles.py'), program.full_path(), 'default', 'preferred', 'reported'],
         depends: program,
         protocol: 'tap',
         suite: 'spec',

@@ -34,7 +34,6 @@ if not for_browsers
         'commands/check_decisions.cpp',
         'commands/check_history.cpp',
         'commands/conform.cpp',
-        'commands/conform_deduplication.cpp',
         'commands/conform_exhaustive.cpp',
         'commands/conform_laws.cpp',
         'commands/conform_stopped.cpp',

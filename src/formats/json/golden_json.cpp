@@ -176,13 +176,14 @@ Expected<std::vector<GoldenCase>> read_golden_group(Json const& value) {
 }
 
 Expected<GoldenCase> read_flat(Json const& value) {
-    // `contested_sets`, `tolerated` and `optional` are for other harnesses. They follow from the scenario.
+    // `contested_sets` and `tolerated` are for other harnesses. They follow from the scenario.
     ObjectReader reader(value, {"id", "title", "source", "scenario", "rules", "permitted", "contested",
                                 "contested_sets", "tolerated", "optional", "transcribes"});
     auto id = reader.made("id", reader.require("id"), read_flat_id);
     auto title = reader.text("title").value_or("");
     auto source = reader.text("source").value_or("");
     auto transcribes = reader.text("transcribes").value_or("");
+    auto convention = reader.text("optional").value_or("");
     auto scenario = reader.made("scenario", reader.require("scenario"), read_scenario);
     auto rules = reader.list("rules", reader.find("rules"), read_rule);
     auto permitted = reader.list("permitted", reader.require("permitted"), read_outcome);
@@ -199,6 +200,7 @@ Expected<GoldenCase> read_flat(Json const& value) {
                       std::move(permitted),
                       std::move(contested),
                       std::move(transcribes)};
+    golden.convention = std::move(convention);
     if (auto const fault = fault_of_lists(golden)) return tl::unexpected(*fault);
     return golden;
 }

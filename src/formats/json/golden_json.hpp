@@ -35,6 +35,8 @@ struct GoldenCase {
     std::string transcribes = {};
     /// One entry for each alternative in that passage. Only the reference is checked against these.
     std::vector<RouteSelection> selections = {};
+    /// The member `optional` of a flat case. The built-in cases derive it from their scenarios instead.
+    std::string convention = {};
 };
 
 /// Whether a document is a golden group rather than a scenario.

@@ -24,11 +24,14 @@ template <typename Case>
 Expected<std::vector<Case>> matching_cases(Expected<std::vector<Case>> corpus,
                                            std::vector<std::string> const& globs) {
     if (!corpus) return corpus;
-    auto const filter = conformance::filter_of(globs);
-    std::erase_if(*corpus, [&](Case const& one) { return !filter.selects(one.id); });
-    if (corpus->empty())
-        return tl::unexpected(Error{"--filter", "no case matches; `ssbroute conform --list` prints the ids"});
-    return corpus;
+    std::vector<conformance::CaseLabel> labels;
+    for (auto const& one : *corpus) labels.push_back(conformance::label_of(one));
+    return conformance::select(labels, globs).map([&](std::vector<std::size_t> const& places) {
+        std::vector<Case> selected;
+        selected.reserve(places.size());
+        for (auto const place : places) selected.push_back(std::move((*corpus)[place]));
+        return selected;
+    });
 }
 
 formats::OrderedJson with_convention(std::string_view convention, formats::OrderedJson flat) {
@@ -71,12 +74,14 @@ ExitStatus print_case_lines(Expected<std::vector<Case>> const& cases) {
 Cases::Cases(CLI::App& program)
     : command_(program.add_subcommand("cases",
                                       "Print the conformance cases for a test harness or for SQL Server")) {
-    auto* filter = command_
-                       ->add_option("--filter", globs_,
-                                    "Print only this group, or the cases whose id matches; * also matches /")
-                       ->type_name("GLOB")
-                       ->take_all()
-                       ->expected(1);
+    auto* filter =
+        command_
+            ->add_option(
+                "--filter", globs_,
+                "Print only the cases of this rule or group, or those whose id matches; * also matches /")
+            ->type_name("GLOB")
+            ->take_all()
+            ->expected(1);
     command_
         ->add_option(
             "--format", format_,
@@ -118,12 +123,12 @@ ExitStatus Cases::run() const {
         return complain({cleanup_ ? "--cleanup" : "--instance-wide", "requires --format tsql"});
     if (timelines_)
         return print_case_lines(matching_cases(formats::timelines_of(conformance::golden_corpus()), globs_));
-    return print_case_lines(decisions(true, conformance::filter_of(globs_)));
+    return print_case_lines(decisions(true, conformance::candidates_for(globs_)));
 }
 
 ExitStatus Cases::print_script() const {
     using conformance::sql_server::Reach;
-    auto filter = conformance::filter_of(globs_);
+    auto filter = conformance::candidates_for(globs_);
     // Staging a case on a server replaces its names, hosts and times, which are the point of a value case.
     filter.condition = [matching = filter](std::string const& id) {
         return matching.selects(id) && !conformance::is_value_case(id);

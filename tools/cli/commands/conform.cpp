@@ -1,10 +1,13 @@
 #include "cli/commands/conform.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <exception>
 #include <filesystem>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <iterator>
 #include <memory>
 #include <numeric>
 #include <optional>
@@ -27,14 +30,14 @@
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "cli/text/shell_word.hpp"
+#include "conformance/deduplication/probe.hpp"
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/fingerprint.hpp"
 #include "conformance/reports/comparison.hpp"
-#include "conformance/results/caveats.hpp"
-#include "conformance/results/excused_answers.hpp"
 #include "conformance/review/passages.hpp"
+#include "conformance/runner/distribution.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/runner/investigation.hpp"
 #include "conformance/runner/sampling.hpp"
@@ -58,14 +61,6 @@ std::vector<std::string> ids_of(std::vector<Case> const& corpus) {
     ids.reserve(corpus.size());
     for (auto const& one : corpus) ids.push_back(one.id);
     return ids;
-}
-
-template <typename Value>
-std::vector<Value> elements_at(std::vector<Value> const& values, std::vector<std::size_t> const& places) {
-    std::vector<Value> elements;
-    elements.reserve(places.size());
-    for (auto const place : places) elements.push_back(values[place]);
-    return elements;
 }
 
 // All that there is to a case, as text.
@@ -127,24 +122,21 @@ conformance::CaseIds built_in_ids(bool with_derived) {
     auto const sources = conformance::golden_corpus();
     conformance::CaseIds all;
     for (auto const& ids :
-         {conformance::built_in_decision_ids(with_derived), ids_of(formats::timelines_of(sources).value()),
-          ids_of(built_in_error_cases().value())})
+         {conformance::built_in_decision_ids(with_derived), conformance::deduplication::case_ids(),
+          ids_of(formats::timelines_of(sources).value()), ids_of(built_in_error_cases().value())})
         all.insert(ids.begin(), ids.end());
     return all;
 }
 
-// For the modes that run no cases, and so take few options.
-std::optional<Error> unaccepted_option(CLI::App const& command, std::string const& mode,
-                                       std::string_view extra) {
-    if (command.count(mode) == 0) return std::nullopt;
-    for (auto const* option : command.parse_order()) {
-        auto const name = option->get_name();
-        if (name != mode && name != "--impl" && name != "--timeout" && name != "--strict" && name != extra)
-            return Error{
-                name,
-                fmt::format("cannot be used with {}, which accepts only --impl, --timeout, --strict and {}",
-                            mode, extra)};
-    }
+// --laws runs no cases, and so takes few options.
+std::optional<Error> option_without_laws(CLI::App const& command) {
+    constexpr std::array<std::string_view, 6> accepted = {"--impl",   "--timeout",   "--profile",
+                                                          "--strict", "--no-strict", "--optional"};
+    for (auto const* option : command.parse_order())
+        if (auto const name = option->get_name();
+            name != "--laws" && std::find(accepted.begin(), accepted.end(), name) == accepted.end())
+            return Error{name, fmt::format("cannot be used with --laws, which accepts only {}",
+                                           fmt::join(accepted, ", "))};
     return std::nullopt;
 }
 
@@ -167,7 +159,7 @@ Conform::Conform(CLI::App& program)
         ->expected(1);
     command_
         ->add_option("--filter", globs_,
-                     "Run only this group, or the cases whose id matches; * also matches /. "
+                     "Run only the cases of this rule or group, or those whose id matches; * also matches /. "
                      "'rules/*' skips the derived cases, even with --derived; '*rules/*' includes them")
         ->type_name("GLOB")
         ->take_all()
@@ -186,7 +178,7 @@ Conform::Conform(CLI::App& program)
     add_timing_options(*command_, timing_);
     command_->add_flag("--errors", errors_, "Test that invalid scenarios are rejected");
     command_->add_flag("--deduplication", deduplication_,
-                       "Test only that copies of a route do not raise its share");
+                       "Run only the cases that test whether copies of a route raise its share");
     command_->add_flag("--laws", laws_, "Test the laws that reduce any scenario to those of --exhaustive");
     auto* exhaustive = command_->add_flag("--exhaustive", exhaustive_,
                                           "Test the complete two-route scope (about a million scenarios)");
@@ -220,12 +212,18 @@ Conform::Conform(CLI::App& program)
                      "Record the failing, tolerated and unsupported cases in FILE")
         ->type_name("FILE")
         ->excludes(known);
-    command_->add_flag("--strict", strict_, "Fail on unsupported cases that --known does not list");
+    command_->add_flag_callback(
+        "--strict", [this] { strict_ = true; },
+        "Fail on unsupported cases that --known does not list (default, except with --results)");
+    command_
+        ->add_flag_callback(
+            "--no-strict", [this] { strict_ = false; }, "Accept unsupported cases")
+        ->excludes("--strict");
     command_->add_flag("--optional", optional_,
                        "Also require the optional cases, and fail on tolerated replies");
     command_
         ->add_option("--profile", profile_,
-                     profile_help("other answers fail. A profile replaces the outcomes that a case lists"))
+                     profile_help("other answers fail. It overrides the six default answers"))
         ->type_name("FILE");
     command_
         ->add_option("--results", results_,
@@ -233,6 +231,8 @@ Conform::Conform(CLI::App& program)
         ->type_name("FILE")
         ->excludes("--impl", "--timelines", "--errors", "--exhaustive", "--repeat", "--max-failures");
     command_->get_option("--transcribed")->excludes("--derived", "--timelines", "--errors", "--exhaustive");
+    command_->get_option("--deduplication")
+        ->excludes("--cases", "--transcribed", "--timelines", "--errors", "--exhaustive", "--results");
     reports_.add_to(*command_);
 }
 
@@ -248,14 +248,12 @@ ExitStatus Conform::run_chosen_mode() const {
     formats::record_inputs({profile_, known_, results_});
     if (auto const sound = reports_.check(known_to_update_); !sound) return complain(sound.error());
     if (auto const error = contradiction()) return complain(*error);
-    for (auto const* name : {"--profile", "--known", "--update-known"}) warn_if_empty(*command_, name);
     if (!conformance::shard_from(shard_))
         return complain({"--shard " + shard_, "expected K/N with K from 1 to N"});
     if (exhaustive_) return run_exhaustive();
-    if (deduplication_) return run_deduplication();
     if (laws_) {
         auto const options = this->options();
-        return options ? check_laws(implementations_, *options, strict_, stop_on_interrupt())
+        return options ? check_laws(implementations_, *options, is_strict(), stop_on_interrupt())
                        : complain(options.error());
     }
     if (list_) return run_suite();
@@ -273,9 +271,10 @@ ExitStatus Conform::run_suite() const {
         auto const corpus = built_in_error_cases();
         return corpus ? run(*corpus) : stop(corpus.error());
     }
+    if (deduplication_) return run(std::vector<GoldenCase>());
     if (!timelines_ && paths_.empty())
         return run(conformance::built_in_decisions(derived_.value_or(results_.empty() && !transcribed_),
-                                                   conformance::filter_of(globs_)));
+                                                   conformance::candidates_for(globs_)));
     auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
                                         : read_case_sources(paths_);
     if (!sources) return stop(sources.error());
@@ -289,8 +288,7 @@ ExitStatus Conform::run_suite() const {
 
 // Options that do not go together.
 std::optional<Error> Conform::contradiction() const {
-    if (auto error = unaccepted_option(*command_, "--laws", "--optional")) return error;
-    if (auto error = unaccepted_option(*command_, "--deduplication", "--profile")) return error;
+    if (auto error = laws_ ? option_without_laws(*command_) : std::nullopt) return error;
     for (auto const* name :
          {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
         if (exhaustive_ && command_->count(name) > 0) return Error{name, "cannot be used with --exhaustive"};
@@ -316,47 +314,61 @@ std::optional<Error> Conform::contradiction() const {
                : std::optional(Error{"--report", "only html reports can compare several implementations"});
 }
 
-Expected<std::vector<std::size_t>> Conform::select(std::vector<std::string> const& ids,
-                                                   std::vector<std::string>& caveats) const {
-    if (ids.empty() && !transcribed_)
+Expected<std::vector<std::size_t>> Conform::select(std::vector<conformance::CaseLabel> const& labels,
+                                                   std::size_t shape_count) const {
+    if (labels.empty() && !transcribed_)
         return tl::unexpected(Error{"--cases", timelines_
                                                    ? "no timelines found; omit --timelines to run decisions"
                                                    : "no decisions found; add --timelines to run timelines"});
-    auto places = conformance::select(ids, globs_, shard());
-    if (places.empty())
+    auto places = conformance::select(labels, globs_, shard());
+    if (!places) return places;
+    auto const is_shape = [&](std::size_t place) { return place >= labels.size() - shape_count; };
+    std::erase_if(*places, is_shape);
+    if (shape_count > 0 && shard().number == 1) {
+        auto const of_all_shards = conformance::select(labels, globs_).value();
+        std::copy_if(of_all_shards.begin(), of_all_shards.end(), std::back_inserter(*places), is_shape);
+    }
+    if (places->empty())
         return tl::unexpected(
             Error{"", fmt::format("no cases selected; check {}--cases, --filter and --shard",
                                   transcribed_ ? "--transcribed, " : "")});
-    // Otherwise a mistyped filter would be hidden by the others.
-    for (auto const& glob : globs_) {
-        if (!conformance::select(ids, {glob}, {}).empty()) continue;
-        complain({"--filter " + glob, "warning: no case matches this filter"});
-        caveats.push_back(fmt::format("Nothing was tested for --filter '{}'.", visible(glob)));
-    }
     return places;
+}
+
+std::vector<std::string> Conform::shape_ids() const {
+    bool const has_shapes =
+        suite() == conformance::Suite::decisions && paths_.empty() && results_.empty() && !transcribed_;
+    return has_shapes ? conformance::deduplication::case_ids() : std::vector<std::string>();
 }
 
 template <typename Case>
 ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto const ids = ids_of(corpus);
     auto const eligible = eligible_places(corpus, transcribed_);
-    std::vector<std::string> caveats;
-    auto const selected = select(elements_at(ids, eligible), caveats);
+    std::vector<conformance::CaseLabel> labels;
+    labels.reserve(eligible.size());
+    for (auto const place : eligible) labels.push_back(conformance::label_of(corpus[place]));
+    for (auto& one : shape_ids()) labels.push_back({std::move(one), {id(Rule::choose_0)}});
+    auto const selected = select(labels, labels.size() - eligible.size());
     if (!selected) return stop(selected.error());
-    auto const places = elements_at(eligible, *selected);
     if (list_) {
         Output output;
-        for (auto const place : places) output.line(ids[place]);
+        for (auto const place : *selected) output.line(labels[place].id);
         return output.finish();
     }
+    std::vector<std::size_t> places;
+    std::vector<std::string> shapes;
+    for (auto const place : *selected)
+        if (place < eligible.size())
+            places.push_back(eligible[place]);
+        else
+            shapes.push_back(labels[place].id);
     auto options = this->options();
     if (!options) return stop(options.error());
     // A mistake in the list is reported before the run.
     auto const known = known_failures();
     if (!known) return stop(known.error());
     options->known = known->listed_verdicts();
-    // The first shard is enough, because merging keeps its warnings.
-    options->probes_deduplication = repeat_ > 1 || (paths_.empty() && !is_filtered() && shard().number == 1);
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -380,21 +392,18 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         if (!known_.empty() || !known_to_update_.empty())
             sample(*report, cases, known_.empty() ? Sampled::all_cases : Sampled::listed_cases, *options,
                    stop_on_interrupt(), progress_line("repeating cases"));
+        run_deduplication_cases(*report, shapes, corpus.size(), *options, stop_on_interrupt());
         reports.push_back(std::move(*report));
     }
     for (auto& report : reports) {
         report.shard = shard();
-        for (auto const& caveat : caveats) add_caveat(report, caveat);
         // Merging shards compares their selections.
         if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus, eligible)};
-        report.is_strict = strict_;
+        report.is_strict = is_strict();
         // The corpus lacks the derived cases that the filters exclude.
         report.is_partial = places.size() < corpus.size() || is_filtered();
         report.reproduce = reproduce(report.command);
         report.exit_warning = exits_->warning(report.command);
-        if (!paths_.empty())
-            conformance::report_excused_answers(report,
-                                                strict_ && known_.empty() && known_to_update_.empty());
     }
     if (!paths_.empty() && !stop_on_interrupt().requested()) warn_of_wrong_cases(reports, cases);
     if (reports.size() > 1) return compare(reports);
@@ -449,7 +458,6 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
         report.notes.push_back(known_to_update_ + " was not updated, because the run was interrupted");
         report.ending = conformance::Ending::interrupted;
     } else if (!known_to_update_.empty()) {
-        report.is_strict = true;
         auto const text = conformance::updated(*known, existing, report);
         known = formats::write_output(known_to_update_, text, formats::Overwrite::allow_input).and_then([&] {
             return conformance::parse_known_failures(known_to_update_, text);
@@ -494,8 +502,9 @@ Expected<conformance::RunOptions> Conform::options() const {
     options.timing = timing_;
     options.repeat = repeat_;
     if (most_failures_ > 0) options.most_failures = most_failures_;
-    if (profile_.empty()) return options;
-    auto const declared = load_profile(profile_);
+    if (errors_ || (profile_.empty() && !results_.empty())) return options;
+    // Results from a server settle the readings, so they get no default answers.
+    auto const declared = results_.empty() ? load_required_profile(profile_) : load_profile(profile_);
     if (!declared) return tl::unexpected(declared.error());
     options.declared = *declared;
     return options;

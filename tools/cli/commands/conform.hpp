@@ -31,12 +31,16 @@ private:
     [[nodiscard]] conformance::Report stopped_report(std::string check, std::string reason,
                                                      std::string const& implementation) const;
     [[nodiscard]] conformance::Report stopped_report(std::string reason) const;
-    /// The positions of the ids that --filter and --shard select. Adds a caveat for each unused filter.
-    [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<std::string> const& ids,
-                                                            std::vector<std::string>& caveats) const;
-    [[nodiscard]] bool is_filtered() const { return transcribed_ || !globs_.empty(); }
+    /// The positions of the cases that --filter and --shard select. The last `shape_count` are deduplication
+    /// cases, which all belong to the first shard.
+    [[nodiscard]] Expected<std::vector<std::size_t>> select(std::vector<conformance::CaseLabel> const& labels,
+                                                            std::size_t shape_count = 0) const;
+    /// The ids of the deduplication cases, if this kind of run has them.
+    [[nodiscard]] std::vector<std::string> shape_ids() const;
+    /// In recorded results, `unsupported` means that the script could not observe the case.
+    [[nodiscard]] bool is_strict() const { return strict_.value_or(results_.empty()); }
+    [[nodiscard]] bool is_filtered() const { return transcribed_ || deduplication_ || !globs_.empty(); }
     [[nodiscard]] ExitStatus run_exhaustive() const;
-    [[nodiscard]] ExitStatus run_deduplication() const;
     template <typename Case>
     [[nodiscard]] ExitStatus run(std::vector<Case> const& corpus) const;
     /// The list of --known or --update-known; empty if there is none yet.
@@ -74,7 +78,7 @@ private:
     std::string shard_ = "1/1";
     std::string known_;
     std::string known_to_update_;
-    bool strict_ = false;
+    std::optional<bool> strict_;
     bool optional_ = false;
     std::string profile_;
     std::string results_;

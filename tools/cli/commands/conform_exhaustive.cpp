@@ -30,14 +30,14 @@ ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size
     return output.finish();
 }
 
-ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
-                               conformance::PartialProfile const& declared, bool is_strict,
+ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool is_strict,
                                std::string const& caveat_lines) {
     auto const& progress = result.progress;
     auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
     auto const differing = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::differs)];
     bool const passed = progress.done == progress.all && progress.failures == 0 &&
                         result.profile.is_consistent() &&
+                        !conformance::is_nothing_tested(progress.done, unsupported, differing) &&
                         (!is_strict || !result.has_unsupported_required_case);
     Output output;
     for (auto const& example : result.examples) {
@@ -50,8 +50,8 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
     if (passed) output.write(caveat_lines);
     auto const contested = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::contested)];
     if (auto const required = result.contested_required_cases; passed && required > 0)
-        output.line(
-            conformance::contested_caveat({.count = required, .optional = contested - required}, declared));
+        output.line(conformance::contested_caveat({.count = required, .optional = contested - required}));
+    if (is_strict && result.has_unsupported_required_case) output.line(std::string(no_strict_hint));
     output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     return passed ? ExitStatus::done : ExitStatus::failure;
@@ -62,11 +62,10 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result,
 ExitStatus Conform::run_exhaustive() const {
     conformance::Scope const scope;
     auto const slice = scope.slice(every_);
-    std::vector<std::string> ids;
-    ids.reserve(slice.size());
-    for (auto const number : slice) ids.push_back(scope.id(number));
-    std::vector<std::string> caveats;
-    auto numbers = select(ids, caveats);
+    std::vector<conformance::CaseLabel> labels;
+    labels.reserve(slice.size());
+    for (auto const number : slice) labels.push_back({scope.id(number)});
+    auto numbers = select(labels);
     if (!numbers) return complain(numbers.error());
     for (auto& selected : *numbers) selected = slice[selected];
     if (list_) return list_scenarios(scope, *numbers);
@@ -76,9 +75,7 @@ ExitStatus Conform::run_exhaustive() const {
     options->command = implementations_.front();
     if (!options->most_failures) options->most_failures = most_exhaustive_failures;
     auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), progress_line());
-    auto caveat_lines = exit_caveat_line(*exits_, options->command);
-    for (auto const& caveat : caveats) caveat_lines += caveat + "\n";
-    return result ? conclude_exhaustive(*result, options->declared, strict_, caveat_lines)
+    return result ? conclude_exhaustive(*result, is_strict(), exit_caveat_line(*exits_, options->command))
                   : complain_of(options->command, result.error());
 }
 

@@ -1,13 +1,16 @@
 #include "cli/commands/conform_laws.hpp"
 
 #include <fmt/format.h>
+#include <optional>
 #include <span>
 
 #include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
+#include "cli/text/report_text.hpp"
 #include "conformance/derived/request_json.hpp"
 #include "conformance/laws/law_check.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
+#include "conformance/verdicts/settled_readings.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::cli {
@@ -68,16 +71,31 @@ Expected<LawsResult> test_each_law(conformance::AskForReply const& ask, Profile 
     if (skipped > 0) summary += fmt::format("; {} of {} checks skipped as unsupported", skipped, checks);
     if (tolerated > 0)
         summary += fmt::format("; {} of {} checks skipped for a tolerated reply", tolerated, checks);
+    if (is_strict && skipped > 0) output.line(std::string(no_strict_hint));
     return LawsResult{failed == 0 && passed > 0 && (!is_strict || skipped == 0), summary};
 }
 
+// The laws hold under any readings, so they would not notice an answer that the profile excludes.
+std::optional<LawsResult> excluded_answers(Profile const& followed,
+                                           conformance::PartialProfile const& declared) {
+    auto const excluded = conformance::fully_declared(followed).answers & declared.fixed & ~declared.answers;
+    if (excluded == 0) return std::nullopt;
+    conformance::PartialProfile const needed{excluded, excluded};
+    auto const objection = objection_to(needed);
+    return LawsResult{false, fmt::format("failed: the implementation follows {}, but {}", text(needed),
+                                         objection.empty() ? "the profile declares otherwise" : objection)};
+}
+
 Expected<LawsResult> test_controls_and_laws(conformance::Implementation& implementation, bool is_strict,
-                                            conformance::Conventions conventions, Output& output) {
+                                            conformance::RunOptions const& options, Output& output) {
+    auto const conventions = options.conventions();
     auto const ask = conformance::asking(implementation);
     auto const failed = conformance::failed_controls(ask);
     if (!failed) return tl::unexpected(failed.error());
     if (failed->empty())
         return conformance::probe_readings(ask, conventions).and_then([&](Profile const& profile) {
+            if (auto result = excluded_answers(profile, options.declared))
+                return Expected<LawsResult>(*result);
             return test_each_law(ask, profile, is_strict, conventions, output);
         });
     for (auto const& control : *failed)
@@ -97,7 +115,7 @@ ExitStatus check_laws(std::vector<std::string> const& implementations, conforman
     Output output;
     for (auto const& command : implementations) {
         conformance::Implementation implementation(command, options.limits, stop);
-        auto const result = test_controls_and_laws(implementation, is_strict, options.conventions(), output);
+        auto const result = test_controls_and_laws(implementation, is_strict, options, output);
         if (!result) return complain({command, result.error().message});
         implementation.end();
         if (result->passes) output.write(exit_caveat_line(*options.limits.exits, command));

@@ -36,7 +36,7 @@ conformance::Report Conform::stopped_report(std::string check, std::string reaso
     report.shard = shard();
     report.timing = timing_;
     report.repeat = repeat_;
-    report.is_strict = strict_;
+    report.is_strict = is_strict();
     report.requires_optional = optional_;
     report.command = implementation;
     report.reproduce = reproduce(implementation);

@@ -104,13 +104,20 @@ Fuzz::Fuzz(CLI::App& program)
         ->type_name("SEED");
     command_->add_option("--time", time_, "Stop after this many seconds")->check(seconds_up_to(a_year));
     command_->add_flag("--first", first_, "Stop at the first disagreement");
-    command_->add_flag("--strict", strict_, "Fail if any case is unsupported");
+    command_->add_flag("--strict", strict_, "Fail if any case is unsupported (default)");
+    command_
+        ->add_flag_callback(
+            "--no-strict", [this] { strict_ = false; }, "Accept unsupported cases")
+        ->excludes("--strict");
     command_->add_flag("--optional", optional_, "Also draw optional scenarios, and fail on tolerated replies")
         ->excludes("--timelines");
     command_
         ->add_option("--timeout", timeout_, "Seconds to wait for each answer, and for the exit (default: 10)")
         ->check(seconds_up_to(a_day));
-    command_->add_option("--profile", profile_, profile_help("other answers fail"))->type_name("FILE");
+    command_
+        ->add_option("--profile", profile_,
+                     profile_help("other answers fail. It overrides the six default answers"))
+        ->type_name("FILE");
     command_->add_option("--output", directory_, "Save each disagreement in DIRECTORY/found (default: .)")
         ->type_name("DIRECTORY");
 }
@@ -127,12 +134,9 @@ ExitStatus Fuzz::run() const {
     if (time_) options.time = milliseconds(*time_);
     if (time_ && command_->count("--cases") == 0) options.cases = SIZE_MAX;
     if (first_) options.after_disagreement = conformance::FuzzOptions::AfterDisagreement::stop;
-    warn_if_empty(*command_, "--profile");
-    if (!profile_.empty()) {
-        auto const declared = load_profile(profile_);
-        if (!declared) return complain(declared.error());
-        options.declared = *declared;
-    }
+    auto const declared = load_required_profile(profile_);
+    if (!declared) return complain(declared.error());
+    options.declared = *declared;
 
     Output output;
     output.line(fmt::format("seed {}", options.seed));
@@ -160,17 +164,22 @@ ExitStatus Fuzz::run() const {
     output.write(readings_text(timelines_ ? conformance::all_readings : conformance::decision_readings,
                                result->profile));
     output.line(totals_text(*result, options.subject, timing_));
-    bool const passed =
-        result->wrong == 0 && result->profile.is_consistent() && (!strict_ || result->unsupported == 0);
+    auto const disabled_rule =
+        timelines_ ? conformance::disabled_rule_text(result->implementation.parameters) : "";
+    if (!disabled_rule.empty())
+        output.line(styled("check failed", Style::bad) + " parameters: " + disabled_rule);
+    bool const has_gap = strict_ && result->unsupported > 0;
+    if (has_gap) output.line(std::string(no_strict_hint));
+    bool const is_untested = result->asked > 0 && conformance::is_nothing_tested(
+                                                      result->asked, result->unsupported, result->tolerated);
+    bool const passed = result->wrong == 0 && result->profile.is_consistent() && disabled_rule.empty() &&
+                        !has_gap && !is_untested;
     bool const was_interrupted = interrupt.requested();
     if (passed && !was_interrupted) {
         output.write(exit_caveat_line(*options.limits.exits, implementation_));
-        if (result->contested > 0)
-            output.line(conformance::contested_caveat({result->contested}, options.declared));
+        if (result->contested > 0) output.line(conformance::contested_caveat({result->contested}));
     }
-    bool const is_untested = result->asked > 0 && conformance::is_nothing_tested(
-                                                      result->asked, result->unsupported, result->tolerated);
-    if (!passed || is_untested)
+    if (!passed)
         output.line(
             result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));
     if (was_interrupted) output.line(styled("failed: the run was interrupted", Style::bad));

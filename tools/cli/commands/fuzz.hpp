@@ -25,7 +25,7 @@ private:
     std::optional<double> time_;
     bool timelines_ = false;
     bool first_ = false;
-    bool strict_ = false;
+    bool strict_ = true;
     bool optional_ = false;
     double timeout_ = 10;
     delivery::Timing timing_;

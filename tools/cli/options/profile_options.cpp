@@ -8,6 +8,7 @@
 
 #include "api/embedded.hpp"
 #include "conformance/verdicts/profile.hpp"
+#include "conformance/verdicts/settled_readings.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -53,6 +54,11 @@ Expected<conformance::PartialProfile> load_profile(std::string const& name) {
         return formats::parse_json(*text).and_then(conformance::read_profile);
     from_file.error().message += "; the built-in profiles are preferred, literal and reported";
     return from_file;
+}
+
+Expected<conformance::PartialProfile> load_required_profile(std::string const& name) {
+    if (name.empty()) return conformance::default_profile();
+    return load_profile(name).map(conformance::over_default_profile);
 }
 
 std::string profile_help(std::string const& effect) {

@@ -18,6 +18,9 @@ std::string profile_help(std::string const& effect);
 /// Reads the argument of `--profile`: a file, or else the name of a built-in profile.
 Expected<conformance::PartialProfile> load_profile(std::string const& name);
 
+/// The profile of `conform` and `fuzz`: the default one, overridden by `name` unless that is empty.
+Expected<conformance::PartialProfile> load_required_profile(std::string const& name);
+
 /// `--profile` and `--reading`. Every command accepts every reading, even one that cannot affect it.
 struct ProfileOptions {
     std::optional<std::string> profile_file;

@@ -13,6 +13,7 @@
 
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
+#include "conformance/deduplication/probe.hpp"
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/reports/scenario_text.hpp"
 #include "conformance/results/caveats.hpp"
@@ -55,6 +56,22 @@ std::string causes_text(Summary const& summary, Styler style) {
     return text + "\n";
 }
 
+std::string failing_rules_text(Summary const& summary) {
+    if (summary.failing_rules.empty()) return "";
+    std::string text = "Where the failures concentrate (--filter RULE runs the cases of one):\n";
+    for (auto const& score : summary.failing_rules) text += fmt::format("    {}\n", failures_text(score));
+    return text + "\n";
+}
+
+// A failing deduplication case has no smallest scenario, so this shows one of its tables instead.
+std::string shape_table_text(Report const& report) {
+    for (auto const& one : report.cases)
+        if (fails_a_rule(report, one) && conformance::deduplication::is_case(one.id))
+            return fmt::format("A scenario of {}:\n{}\n\n", one.id,
+                               indented(conformance::scenario_text(one.question)));
+    return "";
+}
+
 std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary const& summary,
                                 Styler style) {
     if (steps.applied.empty()) return "";
@@ -68,7 +85,7 @@ std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary
 
 std::string smallest_failure_text(Report const& report, Summary const& summary, Styler style) {
     auto const& example = summary.smallest_failure;
-    if (!example) return "";
+    if (!example) return shape_table_text(report);
     auto text = fmt::format("Smallest failing scenario, {} {}:\n{}\n    {}\n",
                             example->is_reduced ? "reduced from" : "from", printable(example->case_id),
                             indented(conformance::scenario_text(example->scenario)),
@@ -87,7 +104,7 @@ std::string examples_text(Report const& report, Summary const& summary) {
     for (auto const& one : report.cases) {
         if (!transcribes_example(one)) continue;
         ++examples;
-        if (one.verdict <= Verdict::contested) ++passing;
+        if (one.verdict == Verdict::conforms) ++passing;
         if (!fails(report, one)) continue;
         ++failing;
         contradicts_passage = contradicts_passage || is_example(one);
@@ -100,9 +117,6 @@ std::string examples_text(Report const& report, Summary const& summary) {
     if (examples == 0 || passing < examples || report.ending != conformance::Ending::complete ||
         passes(report, summary))
         return "";
-    if (auto const against = contested_answers(report).against_passage; against > 0)
-        return fmt::format("{} of the {} got a contested answer that contradicts the example.\n", against,
-                           transcribed);
     return fmt::format("This run's {} {}.\n", transcribed, inflected(examples, "passes", "all pass"));
 }
 
@@ -188,7 +202,9 @@ std::string frequencies_text(Report const& report) {
     // Derived cases come last, and are listed only if they were selected without any golden case.
     bool const has_golden = !report.cases.empty() && !conformance::is_derived(report.cases.front().id);
     for (auto const& one : report.cases) {
-        if (one.permitted.size() < 2 || (has_golden && conformance::is_derived(one.id))) continue;
+        if (one.permitted.size() < 2 || conformance::deduplication::is_case(one.id) ||
+            (has_golden && conformance::is_derived(one.id)))
+            continue;
         text += fmt::format("  {}\n", printable(one.id));
         for (auto const& seen : frequencies(one))
             text += fmt::format("    {:<10} {:>{}} of {}  {}\n", id(seen.frequency), seen.times,
@@ -270,6 +286,11 @@ std::string known_failures_text(Report const& report) {
             "\n{} unsupported cases are newer than the list of known failures; --update-known FILE adds "
             "them\n",
             report.newer_than_known);
+    auto const is_unlisted_gap = [&](CaseReport const& one) {
+        return one.verdict == Verdict::unsupported && fails(report, one);
+    };
+    if (lines.empty() && std::any_of(report.cases.begin(), report.cases.end(), is_unlisted_gap))
+        text += "\nUnsupported cases fail the run; --update-known FILE records them as known failures.\n";
     for (auto const& note : report.notes) text += fmt::format("\nnote: {}\n", printable(note));
     return text;
 }
@@ -277,7 +298,8 @@ std::string known_failures_text(Report const& report) {
 }  // namespace
 
 std::string opening_text(Report const& report, Summary const& summary, Styler style) {
-    return smallest_failure_text(report, summary, style) + causes_text(summary, style);
+    return smallest_failure_text(report, summary, style) + causes_text(summary, style) +
+           failing_rules_text(summary);
 }
 
 std::string case_text(CaseReport const& one) {
@@ -329,8 +351,8 @@ std::string counts_text(conformance::Identity const& implementation, conformance
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
                         std::size_t cases, std::size_t differing) {
     auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
-    if (passed && conformance::is_nothing_tested(cases, unsupported, differing))
-        text = styled("nothing tested", Style::open);
+    if (conformance::is_nothing_tested(cases, unsupported, differing))
+        text = passed ? styled("nothing tested", Style::open) : text + "; nothing tested";
     std::vector<std::string_view> inconsistent;
     for (auto const& reading : conformance::all_readings)
         if (std::holds_alternative<conformance::Inconsistent>(profile.of(reading)))

@@ -5,6 +5,7 @@
 #include <functional>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "cli/exit_status.hpp"
 #include "cli/text/output.hpp"
@@ -29,8 +30,11 @@ std::string readings_text(std::span<conformance::AnyReading const> listed,
                           conformance::ReadingProfile const& profile);
 std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
                         std::size_t selected);
+/// For the runs whose scenarios no list can name.
+inline constexpr std::string_view no_strict_hint =
+    "Unsupported cases fail the run; --no-strict accepts them.";
 /// `passed` or `failed`, followed by inconsistent readings and the number of unsupported cases. If every case
-/// was unsupported, `nothing tested` replaces `passed`.
+/// was unsupported or differs, `nothing tested` replaces `passed`, or follows `failed`.
 std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
                         std::size_t cases, std::size_t differing = 0);
 

@@ -36,6 +36,8 @@ struct GoldenTimeline {
     /// Empty if the case lists none.
     std::vector<delivery::History> permitted;
     std::vector<OtherwisePermitted> otherwise;
+    /// As in GoldenCase.
+    std::string convention = {};
 };
 
 /// Whether a document is a group of golden timelines, and not one of golden decisions.

@@ -17,6 +17,7 @@ Expected<GoldenTimeline> read_flat_timeline(Json const& value) {
         if (auto const* member = reader.find(name); member != nullptr && *member != Json::array())
             one[name] = *member;
     auto const source = reader.text("source").value_or("");
+    auto convention = reader.text("optional").value_or("");
     auto const* timeline = reader.require("timeline");
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
@@ -30,6 +31,7 @@ Expected<GoldenTimeline> read_flat_timeline(Json const& value) {
         return tl::unexpected(std::move(cases.error()));
     }
     cases->front().id = std::move(id);
+    cases->front().convention = std::move(convention);
     return std::move(cases->front());
 }
 
