@@ -39,8 +39,6 @@ void add_reply(CaseReport& report, SuiteCase const& asked, OrFault<Response> con
     }
     if (asked.is_users_own && reply && judgement.verdict <= Verdict::differs)
         report.needs_profile |= asked.needs_profile(*reply, judgement.verdict);
-    if (asked.is_users_own && reply && judgement.verdict <= Verdict::contested)
-        report.has_too_many_histories |= asked.has_too_many_histories(*reply, judgement.verdict);
     report.seen.push_back({recorded_json(reply), 1, judgement.wrong_step});
     auto const evidence = reply ? asked.evidence(*reply) : std::nullopt;
     if (evidence &&

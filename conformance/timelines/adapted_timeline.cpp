@@ -9,6 +9,15 @@
 namespace ssbroute::conformance {
 namespace {
 
+// The earliest end at which the retries after the last event are due.
+UtcTime end_of_quiet_period(delivery::Timeline const& timeline) {
+    constexpr delivery::Seconds five_minutes = 300;
+    auto longest = timeline.parameters().match_again_after;
+    for (auto const wait : timeline.parameters().resend_after) longest = std::max(longest, wait);
+    return delivery::judge::start_of_quiet_period(timeline).after_seconds(
+        std::max(five_minutes, longest + delivery::judge::grace));
+}
+
 // The judge requires a delivery after the longest wait and its grace, or twice that with several targets.
 // Returns 0 if the waits are unchanged, because the timeline was written for those.
 delivery::Seconds quiet_period_for(delivery::Parameters const& own, delivery::Parameters const& original) {
@@ -34,7 +43,6 @@ void extend_to(formats::Json& events, UtcTime end) {
 }  // namespace
 
 formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared, delivery::Timing timing) {
-    if (declared.empty() && extra_time_for(timing) == 0) return timeline;
     auto const original = formats::read_timeline(timeline).value();
     for (auto const& [name, value] : declared) timeline["parameters"][name] = value;
     auto& events = timeline["events"];
@@ -45,7 +53,8 @@ formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared
 
     auto const changed = formats::read_timeline(timeline).value();
     auto const quiet_period = quiet_period_for(changed.parameters(), original.parameters());
-    auto const needed = delivery::judge::start_of_quiet_period(changed).after_seconds(quiet_period);
+    auto const needed = std::max(end_of_quiet_period(changed),
+                                 delivery::judge::start_of_quiet_period(changed).after_seconds(quiet_period));
     auto const end = std::min(std::max(original.end(), needed).after_seconds(extra_time_for(timing)),
                               delivery::never().after_seconds(-1));
     if (changed.end() < end) extend_to(events, end);
@@ -54,7 +63,9 @@ formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared
 
 formats::GoldenTimeline adapted(formats::GoldenTimeline golden, DeclaredParameters const& declared,
                                 delivery::Timing timing) {
-    if (declared.empty() && extra_time_for(timing) == 0) return golden;
+    if (declared.empty() && extra_time_for(timing) == 0 &&
+        end_of_quiet_period(golden.timeline) <= golden.timeline.end())
+        return golden;
     golden.timeline_json = adapted(std::move(golden.timeline_json), declared, timing);
     auto timeline = formats::read_timeline(golden.timeline_json).value();
     if (formats::write_timeline(timeline) == formats::write_timeline(golden.timeline)) return golden;

@@ -8,7 +8,7 @@
 namespace ssbroute::conformance {
 
 /// Replaces the declared members of a valid timeline's `parameters`. Removes the `acknowledge` events if
-/// `at-once` is declared, and extends the quiet period if new waits need it. Then adds the network
+/// `at-once` is declared, and extends a quiet period that is too short for the waits. Then adds the network
 /// timeout and any extra tolerance to that period. With the default times, adapting twice changes nothing.
 formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared,
                       delivery::Timing timing = {});

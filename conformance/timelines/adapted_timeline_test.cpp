@@ -51,8 +51,17 @@ TEST(AdaptedTimeline, RemovesAcknowledgeEventsOnlyForAtOnce) {
 TEST(AdaptedTimeline, KeepsItsEndIfTheLastEventIsRemoved) {
     auto timeline = commanded_timeline();
     timeline["events"].erase(2);
+    timeline["events"][1]["at"] = "2026-01-01T00:10:00Z";
     EXPECT_EQ(adapted(timeline, declaring(R"({"acknowledgements": "at-once"})"))["events"].back(),
-              Json::parse(R"({"at": "2026-01-01T00:01:00Z", "event": "advance"})"));
+              Json::parse(R"({"at": "2026-01-01T00:10:00Z", "event": "advance"})"));
+}
+
+TEST(AdaptedTimeline, AddsAQuietPeriodOfFiveMinutesOrTheLongestWaitAndItsGrace) {
+    auto timeline = commanded_timeline();
+    timeline["events"].erase(2);
+    EXPECT_EQ(adapted(timeline, {}), commanded_timeline());
+    timeline["parameters"]["resend_after"] = {510, 4};
+    EXPECT_EQ(adapted(timeline, {})["events"].back()["at"], "2026-01-01T00:11:00Z");
 }
 
 TEST(AdaptedTimeline, ExtendsTheQuietPeriodToTwoDeadlinesOfTheLongestDeclaredWait) {

@@ -80,6 +80,20 @@ struct GivenHistories {
     }
 };
 
+struct Match {
+    Fit fit;
+    // The set has no known gap, but the timeline has too many histories to prove it complete.
+    bool is_unchecked = false;
+};
+
+Judgement unchecked_set() {
+    delivery::Bounds const bounds;
+    return {Verdict::unsupported,
+            fmt::format("cannot check that the set is complete, because the timeline has more than {} "
+                        "histories or {} states; reply with a single `history`",
+                        bounds.histories, bounds.states)};
+}
+
 // The permitted histories under one profile.
 class PermittedHistories {
 public:
@@ -89,9 +103,14 @@ public:
                        ProfileOverTime const& profile, Timing timing)
         : timeline_(&timeline), listed_(&listed), profile_(&profile), timing_(timing) {}
 
-    [[nodiscard]] Fit fit(GivenHistories const& given) const {
-        if (given.histories.empty() || first_wrong(given) != given.histories.size()) return Fit::wrong;
-        return !given.is_whole_set || is_complete(given) ? Fit::right : Fit::part;
+    [[nodiscard]] Match match(GivenHistories const& given) const {
+        if (given.histories.empty() || first_wrong(given) != given.histories.size()) return {Fit::wrong};
+        if (!given.is_whole_set) return {Fit::right};
+        if (!listed_->empty()) return {includes(given, *listed_) ? Fit::right : Fit::part};
+        auto const found = delivery::explore(*timeline_, *profile_);
+        if (!includes(given, found.histories)) return {Fit::part};
+        if (found.end == delivery::Histories::End::complete) return {Fit::right};
+        return {.fit = Fit::part, .is_unchecked = true};
     }
 
     [[nodiscard]] Judgement violation(GivenHistories const& given) const {
@@ -138,11 +157,8 @@ private:
         return static_cast<std::size_t>(wrong - given.histories.begin());
     }
 
-    // If exploring reaches its bounds, only the histories that it found are required.
-    [[nodiscard]] bool is_complete(GivenHistories const& given) const {
+    [[nodiscard]] bool includes(GivenHistories const& given, Listed const& required) const {
         bool const rules_count = follows_the_rules();
-        auto const required =
-            listed_->empty() ? delivery::explore(*timeline_, *profile_).histories : *listed_;
         Listed judged;
         std::set<std::set<std::string>> given_ends;
         for (auto const& one : given.histories)
@@ -165,18 +181,24 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
     auto const given = GivenHistories::of(response);
     auto const profile = profile_over_time(declared.answers);
     PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing);
-    auto const fit = permitted.fit(given);
-    if (fit == Fit::right) return {Verdict::conforms, explanation};
+    auto const match = permitted.match(given);
+    if (match.fit == Fit::right) return {Verdict::conforms, explanation};
+    if (match.is_unchecked) return unchecked_set();
     auto const fits = reading_fit(golden.timeline, response, timing);
     for (auto const& other : golden.otherwise)
-        if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing).fit(given) ==
+        if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing).match(given).fit ==
             Fit::right)
             return contested_under({answers_in(other.profile), answers_in(other.profile)}, fits, declared,
                                    explanation);
     auto by_readings = judge_by_readings(fits, declared, explanation);
     if (by_readings && by_readings->verdict == Verdict::contested) return *by_readings;
+    if (auto const other = fits.nearest(Fit::part, declared, declared.answers); other && other->fixed != 0) {
+        auto const changed = profile_over_time(declared.answers ^ other->fixed);
+        if (PermittedHistories(golden.timeline, {}, changed, timing).match(given).is_unchecked)
+            return unchecked_set();
+    }
     auto const failure = [&]() -> Judgement {
-        if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
+        if (match.fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
         if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
         auto violation = permitted.violation(given);
         if (by_readings && !violation.wrong_step) return *by_readings;
@@ -192,8 +214,12 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
 }  // namespace
 
 GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
-    if (declared.answers != 0 && !golden.permitted.empty())
-        golden.permitted = delivery::explore(golden.timeline, profile_over_time(declared.answers)).histories;
+    if (declared.answers != 0 && !golden.permitted.empty()) {
+        auto found = delivery::explore(golden.timeline, profile_over_time(declared.answers));
+        // A partial list would make a set with a gap look complete.
+        golden.permitted =
+            found.end == delivery::Histories::End::complete ? std::move(found.histories) : Listed();
+    }
     // The case's other lists assume the preferred answer to each reading that they do not name.
     std::erase_if(golden.otherwise, [&](formats::OtherwisePermitted const& other) {
         return !declared.agrees_with(answers_in(other.profile)) ||
@@ -205,7 +231,7 @@ GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
 ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, Timing timing) {
     Listed const none;
     return ReadingFit::explore([&](ProfileOverTime const& profile) {
-        return PermittedHistories(timeline, none, profile, timing).fit(GivenHistories::of(response));
+        return PermittedHistories(timeline, none, profile, timing).match(GivenHistories::of(response)).fit;
     });
 }
 

@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "cli/options/case_input.hpp"
-#include "cli/options/numbers.hpp"
 #include "cli/options/timing_options.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/recording_report.hpp"
@@ -125,10 +124,7 @@ CheckHistory::CheckHistory(CLI::App& program)
             "Judge every step (the default), or only what applications receive")
         ->check(CLI::IsMember({"steps", "deliveries"}))
         ->type_name("LEVEL");
-    add_whole_number(*command_, "--states", "Has no effect; accepted for compatibility",
-                     [](std::uint64_t /*number*/) {});
-    command_->add_flag("--strict", strict_,
-                       "Fail if the recording is too short to tell whether a message is lost");
+    command_->add_flag("--strict,!--no-strict", strict_, "Fail an inconclusive recording (the default)");
     command_->add_flag("--json", json_, "Print the verdict as JSON");
     options_.add_to(*command_);
 }
@@ -162,7 +158,7 @@ ExitStatus CheckHistory::run() const {
     output.write(json_ ? formats::to_line(recording_json(judged, hints, judge_)) + "\n"
                        : hints_text(hints, judge_.timing));
     auto const status = output.finish();
-    bool const has_failed = !judged.coverage || (strict_ && judged.coverage->early_end);
+    bool const has_failed = !judged.coverage || (strict_ && judged.is_inconclusive());
     return status == ExitStatus::done && has_failed ? ExitStatus::failure : status;
 }
 

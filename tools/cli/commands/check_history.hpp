@@ -20,7 +20,7 @@ private:
     CLI::App* command_;
     std::string file_;
     bool merges_logs_ = false;
-    bool strict_ = false;
+    bool strict_ = true;
     bool json_ = false;
     delivery::JudgeOptions judge_;
     ProfileOptions options_;

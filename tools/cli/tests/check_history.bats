@@ -25,16 +25,16 @@ record() {
 JSON
 }
 
-@test "a recording that is too short gets a warning, and recording until the named time rejects the loss" {
+@test "a recording that is too short is inconclusive, and recording until the named time rejects the loss" {
     local events option
     events="$(send 00:10), $(link 00:10 down), $(link 00:20 up)"
     for option in --level=steps --level=deliveries --merge-logs; do
         record "$events" "$(sent 00:10)"
-        run -0 ssbroute check-history "$option" recording.json
+        run -1 ssbroute check-history "$option" recording.json
         # The repair at 20 seconds, the longest wait of 64, and 90 more.
-        contains permitted '1 message sent, 1 not delivered' 'too short' m1 'until 2026-01-01T00:02:54Z'
-        run -1 ssbroute check-history "$option" --strict --json - <recording.json
-        contains '"verdict":"permitted"' '"sent":1,"undelivered":1,"too_short":{"message":"m1","record_until":"2026-01-01T00:02:54Z"}'
+        contains inconclusive '1 message sent, 1 not delivered' 'too short' m1 'until 2026-01-01T00:02:54Z'
+        run -0 ssbroute check-history "$option" --no-strict --json - <recording.json
+        contains '"verdict":"inconclusive"' '"sent":1,"undelivered":1,"too_short":{"message":"m1","record_until":"2026-01-01T00:02:54Z"}'
         record "$events, $(advance 02:54)" "$(sent 00:10)"
         run -1 ssbroute check-history "$option" recording.json
         contains incomplete ACK-1
@@ -42,9 +42,22 @@ JSON
     done
 }
 
-@test "--strict accepts a delivery, and a broken path after a quiet period" {
+@test "a recording without messages is inconclusive" {
+    record "$(advance 10:00)" ""
+    run -1 ssbroute check-history recording.json
+    contains inconclusive '0 messages sent' 'tests nothing'
+    run -0 ssbroute check-history --no-strict recording.json
+}
+
+@test "--no-strict does not excuse a wrong step" {
+    record "$(send 00:10)" "$(received 00:10)"
+    run -1 ssbroute check-history --no-strict recording.json
+    contains 'not permitted'
+}
+
+@test "a short recording of a delivery is conclusive, and so is a broken path after a quiet period" {
     record "$(send 00:10)" "$(sent 00:10), $(received 00:10)"
-    prints $'permitted\n1 message sent, 0 not delivered' ssbroute check-history --strict recording.json
+    prints $'permitted\n1 message sent, 0 not delivered' ssbroute check-history recording.json
     record "$(send 00:10), $(link 00:10 down), $(advance 02:44)" "$(sent 00:10)"
     prints $'permitted\n1 message sent, 1 not delivered' ssbroute check-history --strict recording.json
 }

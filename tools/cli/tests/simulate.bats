@@ -349,11 +349,6 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     contains "not permitted at /history/1"
 }
 
-@test "check-history accepts --states and needs no limit" {
-    recorded "$sends, $delivers" >recorded.json
-    prints "permitted$all_delivered" ssbroute check-history --states 1 recorded.json
-}
-
 @test "check-history names the rule that a step breaks" {
     recorded "$sends, $delivers, $delivers" >recorded.json
     run -1 ssbroute check-history recorded.json
@@ -372,7 +367,7 @@ delivers='{"at": "2026-01-01T00:00:00Z", "instance": "two", "message": "m1", "wh
     [ "${lines[-1]}" = 'permitted only under other readings, such as absent-service-outgoing=drop' ]
     run -1 ssbroute check-history --json - < <(cat recorded.json)
     contains '"permitted_under":{"absent-service-outgoing":"drop"}'
-    run -0 ssbroute check-history --reading absent-service-outgoing=drop recorded.json
+    run -0 ssbroute check-history --no-strict --reading absent-service-outgoing=drop recorded.json
     recorded "$sends, $delivers, $delivers" >recorded.json
     run -1 ssbroute check-history recorded.json
     [[ $output != *'only under'* ]]

@@ -19,8 +19,9 @@ using delivery::Level;
 using formats::Account;
 using formats::OrderedJson;
 
-std::string_view word(Check::Verdict verdict) {
-    switch (verdict) {
+std::string_view verdict_text(JudgedRecording const& judged) {
+    if (judged.is_inconclusive()) return "inconclusive";
+    switch (judged.check.verdict) {
         case Check::Verdict::permitted: return "permitted";
         case Check::Verdict::not_permitted: return "not permitted";
         case Check::Verdict::incomplete: return "incomplete";
@@ -79,9 +80,10 @@ std::string coverage_lines(delivery::Coverage const& coverage) {
         fmt::format("{} sent, {} not delivered\n", counted(coverage.sent, "message"), coverage.undelivered);
     if (auto const& early = coverage.early_end)
         lines += fmt::format(
-            "warning: the recording is too short to tell whether {} is lost; record until {}, and end the "
+            "the recording is too short to tell whether {} is lost; record until {}, and end the "
             "timeline with an `advance` event at that time\n",
             visible(early->message), early->record_until.text());
+    if (coverage.sent == 0) lines += "the recording tests nothing; add a `send` event to the timeline\n";
     return lines;
 }
 
@@ -90,7 +92,7 @@ std::string coverage_lines(delivery::Coverage const& coverage) {
 OrderedJson recording_json(JudgedRecording const& judged, conformance::HistoryHints const& hints,
                            delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
-    OrderedJson value = {{"verdict", word(check.verdict)}};
+    OrderedJson value = {{"verdict", verdict_text(judged)}};
     if (options.level == Level::deliveries) value["level"] = "deliveries";
     if (options.timing != delivery::Timing()) value.update(timing_json(options.timing));
     if (judged.coverage) value.update(coverage_json(*judged.coverage));
@@ -111,11 +113,13 @@ OrderedJson recording_json(JudgedRecording const& judged, conformance::HistoryHi
 
 std::string recording_text(JudgedRecording const& judged, delivery::JudgeOptions const& options) {
     auto const& check = judged.check;
-    std::string const text(word(check.verdict));
+    std::string const text(verdict_text(judged));
     std::string scope = options.level == Level::deliveries ? " (deliveries only)" : "";
     if (options.timing != delivery::Timing())
         scope += fmt::format(" ({})", conformance::timing_text(options.timing));
-    if (judged.coverage) return styled(text, Style::good) + scope + "\n" + coverage_lines(*judged.coverage);
+    if (judged.coverage)
+        return styled(text, judged.is_inconclusive() ? Style::bad : Style::good) + scope + "\n" +
+               coverage_lines(*judged.coverage);
     auto lines = styled(text, Style::bad) + fmt::format(" at /history/{}{}\n", check.place, scope);
     if (judged.wrong) lines += message_line(*judged.wrong);
     lines += fmt::format("{}: {}\n", fmt::join(check.rules, ", "), visible(check.reason));

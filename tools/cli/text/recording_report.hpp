@@ -20,6 +20,11 @@ struct JudgedRecording {
     std::optional<delivery::Observation> wrong = std::nullopt;
     /// The position of a later step that may have sent the copy that the wrong step lacks.
     std::optional<std::size_t> later_cause = std::nullopt;
+
+    /// No step is wrong or missing, but the recording has no message, or ends before a message is due.
+    [[nodiscard]] bool is_inconclusive() const {
+        return coverage && (coverage->sent == 0 || coverage->early_end);
+    }
 };
 
 formats::OrderedJson recording_json(JudgedRecording const& judged, conformance::HistoryHints const& hints,
