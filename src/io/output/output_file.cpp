@@ -104,7 +104,7 @@ Expected<std::string> back_up_if_needed(std::string const& path, std::string_vie
     std::string old(static_cast<std::size_t>(size), '\0');
     if (!std::ifstream(path, std::ios::binary).read(old.data(), static_cast<std::streamsize>(size)))
         return write_error(path, "cannot read it to make a backup: " + last_system_error());
-    if (old.empty() || old == replacement || is_unedited_script(old)) return "";
+    if (old.empty() || old == replacement) return "";
     system::DeferredInterrupts const until_complete;
     auto const backup = create_unique(path, "bak", old, path);
     if (!backup) return write_error(path, "cannot create a backup: " + backup.error().message());
@@ -181,7 +181,7 @@ Expected<void> write_output(std::string const& path, std::string_view text, Over
 
 Expected<std::string> write_script(std::string const& path, std::string_view script) {
     if (auto const checked = check_output(path); !checked) return tl::unexpected(checked.error());
-    auto const content = script_file_content(script);
+    auto const content = with_encoding_mark(script);
     auto backup = back_up_if_needed(path, content);
     if (!backup) return backup;
     auto const written = write_output(path, content);

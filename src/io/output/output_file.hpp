@@ -40,7 +40,7 @@ Expected<void> write_output(std::string const& path, std::string_view text,
                             Overwrite overwrite = Overwrite::refuse_input);
 
 /// Writes a T-SQL script. An existing file is first copied to `PATH.bak`, or `PATH.2.bak` and so on, unless
-/// it is empty or an unedited generated script. Returns the name of the backup, or an empty string.
+/// it is empty or has the same text. Returns the name of the backup, or an empty string.
 Expected<std::string> write_script(std::string const& path, std::string_view script);
 
 }  // namespace ssbroute::formats

@@ -94,23 +94,20 @@ TEST_F(OutputFile, MarksOnlyNonAsciiScriptsAsUtf8) {
     EXPECT_EQ(content(), "GO\n");
 }
 
-TEST_F(OutputFile, DoesNotBackUpAnEmptyOrUneditedScript) {
+TEST_F(OutputFile, DoesNotBackUpAnEmptyFileOrTheSameScript) {
     directory.write("fix.sql", "");
     EXPECT_EQ(write_script(path, generated).value(), "");
-    EXPECT_EQ(write_script(path, generated + "GO\n").value(), "");
+    EXPECT_EQ(write_script(path, generated).value(), "");
     EXPECT_FALSE(fs::exists(path + ".bak"));
 }
 
-TEST_F(OutputFile, BacksUpEveryEditOfAGeneratedScript) {
+TEST_F(OutputFile, BacksUpEveryScriptThatDiffers) {
     ASSERT_TRUE(write_script(path, generated));
-    auto const appended = content() + "GO\n";
-    auto const changed = content().insert(content().find("DROP"), "-- ");
-    for (auto const& edited : {appended, changed}) {
-        directory.write("fix.sql", edited);
-        ASSERT_TRUE(write_script(path, generated));
-    }
-    EXPECT_EQ(content_of(path + ".bak"), appended);
-    EXPECT_EQ(content_of(path + ".2.bak"), changed);
+    auto const first = content();
+    EXPECT_EQ(write_script(path, generated + "GO\n").value(), path + ".bak");
+    EXPECT_EQ(write_script(path, generated).value(), path + ".2.bak");
+    EXPECT_EQ(content_of(path + ".bak"), first);
+    EXPECT_EQ(content_of(path + ".2.bak"), first + "GO\n");
 }
 
 bool never_cancelled() { return false; }

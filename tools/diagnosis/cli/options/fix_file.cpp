@@ -1,39 +1,26 @@
 #include "diagnosis/cli/options/fix_file.hpp"
 
-#include <filesystem>
+#include <array>
 #include <fmt/format.h>
 #include <fstream>
-#include <iterator>
-#include <system_error>
-#include <variant>
 
 #include "cli/text/output.hpp"
-#include "diagnosis/import/recognizer.hpp"
-#include "formats/sql/script.hpp"
+#include "diagnosis/import/relevance.hpp"
 #include "io/output/output_file.hpp"
 #include "io/output/script_file.hpp"
-#include "model/ascii.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::cli {
 namespace {
 
-// The format detector also finds T-SQL in Markdown and notes, so the content alone is not enough.
-bool is_blank_or_sql_script(std::string const& path) {
-    std::ifstream file(path, std::ios::binary);
-    if (!file) return false;
-    auto const found = formats::recognize({path, {std::istreambuf_iterator<char>(file), {}}});
-    if (!found) return found.error().kind == formats::Unrecognized::Kind::empty;
-    auto const* script = std::get_if<formats::ScriptText>(&found->content);
-    return script != nullptr &&
-           (ascii::lower(path).ends_with(".sql") || script->text.starts_with(sql::signature));
-}
-
+// Only the first line counts, because a script of the user's may have a generated fix pasted into it.
 bool is_replaceable(std::string const& path) {
     if (!formats::replaces_file(path)) return true;
-    std::error_code ignored;
-    return std::filesystem::file_size(path, ignored) <= formats::largest_source &&
-           is_blank_or_sql_script(path);
+    std::ifstream file(path, std::ios::binary);
+    std::array<char, 256> line{};
+    (file >> std::ws).get(line.data(), line.size());
+    if (file.gcount() == 0) return file.eof();
+    return formats::is_generated_script(line.data()) && sql::is_fix_script(line.data());
 }
 
 }  // namespace
@@ -41,11 +28,11 @@ bool is_replaceable(std::string const& path) {
 ExitStatus write_fix_file(std::string const& path, sql::FixPlan const& plan, UtcTime now,
                           sql::Login const& login) {
     auto const script = sql::fix_script(plan, now, login);
-    if (path == "-") return replace_file(path, formats::script_file_content(script));
+    if (path == "-") return replace_file(path, formats::with_encoding_mark(script));
     if (auto const writable = formats::check_output(path); !writable) return complain(writable.error());
     if (!is_replaceable(path))
-        return complain({"--fix", fmt::format("refusing to replace {}, which is not a .sql script; name the "
-                                              "output file right after the option, as in --fix fix.sql",
+        return complain({"--fix", fmt::format("refusing to replace {}, which --fix did not write; name a "
+                                              "new file right after the option, as in --fix fix.sql",
                                               path)});
     auto const backup = formats::write_script(path, script);
     if (!backup) return complain(backup.error());

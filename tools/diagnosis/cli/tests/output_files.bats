@@ -41,19 +41,29 @@ protects_input() {
     protects_input ./sales.sql - <sales.sql
 }
 
-@test "--fix *.sql keeps a backup of the first script and says so" {
+@test "--fix *.sql leaves the first script alone" {
     echo 'CREATE DATABASE Accounts;' >accounts.sql
     run fix ./*.sql
-    [[ $output == *backup*accounts.sql.bak* ]]
-    [ "$(cat accounts.sql.bak)" = 'CREATE DATABASE Accounts;' ]
+    [ "$status" -eq 2 ]
+    [ "$(cat accounts.sql)" = 'CREATE DATABASE Accounts;' ]
 }
 
-@test "--fix replaces only SQL scripts" {
+@test "--fix backs up its earlier script if the text differs, and says so" {
+    fix fix.sql sales.sql
+    cp fix.sql ../first
+    run "$SSBROUTE" where --to Other --from Sales --fix fix.sql sales.sql
+    [[ $output == *backup*fix.sql.bak* ]]
+    cmp fix.sql.bak ../first
+}
+
+@test "--fix replaces only its own scripts" {
+    "$SSBROUTE" import --emit tsql sales.sql >copy.sql
+    { echo '-- Release 7' && fix - sales.sql; } >pasted.sql
     cp "$BATS_TEST_DIRNAME/../../../../docs/guide/exports/sales01.json" export.json
     cp export.json export.sql
     ln -s export.json link.sql
     echo 'DROP ROUTE Old; -- ask first' >notes.txt
-    for name in export.json export.sql link.sql notes.txt; do
+    for name in export.json export.sql link.sql notes.txt copy.sql pasted.sql; do
         cp -L "$name" ../before
         run "$SSBROUTE" lint --fix "$name" sales.sql
         [ "$status" -eq 2 ]
