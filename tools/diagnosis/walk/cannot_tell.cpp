@@ -60,14 +60,31 @@ bool are_created_together(TripHop const& at, std::string const& origin) {
            !is_one_of(file, facts.reconnecting_scripts);
 }
 
-// Scripts that name no server are read into one, which makes every service look local. The first message
-// settles that for the replies and later messages.
+// The file that creates or exports the database. If an export lists the server's databases without this one,
+// it is the script that uses it.
+std::string describing_file(TripHop const& at, std::string const& database, std::string const& peer) {
+    auto const& facts = at.server().facts(database);
+    auto const& unnamed = at.server().background.facts.unnamed_scripts;
+    auto const is_exported = [&](std::string_view name) {
+        auto const& file = at.server().facts(name).place.file;
+        return !file.empty() && !is_one_of(file, unnamed);
+    };
+    if (!facts.place.file.empty() || database == unnamed_database || is_system_database(database) ||
+        (!is_exported(peer) && !is_exported("msdb")))
+        return facts.place.file;
+    return facts.services.empty() ? at.conversation.place.file : facts.services.begin()->second.place.file;
+}
+
+// Scripts that name no server are read into one, which makes every service look local, and that server's
+// address look like the sender's own. The first message settles that for the replies and later messages.
 std::optional<Gap> merged_scripts(TripHop const& at) {
-    if (at.hop.ending != Ending::delivered || at.is_incoming() || at.walk.intended) return std::nullopt;
+    if (at.hop.ending != Ending::delivered || at.hop.server != at.conversation.server ||
+        !at.walk.message.origin_database || at.walk.intended)
+        return std::nullopt;
     auto const& origin = *at.walk.message.origin_database;
     auto const& unnamed = at.server().background.facts.unnamed_scripts;
-    auto const& from = at.server().facts(origin).place.file;
-    auto const& to = at.server().facts(at.hop.database).place.file;
+    auto const from = describing_file(at, origin, at.hop.database);
+    auto const to = describing_file(at, at.hop.database, origin);
     if (from == to || from.empty() || to.empty() || (!is_one_of(from, unnamed) && !is_one_of(to, unnamed)))
         return std::nullopt;
     if (are_created_together(at, origin)) return std::nullopt;

@@ -447,6 +447,22 @@ guide=$BATS_TEST_DIRNAME/../../../../docs/guide
 @test "an answer that depends on merging unnamed scripts says so" {
     where "$guide/sales.sql" "$guide/parts.sql"
     contains "cannot tell" "describe the same server"
+    where "$guide/Sales" "$guide/exports/parts01.json" -v PartsAddress=TCP://parts01:4022
+    contains "cannot tell" "describe the same server"
+}
+
+@test "a script without a server name belongs to an export only if it uses one of its databases" {
+    local database
+    for database in Parts Kiosk; do
+        echo "USE $database CREATE QUEUE Slips CREATE SERVICE Till ON QUEUE Slips
+            BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'OrderParts' WITH ENCRYPTION = OFF" >"$database.sql"
+    done
+    where --json "$guide/exports/parts01.json" Parts.sql
+    contains '"verdict":"arrives"'
+    where "$guide/exports/parts01.json" Kiosk.sql
+    contains "cannot tell" "Kiosk.sql and" "describe the same server"
+    where --json --instance PARTS01="$guide/exports/parts01.json" --instance PARTS01=Kiosk.sql
+    contains '"verdict":"arrives"'
 }
 
 @test "--from-service selects the return route to check" {
