@@ -15,8 +15,9 @@ void AcknowledgementLog::record_arrival(LogPosition left, UtcTime at) {
 }
 
 // Part of ACK-1. An acknowledgement can cover every message that had reached the database when it left.
-bool AcknowledgementLog::covers(LogPosition received, UtcTime since) const {
-    return last_arrival_ && since <= last_arrival_->first && received < last_arrival_->second;
+bool AcknowledgementLog::covers(LogPosition received, UtcTime since, UtcTime until) const {
+    return last_arrival_ && since <= last_arrival_->first && last_arrival_->first <= until &&
+           received < last_arrival_->second;
 }
 
 // Part of ACK-1. An acknowledgement that arrived covers only the messages that the sender logged. One that

@@ -27,8 +27,8 @@ public:
     /// Records that an acknowledgement reached the sender, and was neither refused nor ignored.
     void record_arrival(LogPosition left, UtcTime at);
 
-    /// Whether the last acknowledgement covers the message, and arrived at `since` or later.
-    [[nodiscard]] bool covers(LogPosition received, UtcTime since) const;
+    /// Whether the last acknowledgement covers the message, and arrived between `since` and `until`.
+    [[nodiscard]] bool covers(LogPosition received, UtcTime since, UtcTime until) const;
     /// Whether an acknowledgement that left by `deadline` may have replaced the message's own.
     /// `acknowledged` is when the sender logged the message as acknowledged, or `never`.
     [[nodiscard]] bool may_replace(LogPosition received, UtcTime deadline, UtcTime acknowledged) const;

@@ -226,10 +226,21 @@ private:
                                   ? add(Kind::go_round, Effect::discard)
                                   : add(Kind::discard, Effect::discard, "forward count");
             if (candidate.step.kind == Kind::discard) candidate.synonyms = {Kind::drop};
+            if (at_most == PassingOn::goes_round && !may_be_looping(leaving.most++))
+                candidate.broken_rule = {RuleOverTime::loop_2, "the routes do not lead round a loop"};
             candidate.step.rules_over_time.insert(RuleOverTime::loop_2);
         }
         if (at_fewest != PassingOn::discarded_for_its_count) return std::nullopt;
         return BrokenRule{RuleOverTime::loop_2, "the forward count has reached the limit"};
+    }
+
+    // Part of LOOP-2. A copy that has been forwarded once for each instance has come to one of them twice.
+    [[nodiscard]] bool may_be_looping(ForwardingCount count) const {
+        if (time_.timeline().instances().size() <= count) return true;
+        auto input = state_.decision_input(message_, copies_, header_);
+        input.origin.reset();
+        input.at = instance_;
+        return state_.decisions.can_loop(input, view_);
     }
 
     [[nodiscard]] Partner partner(DecisionResult const& decision, std::vector<NextInstance> const& pair,
@@ -286,7 +297,7 @@ private:
         auto const* receipt = message_.receipt(database);
         bool const is_delivered = receipt != nullptr && receipt->delivered && !receipt->is_delivery_in_doubt;
         auto const previous = state_.predecessor_delivered(message_, database);
-        bool const is_early = previous == never();
+        bool const is_early = time_.latest(at_) < previous;
         // An omitted step is inferred later, when the predecessor may already have been delivered.
         bool const may_be_held = is_early ||
                                  (logged_ == Logged::no && previous && time_.earliest(at_) <= *previous) ||
@@ -300,7 +311,9 @@ private:
         std::string_view const again = "the message has already been delivered in this database";
         add_step(Kind::deliver, order_1(is_delivered, is_early) == Received::delivered,
                  is_delivered ? again : "an earlier message has not been delivered in this database");
-        add_step(Kind::duplicate, receipt != nullptr, "the message has not arrived in this database before");
+        bool const has_arrived =
+            receipt != nullptr && (logged_ == Logged::no || receipt->arrived <= time_.latest(at_));
+        add_step(Kind::duplicate, has_arrived, "the message has not arrived in this database before");
         bool const is_held = order_1(is_delivered, may_be_held) == Received::held;
         add_step(Kind::hold, is_held,
                  is_delivered ? again : "no earlier message is missing in this database");
@@ -374,6 +387,10 @@ private:
             return BrokenRule{RuleOverTime::loop_2, "the conversation's lifetime is over"};
         if (copies_.is_senders() && has_sender_ended())
             return BrokenRule{RuleOverTime::ack_1, "the conversation has ended for the sender"};
+        if (copies_.is_senders() && is_senders_copy_gone(candidate.needs_timeout && !advances))
+            return BrokenRule{RuleOverTime::loop_2, message_.is_given_up
+                                                        ? "the sender has given up the message"
+                                                        : "the conversation's lifetime is over"};
         bool const keeps_waiting = kind == Kind::delay || (kind == Kind::discard && candidate.is_optional);
         // An attempt that times out may have begun before the delay.
         if (keeps_waiting || (candidate.needs_timeout && !advances)) return std::nullopt;
@@ -386,6 +403,11 @@ private:
         return std::nullopt;
     }
 
+    // Part of LOOP-2. After the lifetime, the sender's copy can only end an attempt that was under way.
+    [[nodiscard]] bool is_senders_copy_gone(bool is_under_way) const {
+        if (is_under_way) return time_.has_expired(message_.key, at_.after_seconds(-time_.network_timeout()));
+        return time_.has_expired(message_.key, at_) || (message_.is_given_up && logged_ == Logged::yes);
+    }
     [[nodiscard]] bool has_sender_ended() const {
         return state_.side(message_).has_error || is_removed(message_.sender);
     }
@@ -426,9 +448,12 @@ private:
     [[nodiscard]] bool is_fruitless_repeat(ServiceName const& service) const {
         auto const* request = state_.requests.latest(instance_, service);
         if (request == nullptr || request->first_end != request->last_end) return false;
-        if (is_fresh() || !copies_.is_delayed() || copies_.awaited_request != request->serial) return false;
+        if (is_fresh() || !copies_.is_delayed()) return false;
         auto const end = state_.requests.time_of(request->last_end);
         auto const since = copies_.retry->since;
+        // The end of an earlier request restarts the timeout without a step.
+        bool const was_waiting = copies_.waiting == 1 && request->previous_end < time_.earliest(since);
+        if (copies_.awaited_request != request->serial && !was_waiting) return false;
         auto const timeout = std::max<Seconds>(state_.parameters().match_again_after, 1);
         bool const has_other_cause =
             state_.matches_early || (at_.unix_seconds() - since.unix_seconds()) % timeout == 0 ||

@@ -44,6 +44,9 @@ struct Check {
     std::string reason = {};
     /// The wrong step has no copy to act on, so its cause may be later in the history.
     bool lacks_copy = false;
+    /// The rejection may be the result of a guess, so it is no verdict. `reason` says what the timeline
+    /// lacks.
+    bool is_undecided = false;
 };
 
 }  // namespace ssbroute::delivery

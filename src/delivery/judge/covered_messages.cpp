@@ -6,7 +6,7 @@
 
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/effects.hpp"
-#include "delivery/judge/obligations.hpp"
+#include "delivery/judge/omitted_arrivals.hpp"
 
 namespace ssbroute::delivery::judge {
 namespace {
@@ -36,9 +36,11 @@ private:
             auto& other = state_.messages.at(*key);
             bool is_gone = true;
             for (auto& copies : other.copies) {
-                if (copies.part != Part::acknowledgement || copies.is_empty() || copies.origin != origin ||
+                if (copies.part != Part::acknowledgement || copies.origin != origin ||
                     (!origin && copies.at != instance_))
                     continue;
+                copies.remove_lapsed(at_);
+                if (copies.is_empty()) continue;
                 if (may_be_arriving(copies) && arrives_and_covers(other, copies)) return true;
                 // An outage turns an overdue copy into a waiting one.
                 if (may_be_arriving(copies) ||
@@ -53,8 +55,11 @@ private:
 
     [[nodiscard]] bool last_one_covers() const {
         auto& logs = state_.side(message_).acknowledgements;
+        auto const latest = state_.chronology.latest(at_);
         return std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
-            return logs[one.database].covers({one.arrived, one.step}, state_.chronology.earliest(at_));
+            return one.arrived <= latest &&
+                   logs[one.database].covers({one.arrived, one.step}, state_.chronology.earliest(at_),
+                                             latest);
         });
     }
 
@@ -64,6 +69,7 @@ private:
     }
 
     bool arrives_and_covers(MessageRecord& other, Copies& copies) const {
+        if (!copies.exists_by(state_.chronology.latest(at_))) return false;
         record_acknowledgement_arrival(state_, other, candidate_steps(state_, other, copies, instance_, at_));
         return last_one_covers();
     }

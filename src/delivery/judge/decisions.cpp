@@ -106,6 +106,32 @@ std::optional<BrokerIdentifier> Decisions::kept(std::optional<BrokerIdentifier> 
     return picked && profile_.answer<PickedIdentifier>() == PickedIdentifier::kept ? picked : identifier;
 }
 
+bool Decisions::can_loop(DecisionInput const& input, NetworkView view) {
+    std::map<DecisionInput, bool> on_path;
+    return can_loop(input, view, on_path);
+}
+
+bool Decisions::can_loop(DecisionInput const& input, NetworkView view,
+                         std::map<DecisionInput, bool>& on_path) {
+    auto const [visit, is_new] = on_path.try_emplace(input, true);
+    if (!is_new) return visit->second;
+    // A pending request changes the outcome of MATCH-4.
+    for (auto const& pending : {std::optional<ServiceName>(), std::optional(input.service)}) {
+        auto asked = input;
+        asked.pending = pending;
+        auto const all = results(asked, view);
+        for (auto const& decision : *all)
+            for (auto const& next : next_instances(decision, input.at, view)) {
+                auto const to = chronology_.network(view).resolve(input.at, next.address);
+                auto there = input;
+                there.at = to.value_or(0);
+                there.identifier = decision.decided.carried;
+                if (to && can_loop(there, view, on_path)) return true;
+            }
+    }
+    return visit->second = false;
+}
+
 bool Decisions::guarantees_progress(DecisionInput const& input, NetworkView view) {
     auto const all = results(input, view);
     return !all->empty() && std::all_of(all->begin(), all->end(), [&](DecisionResult const& decision) {

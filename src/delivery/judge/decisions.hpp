@@ -82,6 +82,9 @@ public:
     [[nodiscard]] std::optional<BrokerIdentifier> kept(std::optional<BrokerIdentifier> const& identifier,
                                                        DecisionResult const& decision) const;
 
+    /// Whether the routes can lead a copy that is in transit at `input.at` round a loop.
+    bool can_loop(DecisionInput const& input, NetworkView view);
+
     /// Whether every result sends, delivers or drops the copy, or requests a route for it.
     bool guarantees_progress(DecisionInput const& input, NetworkView view);
     /// The periods in which `guarantees_progress` holds, in chronological order. Periods too short to contain
@@ -89,6 +92,9 @@ public:
     std::vector<ProgressPeriod> const& progress_periods(DecisionInput const& input);
 
 private:
+    // `on_path` has the inputs that were visited, and whether each is on the current path.
+    bool can_loop(DecisionInput const& input, NetworkView view, std::map<DecisionInput, bool>& on_path);
+
     Chronology const& chronology_;
     ProfileOverTime const& profile_;
     // Copies of an unchanged instance share their databases, so the address of msdb identifies its state.
@@ -97,6 +103,18 @@ private:
              std::shared_ptr<std::vector<DecisionResult> const>>
         results_;
     std::map<DecisionInput, std::vector<ProgressPeriod>> progress_periods_;
+};
+
+/// The facts and caches that do not depend on the history. Copies of a validator share them.
+struct Context {
+    Context(Timeline const& timeline, ProfileOverTime const& readings, Timing timing)
+        : profile(readings), chronology(timeline, timing), decisions(chronology, profile) {}
+    Context(Context const&) = delete;
+    Context& operator=(Context const&) = delete;
+
+    ProfileOverTime const profile;
+    Chronology const chronology;
+    Decisions decisions;
 };
 
 /// Whether the decision ends at MATCH-4.

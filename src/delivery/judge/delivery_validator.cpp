@@ -17,8 +17,12 @@ class DeliveryValidator final : public Validator {
 public:
     DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing,
                       std::vector<Delivery> const& known)
-        : profile_(profile), time_(timeline, timing), decisions_(time_, profile_) {
+        : context_(std::make_shared<Context>(timeline, profile, timing)) {
         for (auto const& one : known) record(one.message, {one.database}, one.at);
+    }
+
+    [[nodiscard]] std::unique_ptr<Validator> clone() const override {
+        return std::make_unique<DeliveryValidator>(*this);
     }
 
     std::optional<Violation> accept(Observation const& step) override {
@@ -26,6 +30,7 @@ public:
         auto const key = time_.message(step.message);
         auto const instance = time_.instance(step.instance);
         if (auto violation = check_names(time_, step, key, instance)) return violation;
+        if (auto violation = times_.accept(time_, *key, *instance, step.at)) return violation;
         if (time_.has_expired(*key, step.at))
             return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
 
@@ -41,7 +46,7 @@ public:
                 continue;
             auto const database = time_.incarnation(*number, view);
             violation = check_route(*key, database, step.at);
-            if (!violation) violation = check_order(*key, database);
+            if (!violation) violation = check_order(*key, database, step.at);
             if (!violation) receivers.insert(database);
         }
         if (receivers.empty()) return violation;
@@ -213,15 +218,20 @@ private:
                          "no permitted path has led to this database since the message was sent"};
     }
 
-    std::optional<Violation> check_order(MessageKey key, Incarnation database) {
+    std::optional<Violation> check_order(MessageKey key, Incarnation database, UtcTime at) {
         auto const& send = time_.send(key);
         auto const order = id(RuleOverTime::order_1);
         if (delivered_.contains({key, database}))
             return Violation{{order}, "the message has already been delivered in this database"};
         if (send.sent_by == SentBy::target && !only_target(send.conversation)) return std::nullopt;
         auto const found = last_delivered_.find({send.conversation, send.sent_by, database});
-        auto const last = found == last_delivered_.end() ? std::nullopt : std::optional(found->second);
+        auto const last =
+            found == last_delivered_.end() ? std::nullopt : std::optional(found->second.message);
         if (last && key < *last) return Violation{{order}, "a later message has already been delivered"};
+        if (last && time_.latest(at) < found->second.at)
+            return Violation{{order},
+                             fmt::format("the earlier message {} was not delivered until {}",
+                                         time_.id_of(*last), found->second.at.text())};
         auto const next = first_sent_after(send.conversation, send.sent_by, last, key);
         if (!next || key <= *next) return std::nullopt;
         return Violation{{order},
@@ -250,7 +260,8 @@ private:
         auto& latest = last_delivery_times_.try_emplace({send.conversation, send.sent_by}, at).first->second;
         latest = std::max(latest, at);
         for (auto const database : receivers) {
-            last_delivered_[{send.conversation, send.sent_by, database}] = key;
+            last_delivered_.insert_or_assign({send.conversation, send.sent_by, database},
+                                             Delivery{key, database, at});
             if (send.sent_by == SentBy::initiator)
                 first_deliveries_.try_emplace({send.conversation, database}, at);
         }
@@ -266,7 +277,7 @@ private:
              one != last_delivered_.end() && std::get<0>(one->first) == conversation &&
              std::get<1>(one->first) == side;
              ++one)
-            last = std::max(last, std::optional(one->second));
+            last = std::max(last, std::optional(one->second.message));
         auto const key = first_sent_after(conversation, side, last);
         auto const all = key ? targets(conversation) : std::vector<Target>();
         if (all.empty()) return std::nullopt;
@@ -302,8 +313,12 @@ private:
         auto const since =
             send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
         if (since < own.never_dropped_from) return never();
-        bool const may_arrive_early = last && begin < own.works_from;
         auto const sent = time_.time_of(key.event);
+        // Until its predecessor is delivered, the receiver may discard every copy in transit (ORDER-1).
+        auto const in_order_from = last ? last_delivery_times_.at({send.conversation, send.sent_by}) : sent;
+        bool const may_overtake = last && time_.earliest(sent) <= in_order_from;
+        bool const may_arrive_early =
+            (last && begin < own.works_from) || (may_overtake && since < own.never_remote_from);
         bool const may_be_lost = may_meet_failure(own, key, last);
         if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early || may_be_lost))
             return never();
@@ -311,10 +326,7 @@ private:
             profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end)
             return never();
 
-        // Until its predecessor is delivered, the receiver may discard every copy (ORDER-1).
-        auto const in_order_from = last ? last_delivery_times_.at({send.conversation, send.sent_by}) : sent;
-        bool const may_need_resend = !parameters.resend_after.empty() &&
-                                     (may_be_lost || (last && time_.earliest(sent) <= in_order_from));
+        bool const may_need_resend = !parameters.resend_after.empty() && (may_be_lost || may_overtake);
         auto works_from = own.works_from;
         auto wait = time_.longest_wait() + grace;
         if (all.size() > 1 && last) {
@@ -373,13 +385,15 @@ private:
         return may_be_dropped && profile_.answer<UnroutableForward>() == UnroutableForward::error;
     }
 
-    ProfileOverTime profile_;
-    Chronology time_;
-    Decisions decisions_;
+    std::shared_ptr<Context> context_;
+    ProfileOverTime const& profile_ = context_->profile;
+    Chronology const& time_ = context_->chronology;
+    Decisions& decisions_ = context_->decisions;
+    StepTimes times_;
     std::map<std::tuple<DecisionInput, Incarnation, std::optional<DatabaseNumber>>, Paths> paths_;
     std::map<std::pair<MessageKey, Incarnation>, UtcTime> delivered_;
     // By conversation, side and receiving database.
-    std::map<std::tuple<std::size_t, SentBy, Incarnation>, MessageKey> last_delivered_;
+    std::map<std::tuple<std::size_t, SentBy, Incarnation>, Delivery> last_delivered_;
     // By conversation and side.
     std::map<std::pair<std::size_t, SentBy>, UtcTime> last_delivery_times_;
     // By conversation and target.

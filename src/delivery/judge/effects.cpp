@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "delivery/judge/connections.hpp"
+#include "delivery/judge/obligations.hpp"
 #include "delivery/judge/omitted_retries.hpp"
 #include "delivery/rules/delay.hpp"
 
@@ -11,13 +12,13 @@ namespace ssbroute::delivery::judge {
 namespace {
 
 // Creates an acknowledgement or error that leaves the database for the message's sender.
-void create_response(HistoryState& state, MessageRecord& message, Part part, Incarnation side,
-                     InstanceNumber at, std::vector<NetworkView> const& views, bool is_required) {
+Copies& create_response(HistoryState& state, MessageRecord& message, Part part, Incarnation side,
+                        InstanceNumber at, std::vector<NetworkView> const& views, bool is_required) {
     auto const& chronology = state.chronology;
     auto const from = side.database;
     auto const now = views.front().now;
-    auto& copies =
-        state.prepare_copies(message, part, from, chronology.network(views.front()).place(from, at).instance);
+    auto& copies = state.prepare_copies(message, part, from,
+                                        chronology.network(views.front()).place(from, at).instance, now);
     for (auto const view : views) {
         if (views.size() > 1 && part == Part::acknowledgement && chronology.incarnation(from, view) != side)
             continue;
@@ -37,18 +38,34 @@ void create_response(HistoryState& state, MessageRecord& message, Part part, Inc
     }
     if (is_required) {
         ++copies.fresh[now];
-        return;
+        // A step does not show whether it uses this copy or a spare one.
+        copies.spare_until =
+            std::max(copies.spare_until, std::optional(chronology.latest(now.after_seconds(grace))));
+        return copies;
     }
     ++copies.waiting;
     copies.last_seen = now;
+    return copies;
 }
 
-// Whether a side that received the message has just sent one of its own.
-bool may_carry_acknowledgement(HistoryState& state, MessageRecord const& message, Incarnation side,
-                               UtcTime at) {
+// Creates an acknowledgement that may leave until `until`, but need not.
+void create_spare(HistoryState& state, MessageRecord& message, Receipt const& receipt,
+                  std::vector<NetworkView> const& views, UtcTime until) {
+    auto& copies =
+        create_response(state, message, Part::acknowledgement, receipt.database, receipt.at, views, false);
+    copies.remove_lapsed(views.front().now);
+    ++copies.spare;
+    copies.spare_until = std::max(copies.spare_until, std::optional(state.chronology.latest(until)));
+}
+
+// Whether the side has just sent a message of its own, after it received this one.
+bool may_be_carried(HistoryState& state, MessageRecord const& message, Incarnation side, UtcTime at) {
+    if (state.parameters().acknowledgements != Acknowledgements::at_once) return false;
     auto const role = message.sent_by == SentBy::initiator ? SentBy::target : SentBy::initiator;
-    return state.parameters().acknowledgements == Acknowledgements::at_once &&
-           state.chronology.earliest(at) <= state.conversation(message).sides[{role, side}].last_departure;
+    auto const& left = state.conversation(message).sides[{role, side}].last_departure;
+    auto const* receipt = message.receipt(side);
+    return left && state.chronology.earliest(at) <= left->at && receipt != nullptr &&
+           receipt->step < left->step && receipt->arrived <= state.chronology.latest(left->at);
 }
 
 // A resend within one instance needs no step at all, and its acknowledgement can outlast the sender's copy.
@@ -80,11 +97,13 @@ public:
           was_tried_here_(copies_.has_logged_attempt() && copies_.at == candidate_.at),
           was_fresh_(!copies_.fresh.empty() &&
                      copies_.fresh.begin()->first <= state.chronology.latest(step.at)),
+          was_spare_(!was_fresh_ && copies_.spare > 0),
           may_be_lost_(copies_.may_oldest_be_lost()) {}
 
     void record() {
         if (copies_.origin) copies_.at = candidate_.at;
         if (was_fresh_) copies_.start_waiting(step_.at);
+        if (was_spare_) --copies_.spare;
         if (copies_.origin && copies_.part == Part::acknowledgement) {
             message_.acknowledgement_left = step_.at;
             // It also answers the arrivals in that database before it failed over or moved.
@@ -150,7 +169,7 @@ private:
         }
         if (candidate_.effect == Effect::fail || candidate_.effect == Effect::receive_claim)
             side.may_resume_silently = true;
-        if (candidate_.effect == Effect::depart) side.last_departure = step_.at;
+        if (candidate_.effect == Effect::depart) side.last_departure = {step_.at, state_.step_number};
         if (message_.sent_by == SentBy::target || state_.conversation(message_).pin.pinned()) return;
 
         // A query belongs to an attempt that may go on with the identifier that it began with.
@@ -204,6 +223,7 @@ private:
         if (copies_.part != Part::message) return;
 
         copies_.may_be_held = true;
+        if (!could_progress) copies_.departures.reset();
         // A repeated attempt that could have moved the copy on does not postpone the deadline.
         bool const keeps_deadline =
             could_progress && copies_.retry && was_tried_here_ && !ends_fruitless_request(service);
@@ -239,12 +259,8 @@ private:
     void record_progress() {
         for (auto const& one : candidates_)
             if (one.copies != &copies_) relax_obligations(*one.copies);
+        record_load();
         consume();
-        std::pair const place(copies_.part, candidate_.at);
-        if (all([](CandidateStep const& one) { return one.effect == Effect::discard_under_load; }))
-            message_.discarding_since.emplace(place, step_.at);
-        else if (!copies_.origin)
-            message_.discarding_since.erase(place);
         switch (candidate_.effect) {
             case Effect::depart: depart(); break;
             case Effect::receive: receive(); break;
@@ -254,9 +270,25 @@ private:
         }
     }
 
+    // FORWARD-2 limits a forwarder's discards, both of one message and of all of them.
+    void record_load() {
+        std::pair const place(copies_.part, candidate_.at);
+        if (step_.kind == ObservationKind::forward) state_.forwarders.record_forward(candidate_.at, step_.at);
+        if (all([](CandidateStep const& one) { return one.effect == Effect::discard_under_load; })) {
+            message_.discarding_since.emplace(place, step_.at);
+            std::vector<Observation> instead;
+            suggest(state_, message_, candidate_steps(state_, message_, copies_, candidate_.at, step_.at),
+                    instead);
+            state_.forwarders.record_discard(candidate_.at, step_.at, std::move(instead));
+        } else if (!copies_.origin) {
+            message_.discarding_since.erase(place);
+        }
+    }
+
     // Relaxes the obligations of other copies that may have taken the step instead.
     void relax_obligations(Copies& others) const {
         others.unfinished.reset();
+        others.departures.reset();
         if (!others.is_senders())
             others.retry.reset();
         else if (others.retry)
@@ -270,6 +302,11 @@ private:
         copies_.awaited_request.reset();
         if (copies_.is_senders()) {
             ++copies_.attempts;
+            if (!all([&](CandidateStep const& one) {
+                    return one.effect == Effect::depart && one.copies == &copies_;
+                }))
+                copies_.departures.reset();
+            if (copies_.departures) ++*copies_.departures;
             if (state_.parameters().resend_after.empty())
                 copies_.waiting = 0;
             else if (candidate_.effect == Effect::depart)
@@ -277,10 +314,11 @@ private:
             return;
         }
         // If a message may have carried this acknowledgement, the separate one can still follow.
-        bool const may_be_carried =
-            copies_.origin && copies_.part == Part::acknowledgement &&
-            may_carry_acknowledgement(state_, message_, candidate_.header.acknowledger, step_.at);
-        if (!may_be_carried) --copies_.waiting;
+        if (!copies_.origin || copies_.part != Part::acknowledgement ||
+            !may_be_carried(state_, message_, candidate_.header.acknowledger, step_.at))
+            --copies_.waiting;
+        else if (was_fresh_ || was_spare_)
+            ++copies_.spare;
         if (copies_.headers.size() == 1) merge_fresh_copies(copies_);
     }
 
@@ -301,7 +339,7 @@ private:
         std::vector<Copies*> reached;
         for (auto const& one : candidates_) {
             if (one.needs_timeout) continue;
-            auto& there = state_.prepare_copies(message_, copies_.part, std::nullopt, one.to);
+            auto& there = state_.prepare_copies(message_, copies_.part, std::nullopt, one.to, step_.at);
             if (std::find(reached.begin(), reached.end(), &there) == reached.end()) {
                 reached.push_back(&there);
                 if (is_certain) {
@@ -321,13 +359,18 @@ private:
 
     void record_loss() {
         if (copies_.part != Part::message) {
-            if (step_.kind == ObservationKind::delay) message_.response_delayed = step_.at;
+            if (step_.kind == ObservationKind::delay)
+                message_.responses_delayed.insert_or_assign({copies_.part, candidate_.at}, step_.at);
             return;
         }
         if (candidate_.effect == Effect::stray && message_.receipt(candidate_.database) == nullptr)
             message_.receipts.push_back({candidate_.database, candidate_.at, step_.at, true, true});
-        // FORWARD-2, unroutable-forward.
-        if (all([](CandidateStep const& one) { return one.effect != Effect::drop; })) return;
+        // FORWARD-2, unroutable-forward. The sender's copy is in transit only after LOOP-1.
+        if (all([](CandidateStep const& one) {
+                return one.effect != Effect::drop ||
+                       (one.copies->origin && !one.step.rules.contains(Rule::loop_1));
+            }))
+            return;
         if (state_.profile.answer<UnroutableForward>() == UnroutableForward::silent) return;
         bool const is_required =
             all([](CandidateStep const& one) { return one.effect == Effect::drop && !one.copies->origin; });
@@ -430,6 +473,7 @@ private:
     Logged logged_;
     bool was_tried_here_;
     bool was_fresh_;
+    bool was_spare_;
     bool may_be_lost_;
 };
 
@@ -471,16 +515,25 @@ void record_release(HistoryState& state, MessageRecord& message, Incarnation dat
         if (receipt.database != database) continue;
         receipt.delivered = view.now;
         if (state.parameters().acknowledgements == Acknowledgements::at_once)
-            create_response(state, message, Part::acknowledgement, database, receipt.at, {view}, false);
+            create_spare(state, message, receipt, {view}, view.now.after_seconds(grace));
     }
 }
 
-void record_optional_acknowledgements(HistoryState& state, MessageRecord& message, UtcTime at) {
+bool may_carry_acknowledgement(HistoryState& state, MessageRecord const& message, InstanceNumber instance,
+                               UtcTime at) {
+    return std::any_of(message.receipts.begin(), message.receipts.end(), [&](Receipt const& one) {
+        return may_be_carried(state, message, one.database, at) &&
+               state.may_be_at(one.database.database, instance, at);
+    });
+}
+
+void record_spare_acknowledgements(HistoryState& state, MessageRecord& message, InstanceNumber instance,
+                                   UtcTime at) {
     for (auto const& receipt : message.receipts)
-        if (may_carry_acknowledgement(state, message, receipt.database, at) ||
-            may_answer_local_resend(state, message, receipt, at))
-            create_response(state, message, Part::acknowledgement, receipt.database, receipt.at,
-                            state.chronology.views(at, 0), false);
+        if ((may_be_carried(state, message, receipt.database, at) ||
+             may_answer_local_resend(state, message, receipt, at)) &&
+            state.may_be_at(receipt.database.database, instance, at))
+            create_spare(state, message, receipt, state.chronology.views(at, 0), at);
 }
 
 void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcTime until) {
@@ -506,10 +559,11 @@ void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcT
             ++acknowledgers;
             if (is_certain) break;
         }
-        // The arrival may still be logged, unless a later event is already due.
+        // The arrival may still be logged, or inferred from the acknowledgement, unless a later event is due.
         auto const next = message.acknowledge_events + 1;
         bool const is_last = next == events.size() || until < chronology.time_of(events[next]);
-        if (acknowledgers == 0 && is_last && chronology.earliest(until) <= chronology.latest(view.now))
+        if (acknowledgers == 0 && is_last &&
+            chronology.earliest(until) <= chronology.latest(view.now.after_seconds(grace)))
             return;
     }
 }

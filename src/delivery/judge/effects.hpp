@@ -25,9 +25,14 @@ void record_acknowledged(HistoryState& state, MessageRecord& message, UtcTime at
 /// Records the delivery of a message that was held back.
 void record_release(HistoryState& state, MessageRecord& message, Incarnation database, NetworkView view);
 
-/// Creates an optional acknowledgement in each database that has the message and has just sent one of its
-/// own, or may have just received it again without a step.
-void record_optional_acknowledgements(HistoryState& state, MessageRecord& message, UtcTime at);
+/// Whether a database at the instance has just sent a message that may carry an acknowledgement of this one.
+bool may_carry_acknowledgement(HistoryState& state, MessageRecord const& message, InstanceNumber instance,
+                               UtcTime at);
+
+/// Creates a spare acknowledgement in each database at the instance that has the message and has just sent
+/// one of its own, or may have just received it again without a step.
+void record_spare_acknowledgements(HistoryState& state, MessageRecord& message, InstanceNumber instance,
+                                   UtcTime at);
 
 /// Creates the acknowledgements of the message's `acknowledge` events up to `until`.
 void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcTime until);

@@ -1,6 +1,7 @@
 #include "delivery/judge/history_state.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace ssbroute::delivery::judge {
 
@@ -23,6 +24,10 @@ void Copies::remove_oldest_fresh() {
     if (--oldest->second > 0) return;
     possibly_lost.erase(oldest->first);
     fresh.erase(oldest);
+}
+
+void Copies::remove_lapsed(UtcTime now) {
+    if (spare_until < now) waiting -= std::exchange(spare, 0);
 }
 
 void Copies::start_waiting(UtcTime now) {
@@ -48,9 +53,7 @@ Copies& MessageRecord::copies_at(Part part, std::optional<DatabaseNumber> origin
 }
 
 HistoryState::HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Timing timing)
-    : profile(readings),
-      chronology(timeline, timing),
-      decisions(chronology, profile),
+    : context_(std::make_shared<Context>(timeline, readings, timing)),
       requests(chronology),
       partners(chronology, decisions, profile) {
     for (auto const& one : timeline.conversations())
@@ -94,7 +97,8 @@ MessageRecord& HistoryState::add_message(MessageKey key, Incarnation sender, Ins
     auto const& send = chronology.send(key);
     auto& message =
         messages.emplace(key, MessageRecord{key, send.conversation, send.sent_by, sender, at}).first->second;
-    message.copies_at(Part::message, sender.database, at).fresh[chronology.time_of(key.event)] = 1;
+    auto const sent = chronology.time_of(key.event);
+    prepare_copies(message, Part::message, sender.database, at, sent).fresh[sent] = 1;
     return message;
 }
 
@@ -157,11 +161,12 @@ UtcTime HistoryState::end_of_target(std::size_t conversation, Incarnation target
     return std::min(chronology.end_of(target), refusal_of(conversation, target));
 }
 
-bool HistoryState::has_ended_side(std::size_t conversation, UtcTime at) const {
-    auto const& targets = conversations_[conversation].targets;
-    return end_of(conversation) <= at || std::any_of(targets.begin(), targets.end(), [&](Target const& one) {
-               return end_of_target(conversation, one.receipt.database) <= at;
-           });
+UtcTime HistoryState::end_of_target_at(std::size_t conversation, InstanceNumber instance, UtcTime at) const {
+    auto end = never();
+    for (auto const& [receipt, event] : conversations_[conversation].targets)
+        if (may_be_at(receipt.database.database, instance, at))
+            end = std::min({end, end_of(conversation), end_of_target(conversation, receipt.database)});
+    return end;
 }
 
 UtcTime HistoryState::end_of_sender(MessageRecord const& message) const {
@@ -177,10 +182,11 @@ UtcTime HistoryState::end_of_receiver(MessageRecord const& message, Incarnation 
 }
 
 Copies& HistoryState::prepare_copies(MessageRecord& message, Part part, std::optional<DatabaseNumber> origin,
-                                     InstanceNumber at) {
+                                     InstanceNumber at, UtcTime now) {
     if (part == Part::acknowledgement) side(message).acknowledgement_index[{origin, at}].insert(message.key);
     auto& copies = message.copies_at(part, origin, at);
     if (copies.is_empty()) copies.headers.clear();
+    copies.created = copies.is_empty() ? now : std::min(copies.created, now);
     return copies;
 }
 

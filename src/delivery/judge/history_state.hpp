@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <list>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "delivery/judge/acknowledgement_log.hpp"
 #include "delivery/judge/chronology.hpp"
 #include "delivery/judge/decisions.hpp"
+#include "delivery/judge/forwarder_log.hpp"
 #include "delivery/judge/partner_log.hpp"
 #include "delivery/judge/request_log.hpp"
 #include "delivery/rules/acknowledgement.hpp"
@@ -61,11 +63,22 @@ struct Copies {
     std::size_t waiting = 0;
     UtcTime last_seen = never();
     std::optional<UtcTime> last_arrival = std::nullopt;
+    /// When the oldest of them was created.
+    UtcTime created = never();
+    /// How many of the waiting copies are spare acknowledgements, which are gone after `spare_until`.
+    std::size_t spare = 0;
+    std::optional<UtcTime> spare_until = std::nullopt;
+    /// No omitted retry before this time can have reached a new database.
+    std::optional<UtcTime> searched_until = std::nullopt;
 
     /// A message may still be waiting for a retry, even if none is required.
     bool may_be_held = false;
     std::optional<Retry> retry = std::nullopt;
+    /// The logged attempts and queries.
     std::size_t attempts = 0;
+    /// How often the sender's copy has left. Nothing if the history does not show every attempt as a
+    /// departure.
+    std::optional<std::size_t> departures = 0;
     /// The start of an attempt on a mirrored route that must end with a send.
     std::optional<UtcTime> unfinished = std::nullopt;
     /// The time of a delayed first attempt that must still request a route.
@@ -77,11 +90,15 @@ struct Copies {
     [[nodiscard]] bool is_delayed() const { return retry && retry->after == Retry::After::delay; }
     [[nodiscard]] bool has_logged_attempt() const { return attempts > 0 || is_delayed(); }
     [[nodiscard]] bool is_empty() const { return fresh.empty() && waiting == 0; }
+    [[nodiscard]] bool exists_by(UtcTime time) const {
+        return waiting > 0 ? created <= time : !fresh.empty() && fresh.begin()->first <= time;
+    }
     [[nodiscard]] bool may_oldest_be_lost() const {
         return !fresh.empty() && possibly_lost.contains(fresh.begin()->first);
     }
     void add(Header const& header);
     void remove_oldest_fresh();
+    void remove_lapsed(UtcTime now);
     /// Turns the oldest fresh copy into a waiting one.
     void start_waiting(UtcTime now);
 };
@@ -108,6 +125,7 @@ struct MessageRecord {
     Incarnation sender;
     InstanceNumber sent_at;
     UtcTime acknowledged_at = never();
+    bool is_given_up = false;
     /// A list, because a step adds copies while it refers to others.
     std::list<Copies> copies = {};
     /// In the order of arrival, which for an omitted step is not the order of discovery.
@@ -116,8 +134,8 @@ struct MessageRecord {
     std::size_t acknowledge_events = 0;
     /// The last step of an acknowledgement in the database that sent it.
     std::optional<UtcTime> acknowledgement_left = std::nullopt;
-    /// The last `delay` of an acknowledgement or error, which a `drop` may follow.
-    std::optional<UtcTime> response_delayed = std::nullopt;
+    /// Each instance's last `delay` of an acknowledgement or error, which a `drop` may follow.
+    std::map<std::pair<Part, InstanceNumber>, UtcTime> responses_delayed = {};
     /// When each forwarder began to discard copies that it could have passed on.
     std::map<std::pair<Part, InstanceNumber>, UtcTime> discarding_since = {};
 
@@ -136,10 +154,11 @@ struct SideRecord {
     /// acknowledged message is not matched again.
     bool may_resume_silently = false;
     /// When one of its messages last left. That message may carry acknowledgements.
-    std::optional<UtcTime> last_departure = std::nullopt;
+    std::optional<LogPosition> last_departure = std::nullopt;
     /// An error has reached the side. For a refused target, only its own steps show that.
     bool has_error = false;
-    bool has_logged_expiry = false;
+    /// When it first gave up a message after the lifetime.
+    UtcTime expired_at = never();
     /// The acknowledgements of its messages, by the database that sent them.
     std::map<Incarnation, AcknowledgementLog> acknowledgements = {};
     /// The messages that may have a copy of an acknowledgement, by the `origin` and `at` that it began with.
@@ -178,11 +197,12 @@ struct Senders {
     std::vector<std::pair<Incarnation, InstanceNumber>> refused = {};
 };
 
+/// A copy is an independent checkpoint, so no member may point into another.
 class HistoryState {
+    std::shared_ptr<Context> context_;
+
 public:
     HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Timing timing);
-    HistoryState(HistoryState const&) = delete;
-    HistoryState& operator=(HistoryState const&) = delete;
 
     ConversationRecord& conversation(MessageRecord const& message) {
         return conversations_[message.conversation];
@@ -216,17 +236,18 @@ public:
     [[nodiscard]] UtcTime refusal_of(std::size_t conversation, Incarnation target) const;
     /// When a target is refused or restored.
     [[nodiscard]] UtcTime end_of_target(std::size_t conversation, Incarnation target) const;
-    /// Whether the conversation has ended for the initiator or any target by then.
-    [[nodiscard]] bool has_ended_side(std::size_t conversation, UtcTime at) const;
+    /// When the first of the targets that may be at the instance at that time may end, or `never`.
+    [[nodiscard]] UtcTime end_of_target_at(std::size_t conversation, InstanceNumber instance,
+                                           UtcTime at) const;
     /// The time from which the sender has no obligations.
     [[nodiscard]] UtcTime end_of_sender(MessageRecord const& message) const;
     /// The time from which the receiving database has no obligations.
     [[nodiscard]] UtcTime end_of_receiver(MessageRecord const& message, Incarnation database) const;
 
     // Routing.
-    /// The copies to which a new one is about to be added.
+    /// The copies to which a new one is about to be added at `now`.
     Copies& prepare_copies(MessageRecord& message, Part part, std::optional<DatabaseNumber> origin,
-                           InstanceNumber at);
+                           InstanceNumber at, UtcTime now);
     [[nodiscard]] std::vector<Header> headers(MessageRecord const& message, Copies const& copies) const;
     [[nodiscard]] DecisionInput decision_input(MessageRecord const& message, Copies const& copies,
                                                Header const& header = {}) const;
@@ -236,11 +257,12 @@ public:
     bool guarantees_progress(MessageRecord const& message, Copies const& copies, UtcTime at,
                              std::size_t preceding_events);
 
-    ProfileOverTime const profile;
-    Chronology const chronology;
-    Decisions decisions;
+    ProfileOverTime const& profile = context_->profile;
+    Chronology const& chronology = context_->chronology;
+    Decisions& decisions = context_->decisions;
     RequestLog requests;
     PartnerLog partners;
+    ForwarderLog forwarders;
     /// The broker has matched a message before its timeout, so its next attempt may come at any time.
     bool matches_early = false;
     /// The number of the current step, from 1.

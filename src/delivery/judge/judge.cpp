@@ -14,7 +14,8 @@ Check failed_check(Check::Verdict verdict, std::size_t place, judge::Violation v
             std::move(violation.instead),
             std::move(violation.rules),
             std::move(violation.reason),
-            violation.lacks_copy};
+            violation.lacks_copy,
+            violation.is_undecided};
 }
 
 }  // namespace
@@ -23,6 +24,8 @@ Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOpti
     : validator_(options.level == Level::steps
                      ? judge::step_validator(timeline, profile, options.timing)
                      : judge::delivery_validator(timeline, profile, options.timing)) {}
+Judge::Judge(Judge const& other)
+    : validator_(other.validator_->clone()), place_(other.place_), check_(other.check_) {}
 Judge::~Judge() = default;
 
 bool Judge::accept_step(Observation const& step) {

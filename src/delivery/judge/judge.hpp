@@ -23,7 +23,8 @@ class Judge {
 public:
     Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options = {});
     ~Judge();
-    Judge(Judge const&) = delete;
+    /// Continues independently from the same state, in time proportional to it. Both add to one `work`.
+    Judge(Judge const& other);
     Judge& operator=(Judge const&) = delete;
 
     /// Validates the next step. Returns false once the history is known to be wrong.

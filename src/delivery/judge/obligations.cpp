@@ -8,6 +8,7 @@
 
 #include "delivery/judge/connections.hpp"
 #include "delivery/judge/effects.hpp"
+#include "delivery/judge/omitted_arrivals.hpp"
 
 namespace ssbroute::delivery::judge {
 namespace {
@@ -18,23 +19,26 @@ struct Deadline {
     std::string_view obligation;
 };
 
-template <typename Predicate>
-std::vector<CandidateStep> optional_candidates(HistoryState& state, MessageRecord& message, Copies& copies,
-                                               UtcTime at, Predicate const& is_wanted) {
-    auto candidates = candidate_steps(state, message, copies, copies.at, at, Logged::no);
-    std::erase_if(candidates, [&](CandidateStep const& one) {
-        return one.broken_rule || !one.is_optional || !is_wanted(one);
-    });
-    return candidates;
-}
-
-bool is_receipt(CandidateStep const& candidate) { return candidate.effect == Effect::receive; }
-
 // Where copies that await a retry may be. If both partners are the principal, the sender's copy may be at
 // either of them until it takes a step.
 std::set<InstanceNumber> possible_hosts(HistoryState const& state, Copies const& copies) {
     if (!copies.is_senders() || copies.has_logged_attempt()) return {copies.at};
     return state.chronology.hosts(*copies.origin, state.chronology.view_at(copies.retry->since));
+}
+
+// 90 seconds after the retry is due.
+UtcTime deadline_after_wait(Parameters const& parameters, Copies const& copies) {
+    auto const attempts = copies.is_senders() ? copies.departures.value_or(copies.attempts) : copies.attempts;
+    auto wait = copies.is_delayed() || parameters.resend_after.empty()
+                    ? parameters.match_again_after
+                    : parameters.wait_after(std::max<std::size_t>(attempts, 1) - 1);
+    if (copies.retry->follows_delay) wait = std::max(wait, parameters.match_again_after);
+    return copies.retry->since.after_seconds(wait + grace);
+}
+
+// 90 seconds after the change that calls for a retry, or the longest wait if that is more.
+UtcTime deadline_after_change(Chronology const& time, UtcTime change) {
+    return std::max(change.after_seconds(grace), time.latest(change.after_seconds(time.longest_wait())));
 }
 
 class DeadlineCheck {
@@ -221,12 +225,15 @@ private:
     // ---- later steps
 
     std::optional<Violation> check_waiting() {
+        if (now_) copies_.remove_lapsed(*now_);
         if (copies_.waiting == 0) return std::nullopt;
         if (auto violation = missed_request()) return violation;
         if (auto const since = copies_.unfinished; since && !now_ && time_.latest(*since) < end() &&
                                                    !may_be_interrupted(*since) && !may_be_left_out(*since))
             return missed({*since, id(RuleOverTime::mirror_2), "sending to the principal"}, "at");
-        if (auto const deadline = copies_.retry ? missed_retry() : std::nullopt) {
+        // A retry's deadline lapses when the timeline ends, even if the history goes on.
+        if (auto const deadline = copies_.retry ? missed_retry() : std::nullopt;
+            deadline && deadline->at <= time_.timeline().end()) {
             if (!may_be_left_out(deadline->at)) return missed(*deadline);
             if (copies_.is_senders() && copies_.is_delayed()) --state_.side(message_).delayed_messages;
             copies_.retry.reset();
@@ -388,13 +395,8 @@ private:
 
     template <typename Narrow>
     UtcTime first_deadline(DecisionInput const& input, Narrow const& narrow) {
-        auto const& parameters = state_.parameters();
         auto const since = copies_.retry->since;
-        auto wait = copies_.is_delayed() || parameters.resend_after.empty()
-                        ? parameters.match_again_after
-                        : parameters.wait_after(std::max<std::size_t>(copies_.attempts, 1) - 1);
-        if (copies_.retry->follows_delay) wait = std::max(wait, parameters.match_again_after);
-        auto const after_due = since.after_seconds(wait + grace);
+        auto const after_due = deadline_after_wait(state_.parameters(), copies_);
         auto const& periods = state_.decisions.progress_periods(input);
         auto next = std::partition_point(periods.begin(), periods.end(),
                                          [&](ProgressPeriod const& one) { return one.end <= after_due; });
@@ -402,9 +404,14 @@ private:
             auto period = *next;
             period.begin = time_.noticed(period.begin);
             narrow(period);
-            auto const unblocked = std::max({since, period.begin, identified_at()});
-            auto const deadline = std::max({after_due, unblocked.after_seconds(grace),
-                                            time_.latest(unblocked.after_seconds(time_.longest_wait()))});
+            auto const unblocked = std::max(period.begin, identified_at());
+            // If an attempt can have failed, the history does not show which interval is current.
+            bool const is_interval_known = copies_.is_senders() && copies_.departures > 0U &&
+                                           unblocked <= time_.time_of(message_.key.event);
+            auto const deadline =
+                is_interval_known
+                    ? after_due
+                    : std::max(after_due, deadline_after_change(time_, std::max(since, unblocked)));
             if (deadline < period.end) return deadline;
         }
         return never();
@@ -439,31 +446,6 @@ UtcTime next_retry_deadline(HistoryState& state, MessageRecord& message) {
     return first;
 }
 
-void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                    UtcTime now) {
-    if (copies.part != Part::message) return;
-    auto const at = copies.fresh.empty() ? now : std::min(now, copies.fresh.begin()->first);
-    auto const is_wanted = [&](CandidateStep const& one) {
-        return is_receipt(one) && state.may_be_at(one.database.database, instance, now);
-    };
-    auto candidates = optional_candidates(state, message, copies, at, is_wanted);
-    // A copy that an outage might have lost may instead have been held when it arrived.
-    if (candidates.empty() && !copies.origin && !copies.may_be_held && copies.waiting > 0 &&
-        copies.last_arrival)
-        candidates = optional_candidates(state, message, copies, *copies.last_arrival, is_wanted);
-    // A retry within the instance may have arrived in any recent state of the network.
-    if (copies.waiting > 0 && (copies.origin || copies.may_be_held)) {
-        auto const since = std::max(copies.last_seen, now.after_seconds(-grace));
-        auto const& phases = state.chronology.phases();
-        auto next = std::partition_point(phases.begin(), phases.end(),
-                                         [&](Phase const& one) { return one.begin <= since; });
-        if (candidates.empty()) candidates = optional_candidates(state, message, copies, since, is_wanted);
-        for (; candidates.empty() && next != phases.end() && next->begin < now; ++next)
-            candidates = optional_candidates(state, message, copies, next->begin, is_wanted);
-    }
-    if (!candidates.empty()) record_step(state, message, candidates, candidates.front().step, Logged::no);
-}
-
 std::optional<Violation> missing_release(HistoryState& state, MessageRecord const& message) {
     auto const& chronology = state.chronology;
     for (auto const& receipt : message.receipts) {
@@ -484,11 +466,12 @@ std::optional<Violation> missing_release(HistoryState& state, MessageRecord cons
 std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const& message) {
     auto const& chronology = state.chronology;
     auto const expires = state.dialog(message).expires;
-    auto const deadline = expires.after_seconds(chronology.longest_wait() + grace);
     auto const queued = std::find_if(message.copies.begin(), message.copies.end(),
                                      [](Copies const& one) { return one.is_senders() && one.retry; });
-    if (chronology.timeline().end() < deadline || queued == message.copies.end()) return std::nullopt;
-    if (state.side(message).has_logged_expiry ||
+    if (queued == message.copies.end()) return std::nullopt;
+    auto const deadline = std::max(deadline_after_wait(state.parameters(), *queued),
+                                   deadline_after_change(chronology, chronology.noticed(expires)));
+    if (chronology.timeline().end() < deadline || state.side(message).expired_at <= deadline ||
         chronology.earliest(expires) <= chronology.time_of(message.key.event))
         return std::nullopt;
     auto other_end =
@@ -504,7 +487,8 @@ std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const
     }
     return Violation{
         {id(RuleOverTime::loop_2)},
-        fmt::format("the conversation's lifetime ended at {}", expires.text()),
+        fmt::format("the conversation's lifetime ended at {}, so the expiry was due by {}", expires.text(),
+                    deadline.text()),
         {step_for(state, message, instance, {expires, {}, {}, Part::message, ObservationKind::expire})}};
 }
 

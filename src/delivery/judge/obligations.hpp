@@ -18,13 +18,10 @@ std::optional<Violation> check_deadlines(HistoryState& state, MessageRecord& mes
 /// When a retry of the message would be overdue if the timeline went on without events, or `never`.
 UtcTime next_retry_deadline(HistoryState& state, MessageRecord& message);
 
-/// Records an arrival that the history omitted, because a later step at `instance` depends on it. The
-/// database must be at that instance, but a mirrored one may have received the message at its other partner.
-void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                    UtcTime now);
-
-/// At the end of the history: a held message that was never delivered, or an expiry that was never logged.
+/// At the end of the history: a held message that was never delivered.
 std::optional<Violation> missing_release(HistoryState& state, MessageRecord const& message);
+
+/// At the end of the history, or once the side has logged an expiry: an expiry that is missing or late.
 std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const& message);
 
 /// The permitted candidates as steps for a report, without repetitions.

@@ -6,16 +6,6 @@
 namespace ssbroute::delivery::judge {
 namespace {
 
-// The times from `since` to `now` at which the result of a retry can change.
-std::set<UtcTime> retry_times(Chronology const& chronology, UtcTime since, UtcTime now) {
-    std::set times = {since, now};
-    auto const& phases = chronology.phases();
-    auto phase = std::partition_point(phases.begin(), phases.end(),
-                                      [&](Phase const& one) { return one.begin <= since; });
-    for (; phase != phases.end() && phase->begin < now; ++phase) times.insert(phase->begin);
-    return times;
-}
-
 // Like `first_omitted_retry`, for all the other messages of the same side.
 std::optional<UtcTime> first_omitted_retry_of_side(HistoryState& state, MessageRecord const& message,
                                                    UtcTime now, Effect effect) {
@@ -34,6 +24,15 @@ std::optional<UtcTime> first_omitted_retry_of_side(HistoryState& state, MessageR
 }
 
 }  // namespace
+
+std::set<UtcTime> retry_times(Chronology const& chronology, UtcTime since, UtcTime now) {
+    std::set times = {since, now};
+    auto const& phases = chronology.phases();
+    auto phase = std::partition_point(phases.begin(), phases.end(),
+                                      [&](Phase const& one) { return one.begin <= since; });
+    for (; phase != phases.end() && phase->begin < now; ++phase) times.insert(phase->begin);
+    return times;
+}
 
 std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& message, Copies& copies,
                                            UtcTime now, Effect effect) {

@@ -2,11 +2,15 @@
 #pragma once
 
 #include <optional>
+#include <set>
 
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/history_state.hpp"
 
 namespace ssbroute::delivery::judge {
+
+/// The times from `since` to `now` at which the result of a retry can change.
+std::set<UtcTime> retry_times(Chronology const& chronology, UtcTime since, UtcTime now);
 
 /// The earliest time since the last logged attempt at which a retry of the copies can have had this effect.
 std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& message, Copies& copies,

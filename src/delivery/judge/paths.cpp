@@ -157,6 +157,7 @@ private:
                 add_connection_failures(instance, next);
                 bool const is_delay = std::holds_alternative<Delay>(decision.outcome);
                 if (receiver(decision, instance)) paths_.never_local_from = next_phase;
+                if (!next.empty()) paths_.never_remote_from = next_phase;
                 auto const count = forwards(input, decision);
                 // Any forwarder may discard the message (FORWARD-2).
                 if (count > 0U) paths_.lossless_from = next_phase;

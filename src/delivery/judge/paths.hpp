@@ -43,6 +43,8 @@ struct Paths {
     std::size_t never_dropped_from = 0;
     std::size_t never_delayed_from = 0;
     std::size_t never_local_from = 0;
+    /// The sender may send the message to another instance.
+    std::size_t never_remote_from = 0;
 };
 
 /// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply counts

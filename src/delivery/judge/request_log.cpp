@@ -17,8 +17,11 @@ RequestLog::RequestLog(Chronology const& chronology)
 
 Request const& RequestLog::add(InstanceNumber instance, ServiceName const& service, UtcTime at,
                                std::size_t preceding_events) {
-    if (auto const* previous = latest(instance, service))
+    std::optional<UtcTime> previous_end;
+    if (auto const* previous = latest(instance, service)) {
         preceding_events = std::max(preceding_events, previous->first_end + 1);
+        previous_end = time_of(previous->last_end);
+    }
     auto const ends = chronology_.request_ends(instance, service);
     auto const first = std::partition_point(ends.begin(), ends.end(), [&](std::size_t event) {
         return event < preceding_events || time_of(event) < chronology_.earliest(at);
@@ -27,7 +30,7 @@ Request const& RequestLog::add(InstanceNumber instance, ServiceName const& servi
         first, ends.end(), [&](std::size_t event) { return time_of(event) <= chronology_.latest(at); });
     auto const none = chronology_.timeline().events().size();
     return latest_[instance][service] = {count_++, at, first == ends.end() ? none : *first,
-                                         last == ends.end() ? none : *last};
+                                         last == ends.end() ? none : *last, previous_end};
 }
 
 Request const* RequestLog::latest(InstanceNumber instance, ServiceName const& service) const {

@@ -20,6 +20,8 @@ struct Request {
     /// event means never.
     std::size_t first_end = 0;
     std::size_t last_end = 0;
+    /// When the previous request for the service had certainly ended, if there was one.
+    std::optional<UtcTime> previous_end = std::nullopt;
 };
 
 class RequestLog {

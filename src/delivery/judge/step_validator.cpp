@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <iterator>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -13,6 +14,7 @@
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/history_state.hpp"
 #include "delivery/judge/obligations.hpp"
+#include "delivery/judge/omitted_arrivals.hpp"
 #include "delivery/judge/omitted_retries.hpp"
 
 namespace ssbroute::delivery::judge {
@@ -77,10 +79,13 @@ public:
 
     std::optional<Violation> run() {
         if (auto violation = check_deadlines_here()) return violation;
-        if (gives_up_expired(time_, message_.key, step_) && is_at_sender()) {
-            state_.side(message_).has_logged_expiry = true;
+        if (gives_up_expired(time_, message_.key, step_) && may_give_up(state_.dialog(message_).expires)) {
+            auto& expired_at = state_.side(message_).expired_at;
+            expired_at = std::min(expired_at, step_.at);
+            if (auto violation = missing_expiry(state_, message_)) return violation;
             // Only a `drop` can also be the outcome of a decision.
-            if (step_.kind != ObservationKind::drop) return std::nullopt;
+            if (step_.kind != ObservationKind::drop || !accept_candidate()) record_giving_up();
+            return std::nullopt;
         }
         if (auto const held = held_here()) return release(held->first, held->second);
         if (step_.kind == ObservationKind::delay && is_first_attempt())
@@ -90,14 +95,7 @@ public:
             assume_end_of_delay(state_, message_, step_.at);
             if (accept_candidate()) return std::nullopt;
         }
-        if (step_.part == Part::acknowledgement) {
-            for (auto& copies : message_.copies)
-                assume_arrival(state_, message_, copies, instance_, step_.at);
-            record_acknowledge_events(state_, message_, time_.latest(step_.at));
-            if (accept_candidate()) return std::nullopt;
-            record_optional_acknowledgements(state_, message_, step_.at);
-            if (accept_candidate() || accept_covered()) return std::nullopt;
-        }
+        if (step_.part == Part::acknowledgement && accept_inferred_acknowledgement()) return std::nullopt;
         if (step_.part == Part::message &&
             (step_.kind == ObservationKind::deliver || step_.kind == ObservationKind::duplicate)) {
             // The message may have been held, without a step, before its database failed over or moved here.
@@ -107,7 +105,7 @@ public:
             if (accept_candidate()) return std::nullopt;
         }
         auto violation = explain();
-        if (repeats_unlogged_hold()) return std::nullopt;
+        if (follows_unlogged_arrival()) return std::nullopt;
         return violation;
     }
 
@@ -142,8 +140,8 @@ private:
     [[nodiscard]] std::vector<CandidateStep> candidates_here() const {
         std::vector<CandidateStep> result;
         for (auto& copies : message_.copies) {
-            if (copies.part != step_.part || copies.is_empty() || !is_here(copies)) continue;
-            if (copies.waiting == 0 && time_.latest(step_.at) < copies.fresh.begin()->first) continue;
+            if (copies.part != step_.part || !copies.exists_by(time_.latest(step_.at)) || !is_here(copies))
+                continue;
             auto candidates = candidate_steps(state_, message_, copies, instance_, step_.at);
             std::copy_if(std::make_move_iterator(candidates.begin()),
                          std::make_move_iterator(candidates.end()), std::back_inserter(result),
@@ -177,9 +175,24 @@ private:
         return true;
     }
 
-    // Of two copies that arrive together, the first may have been held without a step.
-    bool repeats_unlogged_hold() {
-        if (step_.kind != ObservationKind::duplicate) return false;
+    bool accept_inferred_acknowledgement() {
+        // An acknowledgement that a message can have carried does not show that a waiting copy has arrived.
+        bool const is_carried = may_carry_acknowledgement(state_, message_, instance_, step_.at);
+        for (auto& copies : message_.copies)
+            if (is_carried && !copies.origin && copies.fresh.empty())
+                excuse_arrival(state_, message_, copies, instance_, step_.at);
+            else
+                assume_arrival(state_, message_, copies, instance_, step_.at);
+        record_acknowledge_events(state_, message_, time_.latest(step_.at));
+        if (accept_candidate()) return true;
+        record_spare_acknowledgements(state_, message_, instance_, step_.at);
+        return accept_candidate() || accept_covered();
+    }
+
+    // Of two copies that arrive together, the first may have been held without a step. A copy may also have
+    // arrived in one database while another one here sent a message.
+    bool follows_unlogged_arrival() {
+        if (step_.kind != ObservationKind::duplicate && step_.part != Part::acknowledgement) return false;
         for (auto& copies : message_.copies) assume_arrival(state_, message_, copies, instance_, step_.at);
         return accept_candidate();
     }
@@ -196,7 +209,7 @@ private:
             auto const database = time_.incarnation(*number, view);
             auto const* receipt = message_.receipt(database);
             if (receipt != nullptr && !receipt->delivered && !receipt->is_stray &&
-                network.instance(instance_).reach == Reach::up)
+                receipt->arrived <= time_.latest(step_.at) && network.instance(instance_).reach == Reach::up)
                 return std::pair(database, view);
         }
         return std::nullopt;
@@ -207,7 +220,7 @@ private:
             return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
         auto const due = state_.predecessor_delivered(message_, database).value_or(step_.at);
         auto const order = id(RuleOverTime::order_1);
-        if (due == never())
+        if (time_.latest(step_.at) < due)
             return Violation{{order}, "an earlier message has not been delivered in this database"};
         if (message_.receipt(database)->is_certain && time_.after_grace(database.database, due) < step_.at)
             return Violation{{order},
@@ -224,11 +237,25 @@ private:
         return true;
     }
 
+    // Whether the sender is here, and has had the message in its queue since its side could end at `end`.
+    [[nodiscard]] bool may_give_up(UtcTime end) const {
+        return end <= time_.latest(step_.at) && time_.earliest(end) <= message_.acknowledged_at &&
+               !message_.is_given_up && is_at_sender();
+    }
+
+    void record_giving_up() {
+        // The step may instead be that of a copy in transit, or the outcome of a decision.
+        auto const candidates = candidates_here();
+        message_.is_given_up =
+            std::none_of(candidates.begin(), candidates.end(),
+                         [&](CandidateStep const& one) { return !one.broken_rule && one.matches(step_); });
+    }
+
     bool accept_giving_up() {
-        auto const latest = time_.latest(step_.at);
-        if (!is_at_sender() || latest < state_.end_of_sender(message_)) return false;
+        if (!may_give_up(state_.end_of_sender(message_))) return false;
+        record_giving_up();
         if (message_.sent_by == SentBy::target &&
-            state_.refusal_of(message_.conversation, message_.sender) <= latest)
+            state_.refusal_of(message_.conversation, message_.sender) <= time_.latest(step_.at))
             state_.side(message_).has_error = true;
         return true;
     }
@@ -236,10 +263,13 @@ private:
     bool needs_no_copy() {
         auto const kind = step_.kind;
         if (gives_up(step_)) return accept_giving_up();
-        if (kind == ObservationKind::drop || kind == ObservationKind::discard)
-            return time_.earliest(step_.at) <= std::exchange(message_.response_delayed, std::nullopt);
+        if (kind == ObservationKind::drop || kind == ObservationKind::discard) {
+            auto const delayed = message_.responses_delayed.extract({step_.part, instance_});
+            return delayed && time_.earliest(step_.at) <= delayed.mapped();
+        }
         if (kind == ObservationKind::acknowledge)
-            return step_.part == Part::acknowledgement && message_.is_acknowledged() && is_at_sender();
+            return step_.part == Part::acknowledgement && message_.is_acknowledged() &&
+                   step_.at <= time_.latest(message_.acknowledged_at) && is_at_sender();
         if (outlasts_acknowledgement()) return true;
         return entry(kind).object == "address" && state_.partners.accept_late_answer(instance_, step_);
     }
@@ -277,6 +307,7 @@ private:
                 return {{id(candidate.broken_rule->rule)}, std::string(candidate.broken_rule->reason)};
         if (step_.kind == ObservationKind::expire && !gives_up_expired(time_, message_.key, step_))
             return {{id(RuleOverTime::loop_2)}, "the conversation's lifetime is not over"};
+        if (auto const* reason = why_nothing_is_given_up()) return {{id(RuleOverTime::loop_2)}, reason};
         if (step_.kind == ObservationKind::error && step_.part == Part::message)
             return {candidates.empty() ? missing_copy().rules : rules_behind(candidates, step_, false),
                     "the conversation has not ended for a sender at this instance"};
@@ -290,6 +321,14 @@ private:
                     "matching does not end at MATCH-4, or a request is already pending"};
 
         return {rules_behind(candidates, step_, ignores_pin()), "no permitted decision leads to this step"};
+    }
+
+    [[nodiscard]] char const* why_nothing_is_given_up() const {
+        bool const tries = gives_up(step_) || gives_up_expired(time_, message_.key, step_);
+        if (!tries || !is_at_sender() || time_.latest(step_.at) < state_.end_of_sender(message_))
+            return nullptr;
+        return message_.is_given_up ? "the sender has already given up the message"
+                                    : "the message was acknowledged before the conversation ended";
     }
 
     // Whether the step would be permitted if the conversation were not pinned.
@@ -344,35 +383,31 @@ public:
     StepValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing)
         : state_(timeline, profile, timing) {}
 
+    [[nodiscard]] std::unique_ptr<Validator> clone() const override {
+        return std::make_unique<StepValidator>(*this);
+    }
+
     std::optional<Violation> accept(Observation const& step) override {
         ++state_.step_number;
         auto const& chronology = state_.chronology;
         auto const key = chronology.message(step.message);
         auto const instance = chronology.instance(step.instance);
         if (auto violation = check_names(chronology, step, key, instance)) return violation;
-        auto* message = find_or_add(*key, *instance, step.at);
-        if (message == nullptr) {
-            if (rejects_reply(*key, step)) return std::nullopt;
-            return Violation{{id(RuleOverTime::ack_1)},
-                             "no target at this instance can have sent the message"};
-        }
-        if (step.kind == ObservationKind::request_route)
-            if (auto violation = check_delayed(*instance, step)) return violation;
-        auto violation = StepCheck(state_, *message, *instance, step).run();
-        message->copies.remove_if([](Copies const& one) { return one.is_empty(); });
-        return violation;
+        if (auto violation = times_.accept(chronology, *key, *instance, step.at)) return violation;
+        if (auto violation = check_step(*key, *instance, step)) return unless_guessed(*key, *violation);
+        return std::nullopt;
     }
 
     std::optional<Violation> finish() override {
         // Arrivals that were left out come first, because they create targets and acknowledgements.
         for (auto& [key, message] : state_.messages)
-            if (auto violation = finish_copies(message)) return violation;
+            if (auto violation = finish_copies(message)) return unless_guessed(key, *violation);
         if (auto violation = finish_unmentioned_messages()) return violation;
         for (auto& [key, message] : state_.messages) {
-            if (auto violation = missing_release(state_, message)) return violation;
-            if (auto violation = missing_expiry(state_, message)) return violation;
+            if (auto violation = missing_release(state_, message)) return unless_guessed(key, *violation);
+            if (auto violation = missing_expiry(state_, message)) return unless_guessed(key, *violation);
         }
-        return std::nullopt;
+        return state_.forwarders.missing_forward();
     }
 
     [[nodiscard]] Chronology const& chronology() const override { return state_.chronology; }
@@ -405,19 +440,52 @@ public:
     }
 
 private:
+    std::optional<Violation> check_step(MessageKey key, InstanceNumber instance, Observation const& step) {
+        auto* message = find_or_add(key, instance, step.at);
+        if (message == nullptr) {
+            if (rejects_reply(key, instance, step)) return std::nullopt;
+            return Violation{{id(RuleOverTime::ack_1)},
+                             "no target at this instance can have sent the message"};
+        }
+        if (step.kind == ObservationKind::request_route)
+            if (auto violation = check_delayed(instance, step)) return violation;
+        auto violation = StepCheck(state_, *message, instance, step).run();
+        message->copies.remove_if([](Copies const& one) { return one.is_empty(); });
+        return violation;
+    }
+
+    // A violation is in doubt if the sender of one of the conversation's replies was a guess.
+    [[nodiscard]] Violation unless_guessed(MessageKey key, Violation violation) const {
+        auto const guess = guesses_.find(state_.chronology.send(key).conversation);
+        if (guess == guesses_.end()) return violation;
+        violation.reason = fmt::format(
+            "cannot tell which of two targets at one instance sent {}; add `from` to its `send` event",
+            state_.chronology.id_of(guess->second));
+        violation.is_undecided = true;
+        return violation;
+    }
+
     MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, UtcTime at) {
         if (auto const found = state_.messages.find(key); found != state_.messages.end())
             return &found->second;
         auto const add = [&]() -> MessageRecord* {
             auto senders = state_.senders(key);
             senders.possible.insert(senders.possible.end(), senders.refused.begin(), senders.refused.end());
-            for (auto const& [sender, last] : senders.possible)
-                if (state_.chronology.send(key).sent_by == SentBy::initiator ||
-                    state_.may_be_at(sender.database, instance, at))
-                    return &state_.add_message(key, sender, last);
-            return nullptr;
+            MessageRecord* message = nullptr;
+            for (auto const& [sender, last] : senders.possible) {
+                if (state_.chronology.send(key).sent_by == SentBy::target &&
+                    !state_.may_be_at(sender.database, instance, at))
+                    continue;
+                if (message == nullptr) message = &state_.add_message(key, sender, last);
+                if (sender.database != message->sender.database)
+                    guesses_.try_emplace(message->conversation, key);
+            }
+            return message;
         };
         if (auto* message = add()) return message;
+        auto const& time = state_.chronology;
+        if (state_.end_of(time.send(key).conversation) < time.earliest(time.time_of(key.event)))
+            return nullptr;
         assume_target(key, instance);
         return add();
     }
@@ -439,7 +507,6 @@ private:
         auto const& chronology = state_.chronology;
         auto const conversation = chronology.send(reply).conversation;
         auto const at = chronology.time_of(reply.event);
-        if (state_.end_of(conversation) < chronology.earliest(at)) return;
         for (auto const event : chronology.dialog(conversation).initiator_sends)
             for (auto next = state_.messages.lower_bound({event, 1});
                  next != state_.messages.end() && next->first.event == event; ++next)
@@ -448,10 +515,15 @@ private:
     }
 
     // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.
-    [[nodiscard]] bool rejects_reply(MessageKey key, Observation const& step) const {
+    bool rejects_reply(MessageKey key, InstanceNumber instance, Observation const& step) {
         auto const& time = state_.chronology;
-        return gives_up_expired(time, key, step) ||
-               (gives_up(step) && state_.has_ended_side(time.send(key).conversation, time.latest(step.at)));
+        if (!gives_up(step) && !gives_up_expired(time, key, step)) return false;
+        auto const has_ended = [&] {
+            return state_.end_of_target_at(time.send(key).conversation, instance, step.at) <=
+                   time.latest(step.at);
+        };
+        if (!has_ended()) assume_target(key, instance);
+        return has_ended();
     }
 
     std::optional<Violation> finish_copies(MessageRecord& message) {
@@ -483,8 +555,11 @@ private:
     }
 
     HistoryState state_;
+    StepTimes times_;
+    // By conversation, the first reply that several targets at one instance can have sent.
+    std::map<std::size_t, MessageKey> guesses_;
     // Created only if a message is undelivered.
-    std::unique_ptr<Validator> delivery_level_;
+    std::shared_ptr<Validator> delivery_level_;
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "delivery/judge/validator.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace ssbroute::delivery::judge {
@@ -14,6 +15,16 @@ std::optional<Violation> check_names(Chronology const& chronology, Observation c
     if (chronology.latest(step.at) < sent)
         return Violation{{rule}, fmt::format("the message is not sent until {}", sent.text())};
     return std::nullopt;
+}
+
+std::optional<Violation> StepTimes::accept(Chronology const& chronology, MessageKey message,
+                                           InstanceNumber instance, UtcTime at) {
+    auto& latest = latest_.try_emplace({chronology.send(message).conversation, instance}, at).first->second;
+    latest = std::max(latest, at);
+    if (latest <= chronology.latest(at)) return std::nullopt;
+    return Violation{{id(RuleOverTime::order_1)},
+                     fmt::format("an earlier step of the conversation at this instance has the later time {}",
+                                 latest.text())};
 }
 
 }  // namespace ssbroute::delivery::judge

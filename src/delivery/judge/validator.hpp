@@ -1,9 +1,12 @@
 // The interface that the two levels of the judge share.
 #pragma once
 
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "delivery/judge/chronology.hpp"
@@ -17,12 +20,25 @@ struct Violation {
     std::string reason;
     std::vector<Observation> instead = {};
     bool lacks_copy = false;
+    bool is_undecided = false;
 };
 
 /// Rejects a step whose message or instance is unknown, or that comes before its message is sent.
 std::optional<Violation> check_names(Chronology const& chronology, Observation const& step,
                                      std::optional<MessageKey> message,
                                      std::optional<InstanceNumber> instance);
+
+/// The steps of one conversation at one instance are listed in the order in which they happened.
+class StepTimes {
+public:
+    /// Records the step's time, unless it is more than the tolerance before that of an earlier step.
+    std::optional<Violation> accept(Chronology const& chronology, MessageKey message, InstanceNumber instance,
+                                    UtcTime at);
+
+private:
+    // By conversation and instance.
+    std::map<std::pair<std::size_t, InstanceNumber>, UtcTime> latest_;
+};
 
 struct Delivery {
     MessageKey message;
@@ -33,10 +49,12 @@ struct Delivery {
 class Validator {
 public:
     Validator() = default;
-    Validator(Validator const&) = delete;
+    Validator(Validator const&) = default;
     Validator& operator=(Validator const&) = delete;
     virtual ~Validator() = default;
 
+    /// A validator that continues independently from the same state.
+    [[nodiscard]] virtual std::unique_ptr<Validator> clone() const = 0;
     /// Records the step, unless it is forbidden or late.
     virtual std::optional<Violation> accept(Observation const& step) = 0;
     /// Finds a required step that the history lacks.

@@ -85,7 +85,9 @@ def discarded(because: str) -> Replacement:
 
 
 def is_first_at_forwarder(broker: Broker, copy: Copy, *_: Any) -> bool:
-    return copy.origin is None and count(copy.message, f"{copy.part} at {copy.instance.name}") == 1
+    """The memory is full for 90 seconds after the forwarder gets its first copy."""
+    return (copy.origin is None and count(copy.message, f"{copy.part} at {copy.instance.name}") == 1
+            and broker.now <= vars(copy.instance).setdefault("full_since", broker.now) + 90 * SECOND)
 
 
 def is_early(broker: Broker, copy: Copy, side: Side) -> bool:
@@ -256,7 +258,7 @@ VARIATIONS = {
     "retries-acknowledgements": Change("An acknowledgement that could not be passed on is retried.",
                                        retry_later=when(lambda broker, copy: copy.part == "acknowledgement" and not copy.origin,
                                                         lambda broker, _, copy: broker.wait(copy, broker.now + 30 * SECOND))),
-    "forwarder-runs-out-of-memory": Change("A forwarder discards the first copy of everything.",
+    "forwarder-runs-out-of-memory": Change("For 90 seconds, a forwarder discards the first copy of everything.",
                                            transmit=when(is_first_at_forwarder, discarded("memory"))),
     "forwarder-gives-up": Change("A forwarder discards a copy that it cannot pass on.",
                                  retry_later=when(lambda broker, copy: copy.origin is None, discarded("send error"))),

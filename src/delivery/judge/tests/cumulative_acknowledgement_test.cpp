@@ -15,13 +15,14 @@ UtcTime second(Seconds when) { return start.after_seconds(when); }
 TEST(AcknowledgementLogTest, CoversOnlyMessagesThatArrivedBeforeItLeft) {
     judge::AcknowledgementLog log;
     log.record_departure({second(10), 5});
-    EXPECT_FALSE(log.covers({second(0), 1}, second(0)));
+    EXPECT_FALSE(log.covers({second(0), 1}, second(0), second(30)));
     log.record_arrival({second(10), 5}, second(20));
-    EXPECT_TRUE(log.covers({second(9), 6}, second(20)));
-    EXPECT_TRUE(log.covers({second(10), 4}, second(19)));
-    EXPECT_FALSE(log.covers({second(10), 5}, second(20)));
-    EXPECT_FALSE(log.covers({second(11), 0}, second(20)));
-    EXPECT_FALSE(log.covers({second(9), 1}, second(21)));
+    EXPECT_TRUE(log.covers({second(9), 6}, second(20), second(30)));
+    EXPECT_TRUE(log.covers({second(10), 4}, second(19), second(30)));
+    EXPECT_FALSE(log.covers({second(10), 5}, second(20), second(30)));
+    EXPECT_FALSE(log.covers({second(11), 0}, second(20), second(30)));
+    EXPECT_FALSE(log.covers({second(9), 1}, second(21), second(30)));
+    EXPECT_FALSE(log.covers({second(9), 1}, second(17), second(19)));
 }
 
 TEST(AcknowledgementLogTest, KeepsTheLastArrivalWhenAnEarlierOneIsInferred) {
@@ -30,7 +31,7 @@ TEST(AcknowledgementLogTest, KeepsTheLastArrivalWhenAnEarlierOneIsInferred) {
     log.record_departure({second(10), 5});
     log.record_arrival({second(10), 5}, second(10));
     log.record_arrival({second(0), 1}, second(0));
-    EXPECT_TRUE(log.covers({second(5), 3}, second(10)));
+    EXPECT_TRUE(log.covers({second(5), 3}, second(10), second(30)));
 }
 
 TEST(AcknowledgementLogTest, ReplacesAnotherOnlyBetweenTheArrivalAndTheDeadline) {

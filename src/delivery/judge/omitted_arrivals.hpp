@@ -1,0 +1,33 @@
+// A history may omit `hold` and `duplicate`, so the judge infers such an arrival when a later step needs it.
+#pragma once
+
+#include <vector>
+
+#include "delivery/judge/candidate_steps.hpp"
+#include "delivery/judge/history_state.hpp"
+
+namespace ssbroute::delivery::judge {
+
+/// The wanted steps that the copies can have taken at that time without logging them.
+template <typename Predicate>
+std::vector<CandidateStep> optional_candidates(HistoryState& state, MessageRecord& message, Copies& copies,
+                                               UtcTime at, Predicate const& is_wanted) {
+    auto candidates = candidate_steps(state, message, copies, copies.at, at, Logged::no);
+    std::erase_if(candidates, [&](CandidateStep const& one) {
+        return one.broken_rule || !one.is_optional || !is_wanted(one);
+    });
+    return candidates;
+}
+
+inline bool is_receipt(CandidateStep const& candidate) { return candidate.effect == Effect::receive; }
+
+/// Records an arrival that the history omitted, because a later step at `instance` depends on it. The
+/// database must be at that instance, but a mirrored one may have received the message at its other partner.
+void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
+                    UtcTime now);
+
+/// For a step that has another explanation too: keeps a copy that may have arrived, but requires no retry.
+void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
+                    UtcTime now);
+
+}  // namespace ssbroute::delivery::judge
