@@ -22,6 +22,7 @@ Report report_of_verdicts(std::vector<std::pair<std::string, Verdict>> const& ve
         report.cases.back().verdict = verdict;
     }
     report.selected = report.cases.size();
+    report.is_strict = true;
     return report;
 }
 
@@ -55,13 +56,13 @@ TEST(KnownFailures, AreMarkedAndRatchetBothWays) {
                                    "k: add `error a/new`, or fix the failure"));
 }
 
-TEST(KnownFailures, IgnoreUnsupportedCasesIfNoneIsListed) {
-    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}, {"a/c", Verdict::conforms}});
-    EXPECT_THAT(applied({}, {"a/b", "a/c"}, report), IsEmpty());
-    EXPECT_FALSE(report.is_strict);
+TEST(KnownFailures, NeedNotListUnsupportedCasesUnlessTheRunIsStrict) {
+    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}, {"a/c", Verdict::unsupported}});
+    report.is_strict = false;
+    EXPECT_THAT(applied({{1, Verdict::unsupported, "a/c"}}, {"a/b", "a/c"}, report), IsEmpty());
 }
 
-TEST(KnownFailures, MustListAllUnsupportedCasesIfOneIsListed) {
+TEST(KnownFailures, MustListAllUnsupportedCases) {
     CaseIds const existing = {"a/1", "a/2", "b/1"};
     auto const lines = [&](char const* pattern, Verdict a2, Verdict b1) {
         auto report = report_of_verdicts({{"a/1", Verdict::unsupported}, {"a/2", a2}, {"b/1", b1}});
@@ -84,7 +85,6 @@ TEST(KnownFailures, AreUpdated) {
                                       {"a/fixed", Verdict::conforms},
                                       {"a/new", Verdict::crash},
                                       {"a/x", Verdict::unsupported}});
-    report.is_strict = true;
     CaseIds const existing = {"a/same", "a/fixed", "a/new", "a/x", "a/not-run"};
     auto const update = [&](std::string const& text) {
         return updated(parse_known_failures("k", text).value(), existing, report);
@@ -126,7 +126,7 @@ TEST(KnownFailures, TolerateUnsupportedCasesOfALaterEdition) {
 TEST(KnownFailures, DoNotNarrowAPatternForACaseOfALaterEdition) {
     auto report = report_of_verdicts({{"a/old", Verdict::unsupported}, {"new/1", Verdict::conforms}});
     auto current = report;
-    EXPECT_THAT(applied_text("unsupported *\n", report), IsEmpty());
+    EXPECT_THAT(applied_text("complete decisions\nunsupported *\n", report), IsEmpty());
     EXPECT_THAT(applied_text("complete decisions edition 2\nunsupported *\n", current),
                 ElementsAre("k:2: narrow `unsupported *`: new/1 is answered now"));
 }
@@ -202,59 +202,26 @@ TEST(KnownFailures, MatchAToleratedReplyOnlyWithItsOwnFailingVerdict) {
     EXPECT_THAT(changes_for("complete decisions edition 6\nerror a/b\n", report), IsEmpty());
     EXPECT_THAT(changes_for("complete decisions edition 6\nviolates a/b\n", report),
                 ElementsAre("k:2: change `violates a/b` to `differs a/b`"));
-    EXPECT_THAT(changes_for("complete decisions edition 5\nviolates a/b\n", report), IsEmpty());
+    EXPECT_THAT(changes_for("complete decisions edition 5\nviolates a/b\n", report),
+                ElementsAre("k:2: remove `violates a/b`: the verdict is differs now"));
 }
 
-TEST(KnownFailures, FailARunThatTestsNothingWithoutASectionFromEditionSix) {
-    auto report = report_of_verdicts({{"t/a", Verdict::unsupported}});
-    report.suite = Suite::timelines;
-    EXPECT_THAT(changes_for("complete decisions edition 6\n", report),
-                ElementsAre(HasSubstr("nothing was tested")));
-    EXPECT_THAT(changes_for("complete timelines edition 6\nunsupported t/a\n", report), IsEmpty());
-    auto tested = report_of_verdicts({{"t/a", Verdict::unsupported}, {"t/b", Verdict::conforms}});
-    tested.suite = Suite::timelines;
-    EXPECT_THAT(changes_for("complete decisions edition 6\n", tested), IsEmpty());
-    EXPECT_THAT(applied_text("complete decisions edition 5\n", report), IsEmpty());
-    EXPECT_THAT(report.notes, ElementsAre(HasSubstr("--update-known")));
+TEST(KnownFailures, ExcuseOnlyWhatTheyNameWithoutASectionForTheSuite) {
+    auto const report = report_of_verdicts({{"new/1", Verdict::unsupported}});
+    for (auto const* list : {"", "\r\n# unsupported new/1\r\n", "complete errors\n"})
+        EXPECT_THAT(changes_for(list, report), ElementsAre(HasSubstr("add `unsupported new/1`"))) << list;
+    EXPECT_THAT(changes_for("unsupported new/1\n", report), IsEmpty());
 }
 
-TEST(KnownFailures, FailARunThatTestsNothingWithAnEmptyList) {
-    auto const report = report_of_verdicts({{"a/b", Verdict::unsupported}});
-    for (auto const* list : {"", "\r\n# violates a/b\r\n  \r\n"})
-        EXPECT_THAT(changes_for(list, report), ElementsAre(HasSubstr("nothing was tested")));
-    for (auto const* list : {"complete errors\n", "unsupported a/b\n"})
-        EXPECT_THAT(changes_for(list, report), IsEmpty()) << list;
-    EXPECT_THAT(changes_for("", report_of_verdicts({{"a/b", Verdict::conforms}})), IsEmpty());
-}
-
-TEST(KnownFailures, LetOneTestOfTheLibraryDeclineItsCasesWithAnEmptyList) {
-    RunStatus const test{.cases = {{"a/b", Verdict::unsupported}}};
-    auto const exists = [](KnownFailure const&) { return true; };
-    EXPECT_THAT(compare_with_list(test, {}, exists, test_edition).changes, IsEmpty());
-}
-
-TEST(KnownFailures, OnlyNoteAPassingTimelineThatEditionFiveCouldReject) {
-    auto const step = [](char const* second, char const* message, char const* what) {
-        return formats::OrderedJson{{"at", std::string("2026-01-01T00:00:0") + second + "Z"},
-                                    {"instance", "shop"},
-                                    {"message", message},
-                                    {"part", "acknowledgement"},
-                                    {"what", what}};
+TEST(KnownFailures, LetARunTestNothingOnlyIfTheyNameEveryRequiredCase) {
+    auto const fails_with = [](char const* list) {
+        auto report = report_with_errors({{"a/b", Verdict::unsupported}, {"a/c", Verdict::differs}});
+        applied_text(list, report);
+        return fails_untested(report);
     };
-    auto const changes = [&](char const* edition, formats::OrderedJson const& second_step) {
-        auto report = report_of_verdicts({{"t/a", Verdict::conforms}});
-        report.suite = Suite::timelines;
-        auto const history = formats::OrderedJson::array({step("0", "m1", "acknowledge"), second_step});
-        report.cases[0].seen = {{{{"history", history}}, 1}};
-        return applied_text(std::string("complete timelines edition ") + edition + "\nviolates t/a\n", report)
-            .size();
-    };
-    auto refusal = step("5", "m2", "refuse");
-    refusal["identifier"] = "5fb8d92b-ed69-4c80-afbb-2aa6a7d3cb2d";
-    EXPECT_EQ(changes("5", refusal), 0U);
-    EXPECT_EQ(changes("5", step("0", "m2", "acknowledge")), 0U);
-    EXPECT_EQ(changes("5", step("5", "m2", "acknowledge")), 1U);
-    EXPECT_EQ(changes("6", step("0", "m2", "acknowledge")), 1U);
+    EXPECT_TRUE(fails_with("unsupported a/b\n"));
+    EXPECT_TRUE(fails_with("differs a/c\n"));
+    EXPECT_FALSE(fails_with("unsupported a/b\ndiffers a/c\n"));
 }
 
 // After an edition is pinned, the first new case must also increase `current_edition`.

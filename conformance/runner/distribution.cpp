@@ -1,5 +1,6 @@
 #include "conformance/runner/distribution.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <fmt/format.h>
@@ -96,8 +97,10 @@ void warn_of_fixed_picks(Report& report, Implementation& implementation) {
 
 void run_deduplication_cases(Report& report, std::span<std::string const> case_ids,
                              std::size_t first_position, RunOptions const& options, Stop const& stop) {
+    auto const was_asked = [](CaseReport const& one) { return one.was_asked; };
+    if (case_ids.empty() || !std::all_of(report.cases.begin(), report.cases.end(), was_asked)) return;
     report.selected += case_ids.size();
-    if (case_ids.empty() || report.ending != Ending::complete) return;
+    if (report.ending != Ending::complete) return;
     Implementation implementation(options.command, options.limits, stop);
     auto const ask = [&](Scenario const& /*scenario*/, std::string const& json) {
         return implementation.ask(json).map(

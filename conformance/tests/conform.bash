@@ -48,6 +48,12 @@ absent() {
     one_case '[{"outcome": "drop"}]' '[{"outcome": "delay", "readings": {"absent-service-incoming": "delay"}}]'
 }
 
+# pending: the same while a route request is pending. The reading pending-route-request decides, which no default settles.
+pending() {
+    one_case '[{"outcome": "drop"}]' '[{"outcome": "delay", "readings": {"pending-route-request": "delay"}}]'
+    sed -i 's|"LOCAL"}]}]|"LOCAL"},\n{"name": "Ask", "remote_service_name": "SQL/ServiceBroker/BrokerConfiguration", "address": "LOCAL"}]}], "pending_route_requests": ["S"]|' corpus/one.json
+}
+
 # two_outcomes: a corpus of one case with two permitted outcomes.
 two_outcomes() {
     mkdir -p corpus

@@ -32,22 +32,27 @@ load conform
 }
 
 @test "contested: the reading is named, and it is no failure" {
-    absent
+    pending
     run conform --impl "$(always '{"outcome": {"outcome": "delay"}}')" --cases corpus
     [ "$status" -eq 0 ]
     shows '^contested one/absent'
-    shows 'permitted only under absent-service-incoming=delay'
-    shows 'absent-service-incoming: delay, not the preferred answer \(one/absent\)'
+    shows 'permitted only under pending-route-request=delay'
+    shows 'pending-route-request: delay, not the preferred answer \(one/absent\)'
 }
 
-@test "a run with only unsupported cases neither fails nor is reported as passed" {
-    judged 0 "$(always '{"unsupported": "everything"}')" --report html=report.html
-    grep -q '<h1>.*>nothing tested<' report.html
+@test "a run with only unsupported cases fails, unless a list names them" {
+    local nothing
+    nothing=$(always '{"unsupported": "everything"}')
+    judged 1 "$nothing"
     shows '^unsupported 20 cases: everything$'
-    shows ' 20 cases, 20 unsupported$'
+    shows '^Unsupported cases fail the run; --update-known'
+    shows '^failed; nothing tested; 20 of 20 cases were not answered$'
+    judged 1 "$nothing" --no-strict
+    judged 0 "$nothing" --update-known known.txt --report html=report.html
+    grep -q '<h1>.*>nothing tested<' report.html
     shows '^nothing tested; 20 of 20 cases were not answered$'
-    judged 1 "$(always '{"unsupported": "everything"}')" --strict
-    shows '^failed; 20 of 20 cases were not answered$'
+    sed -i '$d' known.txt
+    judged 1 "$nothing" --known known.txt --no-strict
 }
 
 @test "error" {
@@ -75,20 +80,37 @@ load conform
 }
 
 @test "a whole set under another reading is contested" {
-    absent
+    pending
     run conform --impl "$(always '{"permitted": [{"outcome": "delay"}]}')" --cases corpus
     [ "$status" -eq 0 ]
     shows '^contested one/absent'
 }
 
-@test "a run with some unsupported cases passes and counts them" {
-    judged 0 "$(alternating 4 "'$SSBROUTE' serve" "$(always '{"unsupported": "this"}')")"
+@test "some unsupported cases fail a run, unless it has --no-strict" {
+    local partial
+    partial=$(alternating 4 "'$SSBROUTE' serve" "$(always '{"unsupported": "this"}')")
+    judged 1 "$partial"
+    shows '^failed; 5 of 20 cases were not answered$'
+    judged 0 "$partial" --no-strict
     shows '^passed; 5 of 20 cases were not answered$'
+    judged 2 "$partial" --strict --no-strict
 }
 
-@test "a filter that matches nothing is reported even if another one matches" {
-    judged 0 "'$SSBROUTE' serve" --filter 'exmaples/2-*'
-    [ "$stderr" = 'ssbroute: --filter exmaples/2-*: warning: no case matches this filter' ]
+@test "a filter that matches nothing is refused, even if another one matches" {
+    judged 2 "'$SSBROUTE' serve" --filter 'exmaples/2-*'
+    [[ $stderr == 'ssbroute: --filter exmaples/2-*: no case matches'* ]]
+    run -2 "$SSBROUTE" cases --filter 'examples/1-*' --filter 'exmaples/2-*'
+}
+
+@test "a filter can be a rule" {
+    "$SSBROUTE" cases --no-derived | grep '"rules":[^]]*"EXPIRY-1"' >expected.jsonl
+    diff expected.jsonl <("$SSBROUTE" cases --no-derived --filter EXPIRY-1)
+    run -0 conform --list --filter EXPIRY-1
+    diff <(grep -v ^derived/ <<<"$output") <(cut -d '"' -f 4 expected.jsonl)
+    shows '^derived/rules/expiry/'
+    run -0 conform --list --timelines --filter MIRROR-2
+    shows '^timelines/failover/'
+    run -2 conform --list --no-derived --filter MIRROR-2
 }
 
 @test "case files of the other suite are rejected with the option to change" {
@@ -99,7 +121,7 @@ load conform
 }
 
 @test "zero cases are an error" {
-    run --separate-stderr conform --impl "$drops" --cases "$examples" --filter nothing/here
+    run --separate-stderr conform --impl "$drops" --cases "$examples" --filter '*/1-*/outgoing-service-absent' --shard 2/2
     [ "$status" -eq 2 ]
     [[ $stderr == *'no cases selected; check --cases, --filter and --shard'* ]]
 }
@@ -209,13 +231,13 @@ for line in sys.stdin: print(*(json.loads(line)[member] for member in ("name", "
 
 @test "the adapter in a compiled language conforms" {
     [ -n "$ADAPTER" ] || skip 'not built'
-    run conform --impl "'$ADAPTER'" --cases "$golden"
+    run conform --impl "'$ADAPTER'" --no-derived
     [ "$status" -eq 0 ]
 }
 
 @test "the adapter for Node.js is honest: nothing violates, and much is unsupported" {
     command -v node || skip 'node is not installed'
-    run conform --impl "node ${root@Q}/conformance/implementations/node/adapter.mjs" --cases "$golden"
+    run conform --impl "node ${root@Q}/conformance/implementations/node/adapter.mjs" --no-derived --no-strict
     echo "$output" | tail -3
     [ "$status" -eq 0 ]
     shows ' cases, [0-9]{2,} conforms, .*[0-9]+ unsupported$'

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The deduplication probe, alone and as part of a run.
+# The deduplication cases.
 
 load conform
 
@@ -10,105 +10,112 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     local pick
     for pick in random turns turns-per-table turns-between-services hash-of-message hash-of-table; do
         echo "$pick"
-        run -0 conform --deduplication --strict --impl "$(balancing "$pick" distinct)"
-        shows '^12 of 12 shapes passed'
+        run -0 conform --deduplication --impl "$(balancing "$pick" distinct)"
+        shows ': 11 cases, 11 conforms$'
         run -1 conform --deduplication --impl "$(balancing "$pick" rows)"
-        shows '^0 of 12 shapes passed, 11 failed, 0 skipped, 1 warning'
+        shows ': 11 cases, 11 violates$'
     done
 }
 
 @test "a router that takes the first or last route needs no deduplication" {
     run -0 conform --deduplication --impl "$(balancing first rows)" --impl "$(balancing last rows)"
-    [ "$(grep -c '^12 of 12 shapes passed' <<<"$output")" -eq 2 ]
+    shows '11 of 11 conform +11 of 11 conform$'
 }
 
 @test "the reference and the example routers pass" {
     local implementation
     for implementation in "'$SSBROUTE' serve --sample "{1,2,3} "$router --pick random" "'$ADAPTER'"; do
-        run -0 conform --deduplication --strict --impl "$implementation"
-        shows '^12 of 12 shapes passed'
+        run -0 conform --deduplication --impl "$implementation"
+        shows ': 11 cases, 11 conforms$'
     done
 }
 
-@test "the probe uses only required values" {
+@test "the cases use only required values" {
     conform --deduplication --impl "tee requests.jsonl | $(balancing first rows)"
-    sed -n '2~50s/^{"id": *\([0-9]*\)/{"permitted": [{"outcome": "delay"}], "id": "case-\1"/p' requests.jsonl >cases.jsonl
-    run -1 conform --cases cases.jsonl --impl "$drops"
-    shows ": $(wc -l <cases.jsonl) cases, $(wc -l <cases.jsonl) violates"
+    sed -n '2~50s/}$/, "outcome": {"outcome": "drop"}}/p' requests.jsonl >log.jsonl
+    run -1 --separate-stderr "$SSBROUTE" check-decisions --json log.jsonl
+    [ "$(grep -c '"passed":false' <<<"$output")" -ge 50 ]
+    shows_not '"convention"'
 }
 
-@test "a failure shows the table and the counts" {
+@test "a failure shows the table and the counts, but no likely cause or reduced scenario" {
     run -1 conform --deduplication --impl "$(planted no-deduplication-incoming)"
-    shows '^failed incoming: copies of a route raise its share .* got [0-9]+ messages, and the other route got [0-9]+$'
-    shows 'routes of msdb'
-    [ "$(grep -c '"address"' <<<"$output")" -eq 10 ]
-    shows '^11 of 12 shapes passed, 1 failed'
+    shows '^A scenario of deduplication/incoming:$'
+    shows '^    copies of a route raise its share .* got [0-9]+ messages, and the other route got [0-9]+$'
+    shows '^    CHOOSE-0: 1 of 11 cases fails$'
+    shows_not 'Likely cause|Smallest failing'
 }
 
-@test "copies that raise the share of their identifier cause only a warning" {
-    run -0 conform --deduplication --strict --impl "$(planted picks-identifier-by-row)"
-    shows '^warning two-identifiers: .*its identifier \(MATCH-3\)'
-    shows '^11 of 12 shapes passed, 0 failed, 0 skipped, 1 warning$'
-    two_outcomes
-    run -0 conform --cases corpus --repeat 2 --impl "$(planted picks-identifier-by-row)"
-    shows '^warning: .*its identifier \(MATCH-3\)'
-    shows_not CHOOSE-0
+@test "a failure of different-mirrors says that identity ignores the mirror address" {
+    run -1 conform --filter deduplication/different-mirrors --impl "$(balancing random rows)"
+    shows 'identical even if their mirror addresses differ'
 }
 
-@test "a pick of identifiers by row has its own caveat, unless the router also breaks CHOOSE-0" {
-    run -0 conform --no-derived --impl "$(planted picks-identifier-by-row)"
-    [[ ${lines[-3]} == *conforms && ${lines[-2]} == *permitted*MATCH-3* ]]
-    two_outcomes
-    run -0 conform --cases corpus --repeat 2 --impl "$(balancing random rows)"
-    shows '^warning: .*MATCH-3'
-    [[ ${lines[-3]} == *conforms && ${lines[-2]} == *--deduplication* && ${lines[-2]} != *MATCH-3* ]]
+@test "a shape that fails by its counts does not hide the likely cause of other failures" {
+    run -1 conform --filter 'rules/expiry/*' --filter deduplication/catch-all --impl "$(planted no-deduplication) --deviate expiry-ignored" --report tap=r.tap
+    shows '^EXPIRY-1  It answers as if'
+    grep -q '^not ok .* deduplication/catch-all' r.tap
 }
 
-@test "an unsupported shape is skipped and named, unless the run is strict" {
-    local partial="node '$root/conformance/implementations/node/adapter.mjs'"
+@test "an unsupported shape fails, unless it is newer than the list" {
+    local partial=(--filter 'deduplication/different-*' --impl "node '$root/conformance/implementations/node/adapter.mjs'")
     command -v node || skip 'Node.js is not installed'
-    run -0 conform --deduplication --impl "$partial"
-    shows '^skipped different-lifetimes: unsupported: lifetimes'
-    run -1 conform --deduplication --strict --impl "$partial"
+    run -1 conform "${partial[@]}"
+    shows '^unsupported 1 case: lifetimes'
+    echo 'complete decisions edition 7' >known.txt
+    run -0 conform "${partial[@]}" --known known.txt
+    run -1 conform --filter deduplication/catch-all --impl "$(balancing random rows)" --known known.txt
+    echo 'complete decisions edition 8' >known.txt
+    run -1 conform "${partial[@]}" --known known.txt
 }
 
-@test "a run fails if it measures nothing or gets a wrong answer" {
+@test "a set is left out, and a wrong answer or a crash fails its shape" {
+    run -0 conform --filter deduplication --filter 'examples/1-*' --impl "'$SSBROUTE' serve"
+    shows ': 20 cases, 20 conforms$'
     run -1 conform --deduplication --impl "'$SSBROUTE' serve"
-    shows '^skipped catch-all: a set'
-    shows 'no shape was measured'
-    run -1 conform --deduplication --impl "$router --deviate send-1-without-mirror"
-    shows '^failed mirrored: expected'
+    shows 'answer with single outcomes'
+    run -1 conform --filter deduplication/mirrored --impl "$router --deviate send-1-without-mirror"
+    shows '^    expected one of send'
     run -1 conform --deduplication --impl "$router --deviate forward-2-left-out --answer permitted"
-    shows '^failed incoming: '
-    run -1 conform --deduplication --impl "sed -u 400q | $router"
-    shows '^1 of 12 shapes passed, 1 failed, 10 skipped'
+    shows '^violates deduplication/incoming'
+    run -1 conform --filter deduplication/catch-all --impl "sed -u 100q | $router"
+    shows '^crash deduplication/catch-all'
     run -2 conform --deduplication --impl false
-    run -2 conform --deduplication --impl "$router" --filter '*'
-    shows 'cannot be used with --deduplication'
+    run -2 conform --deduplication --impl "$router" --timelines
 }
 
-@test "an unfiltered run warns only of a raised share, and still passes" {
-    run -0 conform --no-derived --impl "$(planted identity-with-lifetime)"
-    shows '^warning: copies of a route raise its share.*: different-lifetimes\.'
-    run -0 conform --filter 'examples/*' --impl "$(planted identity-with-lifetime)"
-    shows_not warning
-    run -0 conform --no-derived --impl "$router --pick first"
-    shows_not warning
+@test "the first shard of a run has the shapes, and filters select them by id or rule" {
+    shapes() { conform --list --no-derived "$@" | grep -c ^deduplication/; }
+    [ "$(shapes)" -eq 11 ]
+    [ "$(shapes --shard 1/3)" -eq 11 ]
+    [ "$(shapes --shard 2/3)" -eq 0 ]
+    [ "$(shapes --filter CHOOSE-0)" -eq 11 ]
+    [ "$(shapes --filter 'examples/*')" -eq 0 ]
+    [ "$(shapes --transcribed)" -eq 0 ]
 }
 
-@test "repeat warns about copies and about routes that never alternate, and still passes" {
+@test "a failing shape fails a merge, and a list records it without repeating it" {
+    local cases=(--filter deduplication/catch-all --filter 'examples/1-*') biased
+    biased=$(planted no-deduplication)
+    run -1 conform "${cases[@]}" --impl "$biased" --shard 1/2 --report json=1.json --report html=1.html
+    run -0 conform "${cases[@]}" --impl "$biased" --shard 2/2 --report json=2.json
+    run -1 "$SSBROUTE" report merge 1.json 2.json
+    shows ': 21 cases, 20 conforms, 1 violates$'
+    run -0 conform --filter deduplication/catch-all --impl "tee -a requests.jsonl | $biased" --update-known known.txt
+    grep -qx 'violates deduplication/catch-all' known.txt
+    [ "$(wc -l <requests.jsonl)" -lt 600 ]
+    run -0 conform --filter 'examples/1-*' --impl "$biased" --known known.txt
+    run -1 conform "${cases[@]}" --impl "$router" --known known.txt
+    shows 'remove `violates deduplication/catch-all`'
+    check_report report 1.json
+}
+
+@test "repeat warns about routes that never alternate, and still passes" {
     two_outcomes
     run -0 conform --impl "$(balancing random distinct)" --cases corpus --repeat 2
     shows_not 'warning'
     run -0 conform --impl "$(balancing first rows)" --cases corpus --repeat 2
     shows '^warning: balanced routes never alternate'
-    shows_not 'copies of a route'
-    run -0 conform --impl "$(balancing random rows)" --cases corpus --repeat 2 --report json=report.json
-    shows '^warning: copies of a route raise its share'
-    shows_not 'never alternate'
-    check_report report report.json
-    run -0 "$SSBROUTE" report merge report.json
-    shows '^warning: copies of a route raise its share'
     run -0 conform --impl "$(balancing first rows)" --cases corpus
     shows_not 'warning'
 }

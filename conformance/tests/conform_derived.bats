@@ -15,7 +15,9 @@ ids() { python3 -c 'import json, sys; print(*(json.loads(line)["id"] for line in
     readings=$(python3 -c 'import json, sys
 for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"].items():
     print("--reading", name + "=" + reading["enum"][1], end=" ")' <"$root/spec/schema/profile.schema.json")
-    run -0 conform --strict --optional --impl "'$SSBROUTE' serve --sample 1 $readings"
+    echo '{"readings": {"expired-route-existing-conversation": "kept", "absent-service-outgoing": "drop", "absent-service-incoming": "delay",
+        "no-match-incoming": "drop", "dynamic-routing-order": "when-nothing-matches", "forwarding-inactive": "delay"}}' >profile.json
+    run -0 conform --profile profile.json --optional --impl "'$SSBROUTE' serve --sample 1 $readings"
     shows '^passed$'
     shows_not '^contested derived/'
 }
@@ -30,7 +32,7 @@ for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"]
         [[ ${lines[0]} =~ from\ derived/(.*)/[a-z0-9.+-]+:$ ]]
         shows "^    Like ${BASH_REMATCH[1]}, but "
         shows '^    (That is the address|Delivery needs|Route .* is not taken: )'
-        [ "${#lines[@]}" -le 40 ]
+        [ "${#lines[@]}" -le 44 ]
         grep -q 'derived cases are not shown' report.html
     done <<'FAULTS'
 expired-transport-for-targets EXPIRY-1
@@ -48,7 +50,7 @@ FAULTS
     [ "$(head -1 all)" = rules/route-kinds/outgoing-transport ]
     grep -q '^derived/rules/route-kinds/outgoing-transport/' all
     "$SSBROUTE" cases --no-derived | ids >golden
-    diff golden <(conform --list --no-derived)
+    diff golden <(conform --list --no-derived | grep -v ^deduplication/)
     run ! grep -q '^derived/' golden
 }
 
@@ -72,21 +74,14 @@ FAULTS
     "$golden/editions/pin_edition.py" check "$SSBROUTE"
 }
 
-@test "a derived case that an older list names may be gone, but not misspelled" {
-    local family=rules/route-kinds/outgoing-mirrored options id
+@test "a missing derived case fails a list of any edition, and an update removes its line" {
+    local family=rules/route-kinds/outgoing-mirrored options
     options=(--impl "${SSBROUTE@Q} serve" --filter "$family")
     printf 'complete decisions edition 6\nviolates %s\n' "derived/$family/reversed+incoming" >known.txt
-    run -0 conform "${options[@]}" --known known.txt
-    shows 'lists 1 derived case that this edition does not have'
+    run -1 conform "${options[@]}" --known known.txt
+    shows 'known.txt:2: remove .* there is no such case'
     run -0 conform "${options[@]}" --update-known known.txt
     run ! grep -q derived/ known.txt
-    echo "violates derived/$family/reversed+incoming" >>known.txt
-    run -1 conform "${options[@]}" --known known.txt
-    for id in "derived/$family/incomming" "derived/${family}x/incoming" "${family}x"; do
-        printf 'complete decisions edition 6\nviolates %s\n' "$id" >known.txt
-        run -1 conform "${options[@]}" --known known.txt
-        shows 'there is no such case'
-    done
 }
 
 @test "a list of known failures from edition 1 still passes, and an update keeps it short" {

@@ -24,7 +24,7 @@ PYTHON
 
 @test "each single reading that is followed is found, and is no failure" {
     local pair
-    for pair in forwarding-inactive=delay self-address=address-or-mirror expiry-instant=live pending-route-request=delay; do
+    for pair in transport-self-address=send self-address=address-or-mirror expiry-instant=live pending-route-request=delay; do
         run conform --impl "'$SSBROUTE' serve --sample 1 --reading $pair" --cases "$golden"
         [ "$status" -eq 0 ]
         shows "${pair%=*}: ${pair#*=}, not the preferred answer"
@@ -33,7 +33,7 @@ PYTHON
 }
 
 @test "a case that contradicts the reading of most cases is a failure that can be recorded" {
-    absent
+    pending
     sed 's/"one"/"second"/' corpus/one.json >corpus/second.json
     sed 's/"one"/"third"/' corpus/one.json >corpus/third.json
     # Only the second case is dropped.
@@ -53,7 +53,7 @@ PYTHON
     local arguments=(--impl 'python3 mostly_delays.py' --cases corpus)
     run -1 conform "${arguments[@]}"
     shows '^violates second/absent'
-    shows 'this contradicts absent-service-incoming=delay, which other answers show'
+    shows 'this contradicts pending-route-request=delay, which other answers show'
     shows ' 3 cases, 2 contested, 1 violates$'
     run -0 conform "${arguments[@]}" --update-known known.txt
     [ "$(grep -v complete known.txt)" = 'violates second/absent' ]
@@ -65,7 +65,7 @@ PYTHON
 }
 
 @test "a recorded contradiction holds in a shard that has no other evidence" {
-    absent
+    pending
     two_outcomes
     local arguments=(--impl "$(always '{"outcome": {"outcome": "delay"}}')" --known known.txt)
     echo 'violates one/absent' >known.txt
@@ -75,11 +75,11 @@ PYTHON
 }
 
 @test "repetitions of one case that contradict each other fail it" {
-    absent
+    pending
     fickle '{"outcome": "drop"}' '{"outcome": "delay"}'
     run -1 conform --impl 'python3 fickle.py' --cases corpus --repeat 2
     shows '^violates one/absent'
-    shows 'this contradicts absent-service-incoming=drop'
+    shows 'this contradicts pending-route-request=continue'
 }
 
 @test "a declared profile is enforced" {
@@ -223,7 +223,7 @@ PYTHON
     shows 'add `unsupported one/absent`'
     : >known.txt
     run -1 conform --impl "$(always '{"unsupported": "all"}')" --cases corpus --known known.txt
-    shows 'nothing was tested'
+    shows 'add `unsupported one/absent`'
 }
 
 @test "one list serves all suites" {

@@ -20,20 +20,24 @@ slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
 }
 
 @test "exhaustive: another reading passes unless it is excluded or inconsistent" {
-    local other="$router --reading forwarding-inactive=delay"
+    local other="$router --reading expiry-instant=live"
     run -0 slice --impl "$other"
-    shows 'forwarding-inactive: delay, not the preferred answer'
-    echo '{"readings": {"forwarding-inactive": "drop"}}' >profile.json
+    shows 'expiry-instant: live, not the preferred answer'
+    echo '{"readings": {"expiry-instant": "expired"}}' >profile.json
     run -1 slice --impl "$other" --profile profile.json
     run -1 slice --impl "$(alternating 2 "$router" "$other")"
-    [ "${lines[-1]}" = 'failed; inconsistent readings: forwarding-inactive' ]
+    [ "${lines[-1]}" = 'failed; inconsistent readings: expiry-instant' ]
+    run -1 slice --impl "$router --reading forwarding-inactive=delay"
 }
 
-@test "exhaustive: unsupported fails only with --strict" {
-    run -0 slice --impl "$(always '{"unsupported": "all"}')"
-    [ "${lines[-1]}" = 'nothing tested; 200 of 200 cases were not answered' ]
-    run -1 slice --impl "$(always '{"unsupported": "all"}')" --strict
-    [ "${lines[-1]}" = 'failed; 200 of 200 cases were not answered' ]
+@test "exhaustive: unsupported scenarios pass only with --no-strict, and only if others are answered" {
+    local nothing
+    nothing=$(always '{"unsupported": "all"}')
+    run -1 slice --impl "$(alternating 2 "$router" "$nothing")"
+    shows '--no-strict accepts them'
+    run -0 slice --impl "$(alternating 2 "$router" "$nothing")" --no-strict
+    run -1 slice --impl "$nothing" --no-strict
+    [ "${lines[-1]}" = 'failed; nothing tested; 200 of 200 cases were not answered' ]
 }
 
 @test "exhaustive: --list prints protocol requests, and shards partition them" {

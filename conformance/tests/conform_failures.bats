@@ -31,8 +31,8 @@ explain() { bash -c "ssbroute() { ${SSBROUTE@Q} \"\$@\"; }; $(command_in "$1")";
 # The reports have the opening of the terminal's report in $output, once.
 has_opening() {
     local opening
-    opening=$(sed -n '1,/^Likely cause/p' <<<"$output"; grep -A2 '^Likely cause' <<<"$output" | tail -n 2)
-    [[ $opening == 'Smallest failing scenario'*'Expected steps'*'Likely cause:'$'\nEXPIRY-1 '* ]]
+    opening=$(sed -n '1,/^Where the failures/p' <<<"$output"; grep -A3 '^Where the failures' <<<"$output" | tail -n 3)
+    [[ $opening == 'Smallest failing scenario'*'Expected steps'*'Likely cause:'$'\nEXPIRY-1 '*'Where the failures concentrate'* ]]
     split_failures
     [[ $(<failures/1) == *"$opening" ]]
     [[ $(sed -n 's/^# //p' r.tap) == "$opening"* ]]
@@ -46,6 +46,19 @@ has_opening() {
     for k in 1 2; do run run_with_bug --shard $k/2 --report json=$k.json; done
     run -1 "$SSBROUTE" report merge 2.json 1.json "${reports[@]}"
     has_opening
+}
+
+@test "every report counts the failures of a rule, also after a merge" {
+    local cases=(--filter 'rules/expiry/*' --filter 'examples/*') failing total line
+    for k in 1 2; do run -1 conform "${cases[@]}" --impl "$router --deviate expiry-ignored" --shard $k/2 --report json=$k.json; done
+    run -1 "$SSBROUTE" report merge 1.json 2.json "${reports[@]}" --report html=r.html --report json=r.json
+    failing=$(grep -c '^not ok' r.tap)
+    total=$("$SSBROUTE" cases "${cases[@]}" | grep -c '"rules":[^]]*"EXPIRY-1"')
+    line="EXPIRY-1: $failing of $total cases fail"
+    [ "$(grep -A1 '^Where the failures concentrate' <<<"$output" | tail -n 1)" = "    $line" ]
+    [ "$(grep -lF "$line" r.xml r.tap r.html | wc -l)" -eq 3 ]
+    python3 -c 'import json; print("{rule}: {failing} of {cases} cases fail".format(**json.load(open("r.json"))["failing_rules"][0]))' | grep -qxF "$line"
+    check_report report r.json
 }
 
 @test "a report on timelines has the likely cause, and no decide command" {
@@ -122,14 +135,14 @@ PYTHON
 
 # A corpus of three messages for the missing services S, t and u.
 three_absent() {
-    absent
+    pending
     for name in t u; do sed "s/\"S\"/\"$name\"/; s/\"one\"/\"$name\"/" corpus/one.json >corpus/$name.json; done
 }
 
 @test "an answer that only contradicts the other answers is not named as the expected one" {
     three_absent
     run -1 conform --cases corpus --impl "$(inconsistent_router delay drop)" --report html=r.html "${reports[@]}"
-    shows '^ +got drop; this contradicts absent-service-incoming=delay, which other answers show'
+    shows '^ +got drop; this contradicts pending-route-request=delay, which other answers show'
     echo "$output" >terminal
     run ! grep -E 'expected drop, got drop|Expected steps' terminal r.xml r.tap r.html
 }
@@ -138,7 +151,7 @@ three_absent() {
     three_absent
     run -1 conform --cases corpus --repeat 2 --jobs 1 --impl "$(inconsistent_router delay delay drop)" \
         --report html=r.html --report json=r.json "${reports[@]}"
-    shows '^ +got drop; this contradicts absent-service-incoming=delay'
+    shows '^ +got drop; this contradicts pending-route-request=delay'
     echo "$output" >terminal
     run -1 "$SSBROUTE" report merge r.json --report html=merged.html
     shows '^ +got drop; this contradicts'
@@ -149,7 +162,7 @@ three_absent() {
 @test "a contested answer that the others overrule keeps its expected steps" {
     three_absent
     run -1 conform --cases corpus --impl "$(inconsistent_router drop delay)"
-    shows '^ +expected drop, got delay.*this contradicts absent-service-incoming=drop'
+    shows '^ +expected drop, got delay.*this contradicts pending-route-request=continue'
     shows '^Expected steps to drop'
 }
 
@@ -215,7 +228,7 @@ print(json.dumps({**case, "id": sys.argv[1]}))' "$1"
     run -0 run_with_bug --update-known known.txt
     run -0 run_with_bug --known known.txt "${reports[@]}"
     grep -q 'known: violates' r.xml
-    run ! grep -E 'Smallest failing|Expected steps|Likely cause|ssbroute decide' r.xml r.tap
+    run ! grep -E 'Smallest failing|Expected steps|Likely cause|concentrate|ssbroute decide' r.xml r.tap
     run -1 conform --impl "$router --deviate expiry-ignored" --filter 'rules/expiry/*' --known known.txt "${reports[@]}"
     split_failures
     grep -q '^Smallest failing scenario' failures/1

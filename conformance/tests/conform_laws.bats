@@ -11,6 +11,11 @@ load conform
     shows '^14 laws passed, 0 failed$'
 }
 
+@test "an answer against the default profile fails before the laws are tested" {
+    run -1 conform --laws --impl "$router --answer permitted --reading absent-service-outgoing=drop"
+    shows '^failed: .*absent-service-outgoing=drop.*C-1.*--profile'
+}
+
 @test "each fault breaks its law, and the counterexample is small" {
     run -1 conform --timeout 60 --laws --impl "$router --answer permitted --deviate twelve-routes-seen \
         --deviate six-databases-seen --deviate choose-1-without-identifier --deviate expiry-ignored --deviate names-without-case"
@@ -58,12 +63,12 @@ load conform
     shows '^failed 4 of the control cases'
 }
 
-@test "an unsupported scenario skips one check, which fails only with --strict" {
+@test "an unsupported scenario skips one check, which fails unless the run has --no-strict" {
     local partial
     partial=$(alternating 8 "'$SSBROUTE' serve --no-contested" "$(always '{"unsupported": "this"}')")
-    run -0 conform --laws --impl "$partial"
+    run -0 conform --laws --no-strict --impl "$partial"
     shows ' laws passed, 0 failed; [0-9]+ of [0-9]+ checks skipped as unsupported$'
-    run -1 conform --laws --strict --impl "$partial"
+    run -1 conform --laws --impl "$partial"
 }
 
 @test "a law that could not be tested has not passed" {

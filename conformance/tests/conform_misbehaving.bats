@@ -138,7 +138,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 }
 
 @test "control characters do not reach the terminal" {
-    judged 0 "$(always '{"unsupported": "\u001b[31mred\u0007"}')" --report tap=r.tap
+    judged 1 "$(always '{"unsupported": "\u001b[31mred\u0007"}')" --report tap=r.tap
     shows '\\u001b\[31mred'
     run ! grep -q $'[\x1b\x07]' r.tap
 }

@@ -28,21 +28,27 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
     "$SSBROUTE" cases --timelines --filter '*/picked-at-the-last-resort' >cases.jsonl
     grep -q '"optional":"invalid-route"' cases.jsonl
     local rejecting=(--timelines --cases cases.jsonl --impl "$(always '{"error": "invalid route"}')")
-    run -0 conform "${rejecting[@]}"
-    shows 'picked-at-the-last-resort has an instance .* which breaks DEFINE-4'
+    run -1 conform "${rejecting[@]}"
+    shows ' 1 differs$'
     run -1 conform "${rejecting[@]}" --optional
+    shows ' 1 error$'
+    sed -i 's/,"optional":"invalid-route"//' cases.jsonl
+    run -1 conform "${rejecting[@]}"
+    shows ' 1 error$'
 }
 
 @test "an optional case does not count for --max-failures or --strict" {
     run -0 values --max-failures 1 --impl "$(other strict)"
-    local only=(--strict --filter errors/second-of-60 --errors --impl "$(always '{"unsupported": "this"}')")
+    local only=(--errors --filter errors/second-of-60 --filter errors/no-msdb
+        --impl "$router | sed -u '/:60/s/\"error\"/\"unsupported\"/'")
     run -0 conform "${only[@]}"
+    shows '1 conforms, 1 unsupported'
     run -1 conform "${only[@]}" --optional
 }
 
 @test "a run in which every case differs has tested nothing" {
-    run -0 conform --errors --filter errors/second-of-60 --impl "$drops"
-    shows '^nothing tested'
+    run -1 conform --errors --filter errors/second-of-60 --impl "$drops"
+    shows '^failed; nothing tested'
 }
 
 @test "reports mark optional cases, and merging keeps the result" {
@@ -100,26 +106,14 @@ precise_case() {
     printf '"instance": {"databases": [{"name": "msdb", "services": ["S"], "routes": [%s]}]}}, "permitted": [%s]}\n' "$2" "$3"
 }
 
-@test "a strict run of a user's cases fails if every answer is wrong and excused" {
-    precise_case local '{"name": "R", "address": "LOCAL"}' '{"outcome": "deliver", "database": "msdb"}' >cases.jsonl
-    run -1 conform --strict --cases cases.jsonl --impl "$drops" --report json=report.json
-    shows 'every answer was wrong'
-    run -1 "$SSBROUTE" report merge report.json
+@test "a user's case is required unless it is marked optional" {
+    precise_case remote '{"name": "R", "address": "TCP://a:4022"}' '{"outcome": "drop"}' >cases.jsonl
+    precise_case local '{"name": "R", "address": "LOCAL"}' '{"outcome": "deliver", "database": "msdb"}' >>cases.jsonl
+    run -0 conform --cases cases.jsonl --impl "$router"
+    run -1 conform --cases cases.jsonl --impl "$drops"
+    shows '1 conforms, 1 violates'
+    sed -i 's/"id": "local"/&, "optional": "time-precision"/' cases.jsonl
     run -0 conform --cases cases.jsonl --impl "$drops"
-    shows '1 wrong answer was excused.*time-precision.*--optional'
-    shows "local has the time '2026-03-01T08:00:00.000001Z'"
-    run -0 conform --strict --cases cases.jsonl --impl "$router"
-    shows_not excused
-    precise_case remote '{"name": "R", "address": "TCP://a:4022"}' '{"outcome": "drop"}' >>cases.jsonl
-    run -0 conform --strict --cases cases.jsonl --impl "$drops"
-    shows '1 wrong answer was excused'
-}
-
-@test "the first excused case names its invalid route and the rule, as text" {
-    local valid='{"name": "Valid", "address": "LOCAL"}' deliver='{"outcome": "deliver", "database": "msdb"}'
-    precise_case first "$valid"', {"name": "<b>", "address": "host:4022", "remote_service_name": "T"}' "$deliver" >cases.jsonl
-    precise_case second "$valid" "$deliver" >>cases.jsonl
-    run -0 conform --cases cases.jsonl --impl "$drops" --report html=report.html
-    shows "first has the route '<b>' in 'msdb', which breaks DEFINE-6: .*host:4022"
-    grep -q 'the route .*&lt;b&gt;.*DEFINE-6' report.html
+    shows '1 conforms, 1 differs'
+    run -1 conform --cases cases.jsonl --impl "$drops" --optional
 }

@@ -10,12 +10,21 @@ for name, reading in json.load(sys.stdin)["$defs"]["any_readings"]["properties"]
     print(name, reading["enum"][1], sep="=")' <"$root/spec/schema/profile.schema.json"
 }
 
+# declare_settled ID=ANSWER...: writes settled.json, with those of the answers that reverse the default profile.
+declare_settled() {
+    python3 -c 'import json, sys
+settled = json.load(sys.stdin)["readings"]
+print(json.dumps({"readings": dict(one.split("=") for one in sys.argv[1:] if one.split("=")[0] in settled)}))' "$@" \
+        <"$root/spec/profiles/default.json" >settled.json
+}
+
 # passes_with_readings OPTIONS ID=ANSWER...: `serve` passes both suites with these answers, and no others are inferred.
 passes_with_readings() {
     local options=$1 suite
     shift
+    declare_settled "$@"
     for suite in --no-derived --timelines; do
-        run -0 conform "$suite" --strict --impl "'$SSBROUTE' serve $options ${*/#/--reading }"
+        run -0 conform "$suite" --profile settled.json --impl "'$SSBROUTE' serve $options ${*/#/--reading }"
         sed -nE 's/^  (.*): (.*), not the preferred answer.*/\1=\2/p' <<<"$output"
     done >inferred
     diff <(printf '%s\n' "$@" | sort) <(printf '%s\n' "$@" | sort -u - inferred)

@@ -9,7 +9,7 @@ load conform
         python3 -c 'import json, sys; print(json.dumps(json.load(open(sys.argv[1]))["examples"][int(sys.argv[2])]))' \
             "$root/spec/schema/profile.schema.json" $number >profile.json
         check_report profile profile.json
-        judged 0 "'$SSBROUTE' serve --reading forwarding-inactive=delay" --profile profile.json
+        judged 0 "'$SSBROUTE' serve --profile profile.json" --profile profile.json
     done
 }
 
@@ -17,7 +17,7 @@ load conform
     judged 0 "$router" --report json=good.json
     judged 1 "$misbehaving crash" --report json=crash.json
     judged 1 "$misbehaving twice" --report json=garbage.json --repeat 2
-    judged 0 "$(always '{"unsupported": "all"}')" --report json=unsupported.json
+    judged 1 "$(always '{"unsupported": "all"}')" --report json=unsupported.json
     judged 1 "$drops" --report json=violates.json
     judged 0 "'$SSBROUTE' serve" --report json=sets.json
     conform --errors --impl "$router" --report json=errors.json
@@ -59,7 +59,7 @@ PYTHON
 
 @test "what an implementation writes cannot break a report" {
     local evil='<script>alert(1)</script>]]>\u0001\ud83d\ude00 # SKIP'
-    judged 0 "$(always "{\"unsupported\": \"$evil\"}")" --report junit=r.xml --report json=r.json --report html=r.html --report tap=r.tap
+    judged 1 "$(always "{\"unsupported\": \"$evil\"}")" --report junit=r.xml --report json=r.json --report html=r.html --report tap=r.tap
     python3 -c 'import json, xml.etree.ElementTree as xml; xml.parse("r.xml"); json.load(open("r.json"))'
     run ! grep -q '<script' r.html
     run ! grep -q 'unsupported # SKIP.*SKIP' r.tap
@@ -188,7 +188,7 @@ PYTHON
 }
 
 @test "merge finds a contradiction that no shard shows" {
-    absent
+    pending
     sed 's/"one"/"other"/; s/"S"/"T"/' corpus/one.json >corpus/other.json
     local delays
     delays=$(always '{"outcome": {"outcome": "delay"}}')
@@ -198,7 +198,7 @@ PYTHON
     echo "$output"
     [ "$status" -eq 1 ]
     shows '^violates other/absent'
-    shows 'this contradicts absent-service-incoming=drop'
+    shows 'this contradicts pending-route-request=continue'
 }
 
 @test "ctrl-c ends with what is known" {
@@ -255,7 +255,7 @@ PYTHON
 @test "an optional case that passes does not refute the likely cause" {
     local expired=rules/expiry/outgoing-earlier-today
     "$SSBROUTE" cases --filter "$expired" >cases.jsonl
-    "$SSBROUTE" cases --filter "$expired" | sed -E 's/"id":"[^"]*/&-microsecond/; s/("now":"[^"Z]*)/\1.000001/' >>cases.jsonl
+    "$SSBROUTE" cases --filter "$expired" | sed -E 's/"id":"[^"]*/"optional":"time-precision",&-microsecond/; s/("now":"[^"Z]*)/\1.000001/' >>cases.jsonl
     # It ignores lifetimes, except in the optional case.
     local lucky="sed -u '/[.]000001/!s/\"lifetime\":\"[^\"]*\"/\"lifetime\":null/g' | $router"
     run -1 conform --cases cases.jsonl --impl "$lucky"

@@ -42,9 +42,9 @@ load conform
 
 @test "a router that does what a passage says is not told that it violates the passage" {
     local first=(--cases "$examples" --filter '*/1-*/outgoing-service-absent') second=(--cases "$examples" --filter '*/2-*/outgoing-other-service-absent')
-    run -1 conform "${first[@]}" --impl "$drops" --profile "$root/spec/profiles/preferred.json" --report json=report.json --report html=report.html
+    run -1 conform "${first[@]}" --impl "$drops" --report json=report.json --report html=report.html
     shows '^violates .*Example 1 ¶2 says drop, but .* see C-1'
-    shows_not Microsoft
+    shows_not "Microsoft's Example"
     grep -q 'Example 1 ¶2 says drop' report.html
     run -1 "$SSBROUTE" report merge report.json
     shows 'Example 1 ¶2 says drop'
@@ -57,20 +57,6 @@ load conform
     shows "^violates .*Microsoft's Example 1 ¶2"
 }
 
-@test "an answer that agrees with its passage but contradicts the other answers is not attributed to Microsoft" {
-    cat >mostly_drops.py <<'EOF'
-import json, sys
-for line in sys.stdin:
-    request = json.loads(line)
-    reply = {"id": request.get("id"), "outcome": {"outcome": "delay" if "OrderPartsRoute" in line else "drop"}}
-    print(json.dumps({"protocol": 1, "implementation": "mostly drops", "version": "1"} if "protocol" in request else reply), flush=True)
-EOF
-    run -1 conform --cases "$examples" --filter '*/[17]-*/outgoing-service-absent' --filter '*/2-*/outgoing-other-service-absent' \
-        --impl 'python3 mostly_drops.py'
-    shows '^violates .*the answer agrees with Example 2 ¶3'
-    shows_not "^violates .*Microsoft"
-}
-
 @test "failures name three inferences, with the sources in the specification" {
     local marked rule source
     marked=$(awk '/^### /{rule=$2} /^- \*\*Source:/{source=$0} /^- \*\*Inferred:/{print rule, source}' "$root/spec/routing.md" | tr -d '*`')
@@ -80,11 +66,15 @@ EOF
     while read -r rule source; do grep "^$rule " <<<"$marked" | grep -qF "$source"; done <named
 }
 
-@test "a router that swaps drop and delay is contested by reading, and fails the preferred profile" {
-    local swapped=(--cases "$examples" --impl "$router --reading absent-service-outgoing=drop --reading absent-service-incoming=delay")
-    run -0 conform "${swapped[@]}"
-    shows '^[0-9]+ contested cases need absent-service-outgoing=drop'
-    shows '^[0-9]+ contested cases need absent-service-incoming=delay'
-    shows_not 'not conform'
-    run -1 conform "${swapped[@]}" --profile "$root/spec/profiles/preferred.json"
+@test "a router that swaps drop and delay fails with the passages, until a profile declares its answer" {
+    local swapped=(--transcribed --impl "$router --reading absent-service-outgoing=drop")
+    run -1 conform "${swapped[@]}"
+    shows 'only under absent-service-outgoing=drop, but Microsoft.s examples .*\(C-1\)'
+    shows_not 'the profile declares'
+    grep -m 1 -o '{"readings".*' <<<"$output" >printed.json
+    run -0 conform "${swapped[@]}" --profile printed.json
+    echo '{"readings": {"expiry-instant": "expired"}}' >unrelated.json
+    run -1 conform "${swapped[@]}" --profile unrelated.json
+    run -1 "$SSBROUTE" fuzz --seed 1 --first --impl "${swapped[2]}"
+    shows 'C-1'
 }

@@ -9,7 +9,7 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 @test "conform and harness.py tolerate the same replies" {
     local harness=(python3 "$root/packaging/suite/harness.py") options counts
     "$SSBROUTE" cases --no-derived | grep -v '"optional"' >cases.jsonl
-    for options in rejects-mirror drops-loop 'drops-loop --answer permitted --reading no-match-incoming=drop'; do
+    for options in rejects-mirror drops-loop 'drops-loop --answer permitted --reading expiry-instant=live'; do
         run -0 conform --strict --cases cases.jsonl --impl "$(emulator --deviate "$options")"
         counts=$(grep -oE ' [0-9]+ conforms, .* differs' <<<"$output")
         run -0 "${harness[@]}" cases.jsonl sh -c "$(emulator --deviate "$options")"
@@ -41,33 +41,27 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 
 @test "a timeline may be rejected only if it starts with the route of example 3" {
     local rejecting=(--timelines --impl "$(always '{"error": "invalid route"}')")
-    run -0 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*'
-    shows '^nothing tested'
+    run -1 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*'
+    shows ' ([0-9]+) cases?, \1 differs$'
+    run -0 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*' --update-known known.txt
     run -1 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*' --optional
     run -1 conform "${rejecting[@]}" --filter 'timelines/failover/*'
 }
 
-@test "an older list with a tolerated case passes with a note, and an update removes the line" {
+@test "an older list with a tolerated error holds only as long as the error does" {
     local example=(--no-derived --filter 'errata/c-6/*')
     printf 'complete decisions edition 4\nerror errata/c-6/outgoing-route-as-printed\n' >known.txt
-    run -0 conform "${example[@]}" --impl "$(both)" --known known.txt --report json=report.json
-    shows '^note: known.txt lists 1 passing case'
-    run -0 "$SSBROUTE" report merge report.json
-    shows '^note: '
+    run -0 conform "${example[@]}" --impl "$(both)" --known known.txt
     run -1 conform "${example[@]}" --impl "$router" --known known.txt
-    run -0 conform "${example[@]}" --impl "$(both)" --update-known known.txt
-    run ! grep -q '^error' known.txt
+    sed -i 's/^error/violates/' known.txt
+    run -1 conform "${example[@]}" --impl "$(both)" --known known.txt
+    shows 'known.txt:2: remove `violates'
 }
 
-@test "only an older list may name a timeline that the corrected judge passes" {
+@test "a list of an older edition fails if it names a timeline that passes" {
     local late=timelines/return-path/acknowledgement-after-the-lifetime
-    local silent="python3 ${here@Q}/test_implementations/timelines.py ${golden@Q}/timelines/return-path.json nothing"
-    local broker="python3 ${root@Q}/conformance/implementations/python/broker.py"
     printf 'complete timelines edition 4\nviolates %s\n' $late >known.txt
-    run -0 conform --timelines --filter $late --impl "$broker" --known known.txt
-    shows "^note: .*$late"
-    run -0 conform --timelines --filter $late --impl "$silent" --update-known known.txt
-    run -1 conform --timelines --filter $late --impl "$broker" --known known.txt
+    run -1 conform --timelines --filter $late --impl "python3 ${root@Q}/conformance/implementations/python/broker.py" --known known.txt
     shows 'remove `violates'
 }
 

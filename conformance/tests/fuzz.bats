@@ -88,10 +88,10 @@ fuzz() {
 }
 
 @test "fuzz says how many scenarios were not answered" {
-    fuzz --impl "$(always '{"unsupported": "everything"}')" --cases 30 --seed 1
-    [ "$status" -eq 0 ]
+    fuzz --impl "$(always '{"unsupported": "everything"}')" --cases 30 --seed 1 --no-strict
+    [ "$status" -eq 1 ]
     shows '30 scenarios asked, .*; 30 not answered \(unsupported\)$'
-    shows '^nothing tested; '
+    shows '^failed; nothing tested; '
 }
 
 @test "each seed of fuzz asks other scenarios" {
@@ -108,7 +108,7 @@ for line in sys.stdin:
         print('{"protocol": 1, "implementation": "notes", "version": "1"}', flush=True)
 PYTHON
         fuzz --impl "python3 note-$seed.py" --seed $seed --cases 200
-        [ "$status" -eq 0 ]
+        shows '200 scenarios asked'
     done
     # The smallest scenarios may come twice.
     [ "$(sort -u asked-1 | comm -12 - <(sort -u asked-2) | wc -l)" -lt 20 ]
@@ -131,8 +131,9 @@ PYTHON
     done
 }
 
-@test "unsupported scenarios fail a strict search" {
-    run -0 "$SSBROUTE" fuzz --seed 1 --cases 5 --strict --impl "$router"
-    run -1 "$SSBROUTE" fuzz --seed 1 --cases 5 --strict --impl "$(always '{"unsupported": "all"}')"
-    [ "${lines[-1]}" = 'failed; 5 of 5 cases were not answered' ]
+@test "unsupported scenarios fail a search, unless it has --no-strict" {
+    local partial=(fuzz --seed 1 --cases 6 --impl "$(alternating 2 "$router" "$(always '{"unsupported": "all"}')")")
+    run -1 "$SSBROUTE" "${partial[@]}"
+    [ "${lines[-1]}" = 'failed; 3 of 6 cases were not answered' ]
+    run -0 "$SSBROUTE" "${partial[@]}" --no-strict
 }

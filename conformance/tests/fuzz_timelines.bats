@@ -107,16 +107,6 @@ exits() {
     exits 1 conform "${slow[@]}" --cases found --impl "$broker --deviate never-resends"
 }
 
-@test "a list of edition 6 gets a note for a case that loses a copy in flight" {
-    local lossy="python3 ${root@Q}/conformance/implementations/python/broker.py --vary lossy-network"
-    local id=timelines/failover/initiator-fails-over
-    printf 'complete timelines edition 6\nviolates %s\n' $id >known.txt
-    exits 0 conform --timelines --filter $id --impl "$lossy" --known known.txt
-    shows "^note: .*$id"
-    printf 'complete timelines edition 7\nviolates %s\n' $id >known.txt
-    exits 1 conform --timelines --filter $id --impl "$lossy" --known known.txt
-}
-
 @test "every report states the level" {
     for level in steps deliveries; do
         exits 0 conform --timelines --filter '*/failover/*' --impl "$(edited "$level" none)" \
@@ -159,6 +149,18 @@ PYTHON
     sed 's/"match_again_after": 20/"match_again_after": 21/' own.json >other.json
     exits 2 report merge own.json other.json
     [[ $stderr == *'the set of declared parameters differs'* ]]
+}
+
+@test "declared parameters: a handshake cannot turn resending or forwarding off" {
+    local parameters broker
+    for parameters in '{"resend_after":[]}' '{"forward_limit":0}'; do
+        broker="python3 ${root@Q}/conformance/implementations/python/broker.py --parameters '$parameters'"
+        exits 1 conform --timelines --filter '*/both-claim/*' --impl "$broker" --update-known known.txt
+        shows '^check failed parameters: .* off'
+        exits 1 fuzz --timelines --seed 1 --cases 2 --impl "$broker"
+        shows '^check failed parameters: .* off'
+    done
+    exits 0 conform --transcribed --impl "$broker"
 }
 
 @test "declared parameters: each compared implementation gets its own timelines" {

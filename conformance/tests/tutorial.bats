@@ -34,7 +34,7 @@ for request in map(json.loads, sys.stdin):
     reply = declined if "scenario" in request else refusal
     print(json.dumps(greeting if "protocol" in request else reply | {"id": request["id"]}), flush=True)
 PYTHON
-    judged 0 'python3 from_help.py'
+    judged 0 'python3 from_help.py' --update-known known.txt
     python3 from_help.py record >log.jsonl
     run -0 "$SSBROUTE" check-decisions log.jsonl
     for outcome in deliver send forward delay drop; do grep -q "^  {\"outcome\": \"$outcome\"" help.txt; done
@@ -47,13 +47,12 @@ PYTHON
     cd empty
     block python 1 >adapter.py
     block json 1 >profile.json
-    cp "$root/spec/profiles/preferred.json" .
     ln -s "$root/conformance" .
 
     # The adapter that knows nothing, and the one that answers something.
     run sh -c "$(block sh 1)"
     printf '%s\n' "$output"
-    [ "$status" -eq 0 ]
+    [ "$status" -eq 1 ]
     shows_block 1
     { sed '/^def route/,$d' adapter.py; block python 2; echo; sed -n '/^for line/,$p' adapter.py; } >second.py
     mv second.py adapter.py
@@ -62,7 +61,7 @@ PYTHON
     [ "$status" -eq 1 ]
     shows_block 2
     shows_not 'Likely cause'
-    [ "$(wc -l <<<"$output")" -le 40 ]
+    [ "$(wc -l <<<"$output")" -le 48 ]
 
     # No command is refused.
     local number=1 command count=0

@@ -144,7 +144,8 @@ TEST(Verdict, NamesEveryMinimalChangeThatPermitsAReply) {
     std::string const either =
         "only under forwarding-inactive=delay or under absent-service-incoming=delay, no-match-incoming=drop";
     EXPECT_THAT(explanation({}), EndsWith(either));
-    EXPECT_THAT(explanation({alone | pair, 0}), HasSubstr(either + ", and the profile declares"));
+    EXPECT_THAT(explanation({alone | pair, 0}), HasSubstr(either + ", but Microsoft's"));
+    EXPECT_THAT(explanation({alone | pair, 0}), EndsWith(R"({"readings":{"forwarding-inactive":"delay"}})"));
     EXPECT_THAT(explanation({pair, 0}), EndsWith("only under forwarding-inactive=delay"));
 }
 

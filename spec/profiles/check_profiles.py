@@ -49,6 +49,22 @@ def preferred_checks(program: str) -> dict[str, bool]:
     return {"preferred.json has the preferred answer to every reading": profile == schema_answers(0) and set(profile) == set(readings)}
 
 
+def default_checks(program: str) -> dict[str, bool]:
+    def conform(*readings: str) -> subprocess.CompletedProcess[bytes]:
+        adapter = shlex.join([program, "serve", *readings])
+        return subprocess.run([program, "conform", "--impl", adapter, "--filter", "readings/*", "--report", "json=-"], stdout=subprocess.PIPE, check=False)
+
+    profile, other = shipped("default"), schema_answers(1)
+    linked = re.findall(r"\]\(#([a-z-]+)\)", section("readings.md", "Readings that the suite requires").partition("\n\nThe others")[0])
+    checks = {
+        "default.json is what conform declares without a profile": json.loads(conform().stdout)["declared"] == profile,
+        "it has the preferred answers of the readings that the page lists": profile == {one: schema_answers(0)[one] for one in linked},
+    }
+    for reading in profile:
+        checks[f"the other answer to {reading} fails"] = conform(f"--reading={reading}={other[reading]}").returncode == 1
+    return checks
+
+
 def reported_checks(program: str) -> dict[str, bool]:
     def status(answers: Answers) -> int:
         return exit_status(program, "reported", [program, "serve"], answers, "--filter", "readings/*")
@@ -124,7 +140,7 @@ def literal_checks(program: str) -> dict[str, bool]:
 
 
 def main(program: str, *profiles: str) -> None:
-    checks_of = {"preferred": preferred_checks, "reported": reported_checks, "literal": literal_checks}
+    checks_of = {"default": default_checks, "preferred": preferred_checks, "reported": reported_checks, "literal": literal_checks}
     checks = {name: passed for profile in profiles for name, passed in checks_of[profile](program).items()}
     print(f"1..{len(checks)}")
     for number, (name, passed) in enumerate(checks.items(), 1):

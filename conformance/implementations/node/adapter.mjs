@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // A small, honest implementation for Node.js: it knows routes by service name and default routes, and says
 // `unsupported` where more is needed. The numbers are those of spec/routing.md.
+// Test it with --no-strict, or record its gaps with --update-known.
 import { createInterface } from "node:readline";
 
 class Unsupported extends Error {}

@@ -44,10 +44,11 @@ class Deduplication(unittest.TestCase):
     def test_each_bug_fails_its_shape(self):
         for name, shape in invariant_deviations.FAILING_SHAPES.items():
             with self.subTest(name):
-                run = conform(["--deviate", name, "--pick", "random"], "--deduplication")
-                self.assertEqual(run.returncode, 1, run.stdout + run.stderr)
-                self.assertIn(f"failed {shape}: copies of a route raise its share", run.stdout)
-                self.assertEqual("passed service-name" in run.stdout, shape != "service-name")
+                run = conform(["--deviate", name, "--pick", "random"], "--deduplication", "--report", "json=-")
+                self.assertEqual(run.returncode, 1, run.stderr)
+                cases = {case["id"].removeprefix("deduplication/"): case for case in json.loads(run.stdout)["cases"]}
+                self.assertIn("copies of a route raise its share", cases[shape]["explanation"])
+                self.assertEqual(cases["service-name"]["verdict"] == "conforms", shape != "service-name")
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     "$SSBROUTE" cases >scenario.jsonl
     "$SSBROUTE" cases --timelines >timeline.jsonl
     ids='import json, sys; print(*(c["id"] for c in map(json.loads, sys.stdin) if c[sys.argv[1]] and c["permitted"]), sep="\n")'
-    diff <(python3 -c "$ids" scenario <scenario.jsonl) <(conform --list)
+    diff <(python3 -c "$ids" scenario <scenario.jsonl) <(conform --list | grep -v ^deduplication/)
     diff <(python3 -c "$ids" timeline <timeline.jsonl) <(conform --list --timelines)
 }
 
