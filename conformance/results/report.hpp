@@ -71,8 +71,6 @@ struct CaseReport {
     bool is_only_inconsistent = false;
     /// Whether an answer to a user's case passes only because the profile replaces the listed outcomes.
     bool needs_profile = false;
-    /// Whether a set of histories passed against an unfinished search. Reports store only the caveat.
-    bool has_too_many_histories = false;
 };
 
 enum class Held : std::uint8_t { no, yes };

@@ -9,7 +9,6 @@
 #include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
-#include "delivery/simulation/histories.hpp"
 #include "formats/json/answer_json.hpp"
 #include "formats/json/explanation_json.hpp"
 #include "formats/json/timelines/history_json.hpp"
@@ -185,19 +184,6 @@ bool TimelineCase::needs_profile(Response const& response, Verdict verdict) cons
     if (declared_.answers == 0 || verdict == Verdict::differs) return false;
     auto const as_listed = adapted(original_, parameters_, timing_);
     return is_failure(conformance::judge(as_listed, response, declared_, timing_).verdict);
-}
-
-bool TimelineCase::has_too_many_histories(Response const& response, Verdict verdict) const {
-    if (!std::holds_alternative<AllHistories>(response)) return false;
-    auto answers = declared_.answers;
-    // Under the preferred answers, the case's own list replaces the search.
-    if (verdict == Verdict::conforms && answers == 0 && !golden_.permitted.empty()) return false;
-    if (verdict == Verdict::contested) {
-        auto const fit = reading_fit(golden_.timeline, response, timing_);
-        if (auto const change = fit.nearest(Fit::right, declared_, answers)) answers ^= change->fixed;
-    }
-    auto const search = delivery::explore(golden_.timeline, profile_over_time(answers));
-    return search.end != delivery::Histories::End::complete;
 }
 
 // ---- errors

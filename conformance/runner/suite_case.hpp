@@ -44,11 +44,6 @@ public:
     [[nodiscard]] virtual bool needs_profile(Response const& /*response*/, Verdict /*verdict*/) const {
         return false;
     }
-    /// Whether a passing response is a set of histories that could not be checked for completeness.
-    [[nodiscard]] virtual bool has_too_many_histories(Response const& /*response*/,
-                                                      Verdict /*verdict*/) const {
-        return false;
-    }
 
     /// The case is not built in, so its outcomes are the user's expectation, and it is required unless
     /// marked.
@@ -112,7 +107,6 @@ public:
     [[nodiscard]] CaseReport report() const override;
     [[nodiscard]] bool contradicts_oracle() const override;
     [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
-    [[nodiscard]] bool has_too_many_histories(Response const& response, Verdict verdict) const override;
 
 private:
     formats::GoldenTimeline const& original_;
