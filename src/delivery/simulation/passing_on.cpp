@@ -1,5 +1,6 @@
 #include "delivery/simulation/passing_on.hpp"
 
+#include <algorithm>
 #include <array>
 #include <tuple>
 #include <utility>
@@ -7,6 +8,15 @@
 
 namespace ssbroute::delivery {
 namespace {
+
+// A copy that has been forwarded once for each forwarder, and is at a forwarder again, has passed one twice.
+bool proves_loop(Timeline const& timeline, ForwardingCount forwarded) {
+    auto const& all = timeline.instances();
+    auto const forwarders = std::count_if(all.begin(), all.end(), [](InstanceSetup const& one) {
+        return one.instance.message_forwarding() == MessageForwarding::enabled;
+    });
+    return forwarded >= static_cast<ForwardingCount>(forwarders);
+}
 
 // FORWARD-2. If message forwarding is enabled, an incoming message whose chosen address is not LOCAL is
 // forwarded to that address.
@@ -17,6 +27,10 @@ bool count_forward(Moment& now, Flight const& flight, ForwardingCount& forwarded
     if (discard_if_expired(now, flight)) return false;
     auto const passing = loop_2(forwarded, now.parameters(), now.profile.answer<ForwardLimit>());
     if (passing == PassingOn::passed_on) return true;
+    if (passing == PassingOn::goes_round && !proves_loop(now.timeline, forwarded)) {
+        ++forwarded;
+        return true;
+    }
 
     now.passes(RuleOverTime::loop_2);
     if (passing == PassingOn::goes_round)
