@@ -28,7 +28,7 @@ one_timeline() {
 }
 
 @test "timelines: who does not know them says so" {
-    over_time 0 "$router"
+    over_time 1 "$router"
     shows ': [0-9]+ cases, [0-9]+ unsupported$'
 }
 
@@ -40,7 +40,7 @@ one_timeline() {
     one_timeline 0 all-otherwise
     shows '^contested timelines/picked-identifier/'
     shows 'permitted only under picked-identifier=kept$'
-    one_timeline 0 unsupported
+    one_timeline 1 unsupported
     shows '1 unsupported$'
     one_timeline 1 all-but-the-last
     shows '^incomplete timelines/'
@@ -61,7 +61,7 @@ one_timeline() {
     run conform --timelines --cases "$golden" --list --filter '*/ring-of-t*'
     [ "$output" = "$(printf '%s\n' timelines/forward-limit/ring-of-two timelines/ring-of-three/ring-of-three)" ]
     over_time 2 "'$SSBROUTE' serve" --filter 'nothing/*'
-    [[ $stderr == *'no cases selected; check --cases, --filter and --shard'* ]]
+    [[ $stderr == *'--filter nothing/*: no case matches'* ]]
     over_time 0 "'$SSBROUTE' serve" --shard 1/2 --report json=1.json
     over_time 0 "'$SSBROUTE' serve" --shard 2/2 --report json=2.json
     over_time 0 "'$SSBROUTE' serve" --report json=whole.json
@@ -107,10 +107,56 @@ PYTHON
 
 broker="python3 ${BATS_TEST_DIRNAME@Q}/../implementations/python/broker.py"
 
-@test "timelines: keeping an expired route is a reading, which a profile can exclude" {
+@test "timelines: keeping an expired route is a reading, which only a profile can permit" {
     local filter=(--filter timelines/dynamic-routing/created-route-expires)
-    over_time 0 "$broker --reading expired-route-existing-conversation=kept" "${filter[@]}"
-    shows 'permitted only under expired-route-existing-conversation=kept$'
-    echo '{"readings": {"expired-route-existing-conversation": "ignored"}}' >profile.json
-    over_time 1 "$broker --reading expired-route-existing-conversation=kept" "${filter[@]}" --profile profile.json
+    over_time 1 "$broker --reading expired-route-existing-conversation=kept" "${filter[@]}"
+    shows 'only under expired-route-existing-conversation=kept, but Microsoft'
+    echo '{"readings": {"expired-route-existing-conversation": "kept"}}' >profile.json
+    over_time 0 "$broker --reading expired-route-existing-conversation=kept" "${filter[@]}" --profile profile.json
+}
+
+# own_timeline ROUTES EVENTS: the shop has these routes to the store, which has two addresses.
+own_timeline() {
+    cat >own.json <<JSON
+{"group": "own", "source": "", "cases": [{"id": "case", "title": "", "rules": []}],
+ "timeline": {"start": "2026-01-01T00:00:00Z",
+  "instances": [
+   {"name": "shop", "instance": {"addresses": ["TCP://shop:1"], "databases": [
+     {"name": "msdb", "routes": [{"name": "In", "address": "LOCAL"}]}, {"name": "Shop", "services": ["Orders"], "routes": [$1]}]}},
+   {"name": "store", "instance": {"addresses": ["TCP://store:1", "TCP://store:2"], "databases": [
+     {"name": "msdb", "routes": [{"name": "In", "address": "LOCAL"}]},
+     {"name": "Parts", "services": ["Stock"], "routes": [{"name": "Back", "address": "TCP://shop:1"}]}]}}],
+  "conversations": [{"id": "c", "instance": "shop", "database": "Shop", "from_service_name": "Orders", "to_service_name": "Stock"}],
+  "events": [$2]}}
+JSON
+}
+to_port() { printf '{"name": "Port%s", "address": "TCP://store:%s"}' "$1" "$1"; }
+burst() { printf '{"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m", "conversation": "c", "count": %s}' "$1"; }
+store_goes() { printf '{"at": "2026-01-01T00:00:00Z", "event": "instance-%s", "instance": "store"}' "$1"; }
+
+@test "timelines: your own timeline gets a quiet period, in which a missing retry shows" {
+    own_timeline "$(to_port 1)" "$(store_goes down), $(burst 1), $(store_goes up)"
+    run -0 conform --timelines --cases own.json --impl "$broker"
+    run -1 conform --timelines --cases own.json --impl "$broker --deviate never-retries"
+    shows 'incomplete at /history/'
+}
+
+@test "timelines: a set of histories that is too large to check is unsupported" {
+    local one="${SSBROUTE@Q} serve --sample 1"
+    local as_set="$one | sed -u -E 's/\"history\":(\[.*\])/\"histories\":[\1]/'"
+    own_timeline "$(to_port 1), $(to_port 2)" "$(burst 2)"
+    run -0 conform --timelines --cases own.json --impl "${SSBROUTE@Q} serve"
+    run -1 conform --timelines --cases own.json --impl "$as_set"
+    shows 'histories are missing'
+    # A gap among the histories that were found is certain.
+    own_timeline "$(to_port 1), $(to_port 2)" "$(burst 11)"
+    run -1 conform --timelines --cases own.json --impl "$as_set" --no-strict
+    shows 'histories are missing'
+    # Here only the acknowledgements have a choice, so the histories that were found show no gap.
+    own_timeline "$(to_port 1)" "$(burst 11)"
+    sed -i 's|"TCP://shop:1"\]|"TCP://shop:1", "TCP://shop:2"]|; s|{"name": "Back"|{"name": "Other", "address": "TCP://shop:2"}, &|' own.json
+    run -1 conform --timelines --cases own.json --impl "$as_set" --report json=report.json
+    shows 'unsupported'
+    grep -q 'cannot check that the set is complete' report.json
+    run -0 conform --timelines --cases own.json --impl "$one"
 }
