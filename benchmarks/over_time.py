@@ -32,18 +32,26 @@ def server(number: int, name: str, others: list[str]) -> dict[str, Any]:
         {"name": "Data", "service_broker_guid": identifier(number), "services": [name], "routes": routes}]}}
 
 
-def timeline(messages: int) -> dict[str, Any]:
-    """Branches send one message per second to the head office, cycling through the conversations."""
-    branches = [f"branch{number}" for number in range(BRANCHES)]
+def event(second: int, kind: str, **members: Any) -> dict[str, Any]:
+    return {"at": time_text(second), "event": kind, **members}
+
+
+def head_office(branch_count: int, conversations: int, events: list[dict[str, Any]]) -> dict[str, Any]:
+    branches = [f"branch{number}" for number in range(branch_count)]
     return {
         "start": time_text(0),
         "instances": [server(0, "head", branches)] + [server(number + 1, name, ["head"]) for number, name in enumerate(branches)],
-        "conversations": [{"id": f"c{number}", "instance": branches[number % BRANCHES], "database": "Data",
-                           "from_service_name": branches[number % BRANCHES], "to_service_name": "head"}
-                          for number in range(CONVERSATIONS)],
-        "events": [{"at": time_text(number), "event": "send", "message": f"m{number}", "conversation": f"c{number % CONVERSATIONS}"}
-                   for number in range(messages)],
+        "conversations": [{"id": f"c{number}", "instance": branches[number % branch_count], "database": "Data",
+                           "from_service_name": branches[number % branch_count], "to_service_name": "head"}
+                          for number in range(conversations)],
+        "events": events,
     }
+
+
+def timeline(messages: int) -> dict[str, Any]:
+    """Branches send one message per second to the head office, cycling through the conversations."""
+    return head_office(BRANCHES, CONVERSATIONS, [
+        event(number, "send", message=f"m{number}", conversation=f"c{number % CONVERSATIONS}") for number in range(messages)])
 
 
 def recorded(messages: int) -> Iterator[dict[str, Any]]:
@@ -73,6 +81,36 @@ def write_recording(path: Path, messages: int) -> Path:
     return path
 
 
+def queued_messages(count: int) -> dict[str, Any]:
+    return head_office(1, 1, [event(0, "instance-down", instance="head"), event(0, "send", message="m", conversation="c0", count=count),
+                              event(20, "instance-up", instance="head"), event(320, "advance")])
+
+
+def many_branches(count: int) -> dict[str, Any]:
+    return head_office(count, count, [event(number, "send", message=f"m{number}", conversation=f"c{number}") for number in range(count)])
+
+
+def broker_events(count: int) -> dict[str, Any]:
+    """The head office has as many services as events."""
+    result = head_office(1, 1, [event(number, ("broker-disabled", "broker-enabled")[number % 2], instance="head", database="Data")
+                                for number in range(count)])
+    result["instances"][0]["instance"]["databases"][1]["services"] += [f"service{number}" for number in range(count)]
+    return result
+
+
+def growth_lines(program: Path, measure: Measure) -> Iterator[tuple[str, float, float | None]]:
+    shapes = {"messages in an outage": queued_messages, "branches": many_branches, "broker events and services": broker_events}
+    with tempfile.TemporaryDirectory() as folder:
+        small, large = Path(folder, "small.json"), Path(folder, "large.json")
+        for name, shape in shapes.items():
+            small.write_text(json.dumps(shape(500)), encoding="utf-8")
+            large.write_text(json.dumps(shape(5_000)), encoding="utf-8")
+            runs = [[measure([program, "simulate", "--all", path]) for path in (small, large)] for _ in range(RUNS)]
+            for column, cost in enumerate(("time", "memory")):
+                ratio = statistics.median(many[column] / few[column] for few, many in runs)
+                yield f"{cost} of simulate --all, 5,000 {name} / 500", ratio, 15
+
+
 def lines(program: Path, measure: Measure) -> list[tuple[str, float, float | None]]:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
@@ -89,4 +127,5 @@ def lines(program: Path, measure: Measure) -> list[tuple[str, float, float | Non
         (f"megabytes to check {events:,} events", memory / 1e6, 150),
         (f"simulate {events:,} events, as text / as JSON", statistics.median(printed), None),
         (f"seconds for --what-if link-down, {CONVERSATIONS:,} conversations on {BRANCHES} links", links, None),
+        *growth_lines(program, measure),
     ]

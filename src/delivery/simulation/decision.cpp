@@ -1,6 +1,5 @@
 #include "delivery/simulation/decision.hpp"
 
-#include <cassert>
 #include <utility>
 #include <variant>
 
@@ -152,17 +151,17 @@ void decide(Moment& now, Flight flight) {
     }
     auto message = message_of(now, flight);
     auto instance = instance_with_requests(now, flight.at, message);
-    auto const scenario = Scenario::create(std::move(instance), std::move(message), now.state.now);
-    assert(scenario);
+    auto const& scenario = now.scenario.emplace(
+        Scenario::create(std::move(instance), std::move(message), now.state.now).value());
     // Only the transmission status and the reason need a trace. An empty trace gives neither.
     Observer untraced;
     TraceRecorder trace;
-    auto routed = route_copy(*scenario, flight.part == Part::message, now.profile, now.arbiter,
+    auto routed = route_copy(scenario, flight.part == Part::message, now.profile, now.arbiter,
                              now.statuses == Statuses::explained ? trace : untraced);
     now.decided = std::move(routed.decided);
-    now.reason = routing_reason(scenario->instance(), now.decided, trace.steps());
+    now.reason = routing_reason(scenario.instance(), now.decided, trace.steps());
     apply_outcome(now, std::move(flight), routed.outcome,
-                  expected_status(*scenario, routed.outcome, trace.steps()));
+                  expected_status(scenario, routed.outcome, trace.steps()));
 }
 
 }  // namespace ssbroute::delivery

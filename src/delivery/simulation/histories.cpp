@@ -9,73 +9,91 @@
 
 #include "delivery/simulation/network.hpp"
 #include "delivery/timeline/path_arbiter.hpp"
+#include "oracle/exploration.hpp"
 #include "oracle/sample.hpp"
 
 namespace ssbroute::delivery {
 namespace {
 
-// One way of one step.
-struct NextState {
-    History happened;
-    NetworkState after;
-    bool goes_on = false;
-};
-
-// Every way of the next step that can be told from the others.
-std::vector<NextState> ways_from(Network const& network, ProfileOverTime const& profile,
-                                 NetworkState const& state) {
-    std::vector<NextState> ways;
-    std::vector<std::string> keys;
-    PathArbiter arbiter(profile);
-    do {
-        NextState way{{}, state};
-        way.goes_on =
-            network.step(way.after, arbiter, [&](Observation const& one) { way.happened.push_back(one); });
-        auto key = key_of(way.after);
-        bool known = false;
-        for (std::size_t i = 0; i < ways.size() && !known; ++i)
-            known = keys[i] == key && ways[i].happened == way.happened;
-        if (known) continue;
-        keys.push_back(std::move(key));
-        ways.push_back(std::move(way));
-    } while (arbiter.move_on());
-    return ways;
-}
-
-// The states that can be reached, each once, and what happens between them.
+// The states before and after each choice, each once, and what happens between them. Copying and comparing a
+// state takes time proportional to its size, so the steps without a choice run in place.
 class Graph {
 public:
     struct Edge {
         History happened;
         std::size_t to;
+
+        friend bool operator==(Edge const&, Edge const&) = default;
     };
 
     Graph(Network const& network, ProfileOverTime const& profile, std::size_t most)
         : network_(network), profile_(profile), most_(most) {}
 
-    // False if the bound is reached.
-    bool build() {
+    Histories::End build() {
         static_cast<void>(place_of(network_.start()));
-        for (std::size_t i = 0; i < edges_.size(); ++i) {
-            auto const state = std::exchange(states_[i], {});
-            for (auto& way : ways_from(network_, profile_, *state)) {
-                if (!way.goes_on) {
-                    backlogs_.emplace(i, network_.backlog(way.after));
-                    continue;
-                }
-                auto const to = place_of(std::move(way.after));
-                edges_[i].push_back({std::move(way.happened), to});
-            }
-            if (edges_.size() > most_) return false;
+        for (std::size_t node = 0; node < edges_.size(); ++node) {
+            auto const state = std::exchange(states_[node], {}).value();
+            if (!run_to_choice(node, state) && !branch(node, state)) return Histories::End::too_many_ways;
+            if (size() > most_) return Histories::End::too_many_states;
         }
-        return true;
+        return Histories::End::complete;
     }
 
-    [[nodiscard]] std::size_t size() const { return edges_.size(); }
+    [[nodiscard]] std::size_t size() const { return edges_.size() + passed_states_; }
     [[nodiscard]] std::vector<Edge> const& from(std::size_t state) const { return edges_[state]; }
     [[nodiscard]] Backlog const& backlog(std::size_t final_state) const { return backlogs_.at(final_state); }
 
 private:
+    // Adds the edge to the next choice or to the end. Returns false if the first step has a choice.
+    bool run_to_choice(std::size_t node, NetworkState const& start) {
+        PathArbiter arbiter(profile_);
+        auto state = start;
+        History happened;
+        Listener const record = [&](Observation const& one) { happened.push_back(one); };
+        std::size_t steps = 0;
+        while (size() + steps <= most_ && network_.step(state, arbiter, record) && !arbiter.has_choice())
+            ++steps;
+        bool const is_end = !arbiter.has_choice();
+        if (steps == 0) {
+            if (is_end) backlogs_.emplace(node, network_.backlog(state));
+            return is_end;
+        }
+        if (!is_end) {
+            // A choice shows only once it is made, so the steps before it are repeated.
+            state = start;
+            happened.clear();
+            for (std::size_t i = 0; i < steps; ++i) network_.step(state, arbiter, record);
+        }
+        passed_states_ += steps - 1;
+        add_edge(node, std::move(happened), std::move(state));
+        return true;
+    }
+
+    // Adds an edge for each way of the next step. Returns false if its decision has too many.
+    bool branch(std::size_t node, NetworkState const& start) {
+        if (auto const scenario = network_.next_decision(start)) {
+            RoutingProcess process(*scenario);
+            Observer nobody;
+            if (!explore_within({}, process, profile_.decision, OtherReadings::left_out, nobody,
+                                [](WayTaken const&) {}))
+                return false;
+        }
+        PathArbiter arbiter(profile_);
+        do {
+            auto state = start;
+            History happened;
+            network_.step(state, arbiter, [&](Observation const& one) { happened.push_back(one); });
+            add_edge(node, std::move(happened), std::move(state));
+        } while (arbiter.move_on());
+        return true;
+    }
+
+    void add_edge(std::size_t node, History happened, NetworkState after) {
+        Edge edge{std::move(happened), place_of(std::move(after))};
+        auto& edges = edges_[node];
+        if (std::find(edges.begin(), edges.end(), edge) == edges.end()) edges.push_back(std::move(edge));
+    }
+
     std::size_t place_of(NetworkState state) {
         auto const [place, is_new] = places_.try_emplace(key_of(state), edges_.size());
         if (is_new) {
@@ -88,10 +106,11 @@ private:
     Network const& network_;
     ProfileOverTime const& profile_;
     std::size_t most_;
+    std::size_t passed_states_ = 0;  // within the edges
     std::unordered_map<std::string, std::size_t> places_;
     std::vector<std::vector<Edge>> edges_;
     std::unordered_map<std::size_t, Backlog> backlogs_;
-    std::vector<std::optional<NetworkState>> states_;  // until its ways were found
+    std::vector<std::optional<NetworkState>> states_;  // until its edges were found
 };
 
 std::string text_of(History const& history) {
@@ -151,13 +170,10 @@ Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Boun
                   Statuses statuses) {
     Network const network(timeline, profile, statuses);
     Graph graph(network, profile, bounds.states);
-    bool const is_whole = graph.build();
     Histories result;
+    result.end = graph.build();
     result.states = graph.size();
-    if (!is_whole) {
-        result.end = Histories::End::too_many_states;
-        return result;
-    }
+    if (result.end != Histories::End::complete) return result;
     Listing listing(graph, bounds.histories);
     if (!listing.list(0)) result.end = Histories::End::too_many_histories;
     result.histories = std::move(listing.found);

@@ -22,9 +22,10 @@ struct Bounds {
 struct Histories {
     /// No two of them can be told apart by who observes them.
     std::vector<History> histories;
-    /// Distinct states, each visited once.
+    /// The states visited. Equal states are merged only where there is a choice.
     std::size_t states = 0;
-    enum class End : std::uint8_t { complete, too_many_states, too_many_histories };
+    /// `too_many_ways`: one routing decision exceeds `Limits::ways`.
+    enum class End : std::uint8_t { complete, too_many_states, too_many_histories, too_many_ways };
     End end = End::complete;
     /// One for each history.
     std::vector<Backlog> backlogs = {};

@@ -133,6 +133,40 @@ TEST(HistoriesTest, AsManyStatesAsTheBoundAreNotTooMany) {
     EXPECT_EQ(explore(two_targets(3), {}, {.states = states - 1}).end, Histories::End::too_many_states);
 }
 
+TEST(HistoriesTest, RefusesADecisionWithMoreWaysThanTheOracleExplores) {
+    auto const mirrored_pairs = [](int count) {
+        std::vector<Route> routes;
+        for (int i = 0; i < 2 * count; ++i)
+            routes.push_back(route("R" + std::to_string(i))
+                                 .to("OrderParts")
+                                 .at("TCP://principal:" + std::to_string(1 + i / 2))
+                                 .mirrored_at("TCP://mirror:" + std::to_string(1 + i)));
+        return explore(messages_by(std::move(routes), 1), {});
+    };
+    EXPECT_THAT(mirrored_pairs(3).histories, SizeIs(6));
+    EXPECT_EQ(mirrored_pairs(40).end, Histories::End::too_many_ways);
+}
+
+// The last step of a message that passes three forwarders with a forward limit of 1, and then goes to `last`.
+ObservationKind end_of_chain(std::string const& last, ForwardLimit reading) {
+    auto const toward = [](std::string const& name) -> std::vector<Route> {
+        return {route("Next").to("OrderParts").at("TCP://" + name + ".example:4022")};
+    };
+    auto parts = messages_by(toward("a"), 1).parts();
+    parts.parameters.forward_limit = 1;
+    parts.instances.insert(parts.instances.end(), {forwarder("a", toward("b")), forwarder("b", toward("c")),
+                                                   forwarder("c", toward(last))});
+    ProfileOverTime profile;
+    profile.prefer(ReadingOverTime::forward_limit, static_cast<AnswerNumber>(reading));
+    return explore(Timeline::create(std::move(parts)).value(), profile).histories.at(0).back().kind;
+}
+
+TEST(HistoriesTest, OnlyALoopGoesRoundPastTheForwardLimit) {
+    EXPECT_EQ(end_of_chain("one", ForwardLimit::only_lifetime), ObservationKind::deliver);
+    EXPECT_EQ(end_of_chain("a", ForwardLimit::only_lifetime), ObservationKind::go_round);
+    EXPECT_EQ(end_of_chain("one", ForwardLimit::discards), ObservationKind::discard);
+}
+
 TEST(HistoriesTest, BoundsAreTold) {
     EXPECT_EQ(explore(two_targets(3), {}, {.states = 5}).end, Histories::End::too_many_states);
     auto const few = explore(two_targets(3), {}, {.histories = 7});

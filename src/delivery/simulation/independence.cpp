@@ -5,8 +5,9 @@
 #include <numeric>
 #include <optional>
 #include <set>
-#include <string>
 #include <utility>
+
+#include "delivery/timeline/message_index.hpp"
 
 namespace ssbroute::delivery {
 namespace {
@@ -68,31 +69,26 @@ std::vector<std::vector<std::size_t>> independent_conversations(Timeline const& 
     return result;
 }
 
-Timeline with_only(Timeline const& timeline, std::vector<std::size_t> const& conversations) {
-    auto parts = timeline.parts();
-    std::set<std::string> left_out;
-    std::set<std::string> left_out_batches;
-    auto const is_other = [&](Event const& event) {
-        if (auto const* send = std::get_if<SendMessage>(&event.kind)) {
-            bool const is_wanted =
-                std::binary_search(conversations.begin(), conversations.end(), send->conversation);
-            if (!is_wanted) (send->count ? left_out_batches : left_out).insert(send->message);
-            return !is_wanted;
-        }
-        auto const* acknowledge = std::get_if<Acknowledge>(&event.kind);
-        return acknowledge != nullptr &&
-               (left_out.contains(acknowledge->message) ||
-                left_out_batches.contains(acknowledge->message.substr(0, acknowledge->message.rfind('-'))));
-    };
-    auto const end = timeline.end();
-    std::vector<Event> events;
-    for (auto& event : parts.events)
-        if (!is_other(event)) events.push_back(std::move(event));
-    if (!parts.events.empty() && (events.empty() || events.back().at < end))
-        events.push_back({end, Advance{}});
-    parts.events = std::move(events);
-    // Removing messages cannot make a timeline invalid.
-    return Timeline::create(std::move(parts)).value();
+std::vector<Timeline> split(Timeline const& timeline, std::vector<std::vector<std::size_t>> const& groups) {
+    std::map<std::size_t, std::size_t> group_of;
+    for (std::size_t group = 0; group < groups.size(); ++group)
+        for (auto const conversation : groups[group]) group_of.emplace(conversation, group);
+    MessageIndex const messages(timeline);
+    std::vector<std::vector<std::size_t>> events(groups.size());
+    for (std::size_t number = 0; number < timeline.events().size(); ++number) {
+        auto const& kind = timeline.events()[number].kind;
+        auto const* send = std::get_if<SendMessage>(&kind);
+        if (auto const* acknowledge = std::get_if<Acknowledge>(&kind))
+            send = &messages.send(messages.event(acknowledge->message).value());
+        if (send == nullptr)
+            for (auto& list : events) list.push_back(number);
+        else if (auto const found = group_of.find(send->conversation); found != group_of.end())
+            events[found->second].push_back(number);
+    }
+    std::vector<Timeline> result;
+    result.reserve(groups.size());
+    for (auto const& list : events) result.push_back(timeline.with_events(list));
+    return result;
 }
 
 }  // namespace ssbroute::delivery

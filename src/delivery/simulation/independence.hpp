@@ -12,7 +12,7 @@ namespace ssbroute::delivery {
 /// routes and route requests. The groups are ordered by their first members.
 std::vector<std::vector<std::size_t>> independent_conversations(Timeline const& timeline);
 
-/// The timeline without the messages of other conversations. `conversations` must be sorted.
-Timeline with_only(Timeline const& timeline, std::vector<std::size_t> const& conversations);
+/// For each group of conversations, the timeline without the messages of all others.
+std::vector<Timeline> split(Timeline const& timeline, std::vector<std::vector<std::size_t>> const& groups);
 
 }  // namespace ssbroute::delivery

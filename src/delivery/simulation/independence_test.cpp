@@ -44,7 +44,7 @@ TEST(IndependenceTest, DynamicRoutingGroupsConversationsWithTheSameService) {
     EXPECT_THAT(groups(conversations_with({asks})), ElementsAre(ElementsAre(0, 1, 2)));
 }
 
-TEST(IndependenceTest, WithOnlyRemovesTheEventsOfOtherConversations) {
+TEST(IndependenceTest, SplitRemovesTheEventsOfOtherConversations) {
     auto parts = conversations_with({});
     SendMessage many{"n", 1};
     many.count = 3;
@@ -54,11 +54,27 @@ TEST(IndependenceTest, WithOnlyRemovesTheEventsOfOtherConversations) {
                     {start, Acknowledge{"n-2"}},
                     {start.after_seconds(9), SendMessage{"o", 2}}};
     auto const timeline = Timeline::create(std::move(parts)).value();
-    auto const only = with_only(timeline, {0});
+    auto const timelines = split(timeline, {{0}, {1}});
+    auto const& only = timelines.at(0);
     EXPECT_THAT(only.events(), SizeIs(3));
     // cppcheck-suppress mismatchingContainerExpression; these are times
     EXPECT_EQ(only.end(), timeline.end());
-    EXPECT_THAT(with_only(timeline, {1}).events(), SizeIs(3));
+    EXPECT_THAT(timelines.at(1).events(), SizeIs(3));
+}
+
+TEST(IndependenceTest, SplitKeepsEachRouteChangeAtItsEvent) {
+    auto parts = conversations_with({});
+    parts.events = {{start, SendMessage{"m", 1}},
+                    {start, SendMessage{"n", 1}},
+                    {start, SendMessage{"o", 0}},
+                    {start, RouteCreated{{0, "Shop"}, route("R").to("Parts").at("TCP://b:1")}}};
+    auto const only = split(Timeline::create(std::move(parts)).value(), {{0}}).at(0);
+    auto const routes_after = [&](std::size_t events) {
+        Message const message{.origin_database = "Shop", .to_service_name = ServiceName("Parts")};
+        return only.instance_for(message, 0, events).database("Shop")->routes.size();
+    };
+    EXPECT_EQ(routes_after(1), 0U);
+    EXPECT_EQ(routes_after(2), 1U);
 }
 
 }  // namespace

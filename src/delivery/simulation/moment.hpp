@@ -11,6 +11,7 @@
 #include "delivery/simulation/network_state.hpp"
 #include "delivery/timeline/observation.hpp"
 #include "delivery/timeline/timeline.hpp"
+#include "model/scenario.hpp"
 #include "routing/arbiter.hpp"
 
 namespace ssbroute::delivery {
@@ -73,6 +74,8 @@ public:
     NetworkState& state;
     Arbiter& arbiter;
     Statuses statuses = Statuses::left_out;
+    /// The input and the result of this step's routing decision, if it has one.
+    std::optional<Scenario> scenario = std::nullopt;
     Decided decided = {};
     /// The reason for the steps that are recorded next.
     std::string reason = {};

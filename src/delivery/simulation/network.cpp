@@ -202,22 +202,9 @@ void next_waiting(Moment& now) {
     stop_waiting(now, std::move(waiting));
 }
 
-}  // namespace
-
-NetworkState Network::start() const {
-    NetworkState state{timeline_.start()};
-    for (InstanceNumber i = 0; i < timeline_.instances().size(); ++i) {
-        auto const pending = timeline_.instances()[i].instance.pending_route_requests();
-        if (!pending.empty())
-            state.requests.emplace(i, std::vector<ServiceName>(pending.begin(), pending.end()));
-    }
-    return state;
-}
-
-bool Network::step(NetworkState& state, Arbiter& arbiter, Listener const& listener) const {
-    Moment now(timeline_, profile_, state, arbiter);
-    now.statuses = statuses_;
-    auto const& events = timeline_.events();
+bool take_step(Moment& now) {
+    auto& state = now.state;
+    auto const& events = now.timeline.events();
     bool const is_event_left = state.events < events.size();
     bool const has_waited =
         !state.waiting.empty() && !events.empty() && state.waiting.begin()->first.first <= events.back().at;
@@ -233,8 +220,34 @@ bool Network::step(NetworkState& state, Arbiter& arbiter, Listener const& listen
     } else {
         return false;
     }
+    return true;
+}
+
+}  // namespace
+
+NetworkState Network::start() const {
+    NetworkState state{timeline_.start()};
+    for (InstanceNumber i = 0; i < timeline_.instances().size(); ++i) {
+        auto const pending = timeline_.instances()[i].instance.pending_route_requests();
+        if (!pending.empty())
+            state.requests.emplace(i, std::vector<ServiceName>(pending.begin(), pending.end()));
+    }
+    return state;
+}
+
+bool Network::step(NetworkState& state, Arbiter& arbiter, Listener const& listener) const {
+    Moment now(timeline_, profile_, state, arbiter);
+    now.statuses = statuses_;
+    if (!take_step(now)) return false;
     for (auto const& observation : now.take()) listener(observation);
     return true;
+}
+
+std::optional<Scenario> Network::next_decision(NetworkState state) const {
+    PathArbiter arbiter(profile_);
+    Moment now(timeline_, profile_, state, arbiter);
+    take_step(now);
+    return std::move(now.scenario);
 }
 
 Backlog Network::backlog(NetworkState& state) const {

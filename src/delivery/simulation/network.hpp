@@ -19,6 +19,8 @@ public:
     [[nodiscard]] NetworkState start() const;
     /// One step: a decision about one message, or an event. False if nothing is left until the last event.
     bool step(NetworkState& state, Arbiter& arbiter, Listener const& listener) const;
+    /// The input of the next step's routing decision, if it has one.
+    [[nodiscard]] std::optional<Scenario> next_decision(NetworkState state) const;
     /// The messages that are still queued after the last step.
     [[nodiscard]] Backlog backlog(NetworkState& state) const;
 

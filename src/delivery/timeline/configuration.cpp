@@ -77,6 +77,15 @@ Configuration::Configuration(std::vector<InstanceSetup> const& setups) {
     index_addresses();
     number_databases();
     synchronize_mirrors();
+    index_services();
+}
+
+void Configuration::index_services() {
+    auto services = std::make_shared<std::set<std::pair<TableNumber, ServiceName>>>();
+    for (auto const& [place, number] : databases_->tables)
+        for (auto const& service : instances_[place.instance]->configured_.database(place.database)->services)
+            services->emplace(number, service);
+    services_ = std::move(services);
 }
 
 void Configuration::index_addresses() {
@@ -172,8 +181,18 @@ std::set<InstanceNumber> Configuration::hosts(DatabaseNumber number) const {
 }
 
 bool Configuration::lists_service(Endpoint const& place, ServiceName const& service) const {
-    auto const& services = instances_[place.instance]->configured_.database(place.database)->services;
-    return std::find(services.begin(), services.end(), service) != services.end();
+    return services_->contains({table(place), service});
+}
+
+std::vector<Database const*> Configuration::databases_listing(InstanceNumber number,
+                                                              ServiceName const& service) const {
+    auto const& now = *instances_[number];
+    auto const indexed = now.effective_.databases_listing(service);
+    std::vector result(indexed.begin(), indexed.end());
+    if (now.has_services_) return result;
+    for (auto const& database : now.effective_.databases())
+        if (lists_service({number, database.name}, service)) result.push_back(&database);
+    return result;
 }
 
 std::optional<BrokerIdentifier> const& Configuration::identifier(DatabaseNumber number,
@@ -193,16 +212,21 @@ bool Configuration::claims(InstanceNumber number, std::optional<BrokerIdentifier
     for (auto const& one : now.mirrored_databases) {
         auto const* database = now.configured_.database(one.name);
         if (database == nullptr) continue;
-        auto const& services = database->services;
         bool const is_target = identifier && database->service_broker_guid
                                    ? *identifier == *database->service_broker_guid
-                                   : std::find(services.begin(), services.end(), service) != services.end();
+                                   : lists_service({number, one.name}, service);
         if (is_target) return one.role == MirrorRole::principal;
     }
     return now.role == MirrorRole::principal;
 }
 
 Expected<void> Configuration::replace(InstanceNumber number, InstanceState now) {
+    if (services_) {
+        auto parts = parts_of(now.configured_);
+        for (auto& database : parts.databases) database.services = std::vector<ServiceName>();
+        now.configured_ = Instance::create(std::move(parts)).value();
+        now.has_services_ = false;
+    }
     auto view = now.routing_view();
     if (!view) return fault("", view.error().message);
     now.effective_ = std::move(*view);
@@ -348,10 +372,11 @@ Expected<void> Configuration::move(DatabaseMoved const& event) {
 }
 
 Expected<void> Configuration::apply(EventKind const& event) {
-    return std::visit(Match{[&](InstanceReach const& one) {
-                                auto now = *instances_[one.instance];
-                                now.reach = one.reach;
-                                return replace(one.instance, std::move(now));
+    return std::visit(Match{[&](InstanceReach const& one) -> Expected<void> {
+                                auto now = std::make_shared<InstanceState>(*instances_[one.instance]);
+                                now->reach = one.reach;
+                                instances_[one.instance] = std::move(now);
+                                return {};
                             },
                             [&](LinkReach const& one) -> Expected<void> {
                                 if (one.reach == Reach::down)

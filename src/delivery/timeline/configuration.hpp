@@ -54,6 +54,8 @@ private:
     Instance configured_;
     // Mirroring roles are applied, and no route request is pending.
     Instance effective_;
+    // Once an event changes the databases, both omit the services, which would be copied at every event.
+    bool has_services_ = true;
 };
 
 /// Whether the host is `localhost`, `127.0.0.1` or `[::1]`.
@@ -87,6 +89,8 @@ public:
     [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber number) const;
     /// The database must exist.
     [[nodiscard]] bool lists_service(Endpoint const& place, ServiceName const& service) const;
+    [[nodiscard]] std::vector<Database const*> databases_listing(InstanceNumber number,
+                                                                 ServiceName const& service) const;
     /// The broker identifier of the database that `place` finds.
     [[nodiscard]] std::optional<BrokerIdentifier> const& identifier(DatabaseNumber number,
                                                                     InstanceNumber last) const;
@@ -111,6 +115,7 @@ private:
     void index_addresses();
     void number_databases();
     void synchronize_mirrors();
+    void index_services();
     template <typename Change>
     Expected<void> change(Endpoint const& place, Change const& change);
     template <typename Change>
@@ -123,6 +128,8 @@ private:
 
     std::vector<std::shared_ptr<InstanceState const>> instances_;
     std::shared_ptr<Databases const> databases_;
+    // Null during construction.
+    std::shared_ptr<std::set<std::pair<TableNumber, ServiceName>> const> services_;
     // The instances that can have each address, in order. A listener's address follows the principal.
     std::shared_ptr<std::multimap<Address, InstanceNumber> const> address_owners_;
     std::set<std::pair<InstanceNumber, InstanceNumber>> links_down_;

@@ -22,6 +22,9 @@ public:
     }
     AnswerNumber answer(Reading reading) override { return profile_.answer(reading); }
 
+    /// Whether a run has met a pick with several alternatives.
+    [[nodiscard]] bool has_choice() const { return !path_.empty(); }
+
     /// Advances to the next combination of picks. Returns false after the last one.
     bool move_on() {
         asked_ = 0;

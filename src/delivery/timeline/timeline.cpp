@@ -96,6 +96,7 @@ std::optional<Error> fault_of_messages(EventKind const& event, SentMessages& sen
 // The part of the instance that a decision can look at: the databases in `tables`, with those routes, and the
 // databases in which it can locate the service.
 Instance excerpt_of(Instance const& whole, Message const& message,
+                    std::vector<Database const*> const& listing_service,
                     std::map<Database const*, RoutingTable> const& tables) {
     auto const& service = message.to_service_name;
     std::map<Database const*, std::vector<ServiceName>> services;
@@ -103,7 +104,7 @@ Instance excerpt_of(Instance const& whole, Message const& message,
         if (!identifier) return;
         for (auto const* database : whole.databases_listing(*identifier)) services.try_emplace(database);
     };
-    for (auto const* database : whole.databases_listing(service)) services[database] = {service};
+    for (auto const* database : listing_service) services[database] = {service};
     add_identified(message.to_broker_instance);
     for (auto const& [database, table] : tables) {
         services.try_emplace(database);
@@ -125,13 +126,16 @@ Instance excerpt_of(Instance const& whole, Message const& message,
 
 Expected<Timeline> Timeline::create(TimelineParts parts) {
     if (auto fault = fault_of_names(parts)) return tl::unexpected(std::move(*fault));
-    Timeline timeline(std::move(parts));
-    auto now = std::make_shared<Configuration const>(timeline.parts_.instances);
-    timeline.configurations_.push_back(now);
+    Timeline timeline(
+        std::make_shared<Shared>(Shared{parts.start, std::move(parts.parameters), std::move(parts.instances),
+                                        std::move(parts.conversations)}));
+    timeline.events_ = std::move(parts.events);
+    auto now = std::make_shared<Configuration const>(timeline.instances());
+    timeline.versions_.push_back({now, 0});
     SentMessages sent;
-    auto last = timeline.parts_.start;
-    for (std::size_t i = 0; i < timeline.parts_.events.size(); ++i) {
-        auto const& event = timeline.parts_.events[i];
+    auto last = timeline.start();
+    for (std::size_t i = 0; i < timeline.events_.size(); ++i) {
+        auto const& event = timeline.events_[i];
         auto const at = [&](Error error) {
             return tl::unexpected(
                 Error{fmt::format("/events/{}{}", i, error.where), std::move(error.message)});
@@ -142,7 +146,7 @@ Expected<Timeline> Timeline::create(TimelineParts parts) {
         last = event.at;
         if (auto fault = fault_of_messages(event.kind, sent)) return at(std::move(*fault));
         if (auto const* acknowledge = std::get_if<Acknowledge>(&event.kind))
-            timeline.acknowledged_.insert(acknowledge->message);
+            timeline.shared_->acknowledged.insert(acknowledge->message);
         if (auto const* table = changed_table(event.kind)) {
             if (auto changed = timeline.change_routes(*table, i); !changed)
                 return at(std::move(changed.error()));
@@ -151,9 +155,23 @@ Expected<Timeline> Timeline::create(TimelineParts parts) {
             if (auto applied = next->apply(event.kind); !applied) return at(std::move(applied.error()));
             now = std::move(next);
         }
-        timeline.configurations_.push_back(now);
+        timeline.versions_.push_back({now, i + 1});
     }
     return timeline;
+}
+
+Timeline Timeline::with_events(std::vector<std::size_t> const& numbers) const {
+    Timeline result(shared_);
+    result.versions_.push_back(versions_.front());
+    for (auto const number : numbers) {
+        result.events_.push_back(events_[number]);
+        result.versions_.push_back(versions_[number + 1]);
+    }
+    if (!events_.empty() && (numbers.empty() || result.end() < end())) {
+        result.events_.push_back({end(), Advance{}});
+        result.versions_.push_back(versions_.back());
+    }
+    return result;
 }
 
 // Changes every copy of the database. Only the named copy has to accept the change.
@@ -163,16 +181,16 @@ Expected<void> Timeline::change_routes(Endpoint const& table, std::size_t event)
     if (!copies) return tl::unexpected(copies.error());
     for (auto const& copy : *copies) {
         auto const& initial = network.instance(copy.instance).effective_.database(copy.database)->routes;
-        auto& history = tables_.try_emplace(network.table(copy), initial).first->second;
-        if (auto applied = history.apply(parts_.events[event].kind, event + 1); !applied && copy == table)
+        auto& history = shared_->tables.try_emplace(network.table(copy), initial).first->second;
+        if (auto applied = history.apply(events_[event].kind, event + 1); !applied && copy == table)
             return applied;
     }
     return {};
 }
 
 TableHistory const* Timeline::history_of(Endpoint const& table, std::size_t events) const {
-    auto const found = tables_.find(after(events).table(table));
-    return found == tables_.end() ? nullptr : &found->second;
+    auto const found = shared_->tables.find(after(events).table(table));
+    return found == shared_->tables.end() ? nullptr : &found->second;
 }
 
 // An outgoing message can use msdb's table too (LOOP-1).
@@ -180,27 +198,30 @@ std::size_t Timeline::last_route_change(InstanceNumber at, std::string const* or
                                         ServiceName const& service,
                                         std::optional<BrokerIdentifier> const& identifier,
                                         std::size_t events) const {
-    if (tables_.empty()) return 0;
+    if (shared_->tables.empty()) return 0;
     auto const last_in = [&](std::string const& database) {
         auto const* history = history_of({at, database}, events);
-        return history == nullptr ? 0 : history->last_change(service, identifier, events);
+        return history == nullptr ? 0 : history->last_change(service, identifier, versions_[events].number);
     };
     return std::max(last_in("msdb"), origin == nullptr ? 0 : last_in(*origin));
 }
 
 Instance Timeline::instance_for(Message const& message, InstanceNumber at, std::size_t events) const {
-    auto const& whole = after(events).instance(at).effective_;
+    auto const& state = after(events).instance(at);
+    auto const& whole = state.effective_;
     auto const* origin = message.origin_database ? &*message.origin_database : nullptr;
-    if (last_route_change(at, origin, message.to_service_name, message.to_broker_instance, events) == 0)
+    if (state.has_services_ &&
+        last_route_change(at, origin, message.to_service_name, message.to_broker_instance, events) == 0)
         return whole;
     std::map<Database const*, RoutingTable> tables;
     auto const add_table = [&](Database const& database) {
         auto const* history = history_of({at, database.name}, events);
-        tables.emplace(&database, history == nullptr ? database.routes : history->excerpt(message, events));
+        tables.emplace(&database, history == nullptr ? database.routes
+                                                     : history->excerpt(message, versions_[events].number));
     };
     add_table(whole.msdb());
     if (origin != nullptr) add_table(*whole.database(*origin));
-    return excerpt_of(whole, message, tables);
+    return excerpt_of(whole, message, after(events).databases_listing(at, message.to_service_name), tables);
 }
 
 }  // namespace ssbroute::delivery

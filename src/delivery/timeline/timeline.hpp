@@ -36,20 +36,29 @@ public:
     /// not at all, if an event is earlier than the one before it, or if it cannot happen.
     static Expected<Timeline> create(TimelineParts parts);
 
-    [[nodiscard]] TimelineParts const& parts() const { return parts_; }
-    [[nodiscard]] UtcTime start() const { return parts_.start; }
+    /// A timeline that shares this one's network, and has only the events with these ascending numbers. They
+    /// must include every change of the network. It ends at the same time.
+    [[nodiscard]] Timeline with_events(std::vector<std::size_t> const& numbers) const;
+
+    [[nodiscard]] TimelineParts parts() const {
+        return {start(), parameters(), instances(), conversations(), events()};
+    }
+    [[nodiscard]] UtcTime start() const { return shared_->start; }
     /// When the last event happens.
-    [[nodiscard]] UtcTime end() const { return parts_.events.empty() ? start() : parts_.events.back().at; }
-    [[nodiscard]] Parameters const& parameters() const { return parts_.parameters; }
-    [[nodiscard]] std::vector<InstanceSetup> const& instances() const { return parts_.instances; }
-    [[nodiscard]] std::vector<Conversation> const& conversations() const { return parts_.conversations; }
-    [[nodiscard]] std::vector<Event> const& events() const { return parts_.events; }
+    [[nodiscard]] UtcTime end() const { return events_.empty() ? start() : events_.back().at; }
+    [[nodiscard]] Parameters const& parameters() const { return shared_->parameters; }
+    [[nodiscard]] std::vector<InstanceSetup> const& instances() const { return shared_->instances; }
+    [[nodiscard]] std::vector<Conversation> const& conversations() const { return shared_->conversations; }
+    [[nodiscard]] std::vector<Event> const& events() const { return events_; }
     /// The network after so many events.
-    [[nodiscard]] Configuration const& after(std::size_t events) const { return *configurations_[events]; }
+    [[nodiscard]] Configuration const& after(std::size_t events) const {
+        return *versions_[events].configuration;
+    }
     /// The input for routing the message at an instance after so many events. If events have changed its
-    /// routes, the result has only the databases, services and routes that can affect the decision.
+    /// routes or databases, the result has only the databases, services and routes that can affect the
+    /// decision.
     [[nodiscard]] Instance instance_for(Message const& message, InstanceNumber at, std::size_t events) const;
-    /// The number of events after which the routes of `instance_for` last changed. `origin` is null for an
+    /// A number that changes whenever the routes of `instance_for` do, from 0. `origin` is null for an
     /// incoming message.
     [[nodiscard]] std::size_t last_route_change(InstanceNumber at, std::string const* origin,
                                                 ServiceName const& service,
@@ -57,20 +66,33 @@ public:
                                                 std::size_t events) const;
     /// Some event acknowledges the message.
     [[nodiscard]] bool is_acknowledged_by_event(std::string const& message) const {
-        return acknowledged_.contains(message);
+        return shared_->acknowledged.contains(message);
     }
 
 private:
-    explicit Timeline(TimelineParts parts) : parts_(std::move(parts)) {}
+    struct Shared {
+        UtcTime start;
+        Parameters parameters;
+        std::vector<InstanceSetup> instances;
+        std::vector<Conversation> conversations;
+        // Only the tables that an event changes.
+        std::map<TableNumber, TableHistory> tables = {};
+        std::set<std::string> acknowledged = {};
+    };
+    // The network between two events. The number is the one that `tables` uses.
+    struct Version {
+        std::shared_ptr<Configuration const> configuration;
+        std::size_t number;
+    };
+
+    explicit Timeline(std::shared_ptr<Shared> shared) : shared_(std::move(shared)) {}
 
     Expected<void> change_routes(Endpoint const& table, std::size_t event);
     [[nodiscard]] TableHistory const* history_of(Endpoint const& table, std::size_t events) const;
 
-    TimelineParts parts_;
-    std::vector<std::shared_ptr<Configuration const>> configurations_;
-    // Only the tables that an event changes.
-    std::map<TableNumber, TableHistory> tables_;
-    std::set<std::string> acknowledged_;
+    std::shared_ptr<Shared> shared_;  // changed only by `create`
+    std::vector<Event> events_;
+    std::vector<Version> versions_;
 };
 
 }  // namespace ssbroute::delivery

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <functional>
 #include <set>
 #include <string>
 #include <utility>
@@ -15,6 +16,7 @@
 #include "delivery/timeline/message_index.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/picture/sequence_diagram.hpp"
+#include "oracle/limits.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -24,6 +26,11 @@ using formats::OrderedJson;
 
 ExitStatus complain_of_bound(NamedTimeline const& named, delivery::Histories const& found,
                              delivery::Bounds const& bounds) {
+    if (found.end == delivery::Histories::End::too_many_ways)
+        return complain(
+            {named.id, fmt::format("there are more than {} ways to route a message; --sample SEED "
+                                   "shows one history",
+                                   Limits().ways)});
     if (found.end == delivery::Histories::End::too_many_states)
         complain({named.id, fmt::format("more than {} states can be reached; --states N raises the limit, "
                                         "--sample SEED shows one history",
@@ -83,15 +90,6 @@ delivery::Histories filtered(delivery::Histories const& all, Filter const& filte
     return result;
 }
 
-std::int64_t messages_sent(delivery::Timeline const& timeline, std::optional<std::size_t> only) {
-    std::int64_t count = 0;
-    for (auto const& event : timeline.events())
-        if (auto const* send = std::get_if<delivery::SendMessage>(&event.kind))
-            if (!only || send->conversation == *only)
-                count += static_cast<std::int64_t>(send->count.value_or(1));
-    return count;
-}
-
 }  // namespace
 
 Simulate::Simulate(CLI::App& program, std::unique_ptr<TimelineInput> input)
@@ -132,14 +130,11 @@ ExitStatus Simulate::run() const {
                          "--case ID or --conversation ID"});
     Output output;
     auto status = ExitStatus::done;
-    bool has_failure = false;
     for (auto const& one : *asked) {
-        auto const shown =
-            all_ ? run_all(one, *profile, output, has_failure) : run_one(one, *profile, output, has_failure);
+        auto const shown = all_ ? run_all(one, *profile, output) : run_one(one, *profile, output);
         if (shown != ExitStatus::done) status = shown;
     }
     if (auto const printed = output.finish(); printed != ExitStatus::done) return printed;
-    if (has_failure && status != ExitStatus::unusable) note_failure(asked->front().named);
     return status;
 }
 
@@ -169,23 +164,23 @@ Expected<std::vector<Simulate::Asked>> Simulate::asked() const {
         for (auto const& event : timeline.events())
             if (auto const* send = std::get_if<delivery::SendMessage>(&event.kind))
                 used.insert(send->conversation);
-        auto const groups = independent_conversations(timeline);
+        auto groups = independent_conversations(timeline);
         auto const is_wanted = [&](std::vector<std::size_t> const& group) {
             return std::any_of(group.begin(), group.end(), [&](std::size_t one) {
                 return conversation_.empty() ? used.contains(one) : conversations[one].id == conversation_;
             });
         };
-        bool const is_divided =
-            !conversation_.empty() || (all_ && std::count_if(groups.begin(), groups.end(), is_wanted) > 1);
+        std::erase_if(groups, std::not_fn(is_wanted));
+        bool const is_divided = !conversation_.empty() || (all_ && groups.size() > 1);
         if (!is_divided) {
             result.push_back({std::move(named)});
             continue;
         }
-        for (auto const& group : groups) {
-            if (!is_wanted(group)) continue;
+        auto parts = split(timeline, groups);
+        for (std::size_t i = 0; i < groups.size(); ++i) {
             is_found = true;
-            Asked part{{named.id, named.title, with_only(timeline, group), named.failure_note}};
-            for (auto const one : group) {
+            Asked part{{named.id, named.title, std::move(parts[i])}};
+            for (auto const one : groups[i]) {
                 if (conversations[one].id == conversation_) part.only = one;
                 if (used.contains(one)) part.conversations.push_back(conversations[one].id);
             }
@@ -197,17 +192,15 @@ Expected<std::vector<Simulate::Asked>> Simulate::asked() const {
     return tl::unexpected(Error{"--conversation " + conversation_, "expected the id of a conversation"});
 }
 
-ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const& profile, Output& output,
-                             bool& has_failure) const {
+ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const& profile,
+                             Output& output) const {
     auto const& [named, conversations, only] = asked;
     auto const found = explore(named.timeline, profile, bounds_, delivery::Statuses::explained);
-    if (found.end == delivery::Histories::End::too_many_states)
+    if (found.end == delivery::Histories::End::too_many_states ||
+        found.end == delivery::Histories::End::too_many_ways)
         return complain_of_bound(named, found, bounds_);
     auto const shown = filtered(found, {named.timeline, only});
     auto const& histories = shown.histories;
-    auto const sent = messages_sent(named.timeline, only);
-    for (auto const& history : histories)
-        has_failure |= std::count_if(history.begin(), history.end(), delivery::confirms_delivery) < sent;
     if (!histories.empty())
         if (auto const drawn = draw(named.timeline, histories.front());
             drawn != ExitStatus::done || diagram_.name() == "-")
@@ -234,8 +227,8 @@ ExitStatus Simulate::run_all(Asked const& asked, delivery::ProfileOverTime const
 }
 
 // It is printed as it happens, and not kept: it may be long.
-ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const& profile, Output& output,
-                             bool& has_failure) const {
+ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const& profile,
+                             Output& output) const {
     auto const& [named, conversations, only] = asked;
     Filter const filter(named.timeline, only);
     delivery::History history;
@@ -250,19 +243,16 @@ ExitStatus Simulate::run_one(Asked const& asked, delivery::ProfileOverTime const
             printer.hear(one);
     };
     if (!json_ && !keep) output.write(heading(named));
-    auto unconfirmed = messages_sent(named.timeline, only);
     auto const backlog = sample(
         named.timeline, seed_.value_or(0), profile,
         [&](delivery::Observation const& one) {
             if (!filter.passes(one)) return;
-            if (confirms_delivery(one)) --unconfirmed;
             if (keep)
                 history.push_back(one);
             else
                 print(one);
         },
         delivery::Statuses::explained);
-    has_failure |= unconfirmed > 0;
     if (keep) {
         if (auto const drawn = draw(named.timeline, history);
             drawn != ExitStatus::done || diagram_.name() == "-")

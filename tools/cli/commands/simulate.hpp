@@ -34,11 +34,10 @@ private:
 
     [[nodiscard]] Expected<std::vector<NamedTimeline>> timelines() const;
     [[nodiscard]] Expected<std::vector<Asked>> asked() const;
-    // These set `has_failure` if they show a message that is not acknowledged.
     [[nodiscard]] ExitStatus run_all(Asked const& asked, delivery::ProfileOverTime const& profile,
-                                     Output& output, bool& has_failure) const;
+                                     Output& output) const;
     [[nodiscard]] ExitStatus run_one(Asked const& asked, delivery::ProfileOverTime const& profile,
-                                     Output& output, bool& has_failure) const;
+                                     Output& output) const;
     [[nodiscard]] ExitStatus draw(delivery::Timeline const& timeline, delivery::History const& history) const;
 
     CLI::App* command_;
