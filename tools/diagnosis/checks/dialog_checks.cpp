@@ -240,10 +240,23 @@ public:
         if (doubt_on_path(trip_))
             for (auto& one : found_)
                 if (one.severity == Severity::error) one.severity = Severity::warning;
+        if (auto const& doubt = conversation_.dialog.doubt) lower_to_notes(gap_of(estate_, *doubt));
         return std::move(found_);
     }
 
 private:
+    // BEGIN DIALOG needs its sending service even if no message follows.
+    void lower_to_notes(Gap const& gap) {
+        for (auto& one : found_) {
+            if (one.kind == Kind::sending_service_missing || one.kind == Kind::sending_service_misspelled)
+                continue;
+            one.severity = Severity::note;
+            one.fix.reset();
+            one.notes.push_back(gap.sentence);
+            one.advice = gap.advice;
+        }
+    }
+
     Diagnostic& report(Kind kind, Site const& site, Place place, std::string message,
                        std::optional<sql::Fix> fix) {
         auto const& server = estate_.server(site.server).name;

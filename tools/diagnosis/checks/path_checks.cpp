@@ -133,7 +133,8 @@ bool leads_to_no_service(Diagnostic const& cause) {
 bool has_doubts(Estate const& estate) {
     for (ServerId id = 0; id < estate.size(); ++id)
         if (!doubts_in(estate.server(id).background.facts).empty()) return true;
-    return false;
+    return any_of(estate.index().conversations,
+                  [](Conversation const& one) { return one.dialog.doubt.has_value(); });
 }
 
 class PathCheck {

@@ -97,7 +97,9 @@ auto json_members(DialogFacts const&) {
                       json_member("enqueue_time", &DialogFacts::enqueue_time),
                       json_member("newest_enqueue_time", &DialogFacts::newest_enqueue_time),
                       json_member("exported_at", &DialogFacts::exported_at),
-                      json_member("is_after_export", &DialogFacts::is_after_export));
+                      json_member("is_after_export", &DialogFacts::is_after_export),
+                      json_member("doubt", &DialogFacts::doubt),
+                      json_member("identifier_database", &DialogFacts::identifier_database));
 }
 
 // The JSON names of enumerators, in declaration order.

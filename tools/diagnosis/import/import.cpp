@@ -25,14 +25,15 @@
 #include "diagnosis/import/sets/inputs.hpp"
 #include "diagnosis/import/sets/moved_scripts.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
+#include "diagnosis/import/sets/placeholders.hpp"
 #include "diagnosis/import/sets/undone_scripts.hpp"
 #include "diagnosis/import/tsql/dialogs.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
+#include "diagnosis/import/tsql/teardown.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
-#include "model/stand_in.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::formats {
@@ -72,15 +73,15 @@ private:
     std::optional<Error> read(InputFile& input, InputGroup const& group, ScriptVariables& variables);
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
     std::optional<Error> read_export(InputFile& input, InputGroup const& group);
-    void apply_export(ServerExport const& exported, Server& server);
-    void reveal_identifiers(ServerRows const& rows, Server& server);
+    std::optional<Error> apply_export(ServerExport const& exported, Server& server);
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
     void add_script(ScriptResult script, std::string const& server);
     void add_waiting_messages(std::string const& folder);
     // Whether the current script follows waiting messages only because of the names in their folder.
     bool is_beside_queue();
-    void resolve_current_databases();
+    void resolve_final_identifiers();
+    void doubt_teardowns();
     bool is_created_later(std::string const& name);
     void report(std::vector<Reported> reported);
 
@@ -91,7 +92,7 @@ private:
     [[nodiscard]] ImportedSource const* source_at(Place const& place) const;
     [[nodiscard]] std::string cleanup_advice(Place const& place) const;
     // The remark on a message that was discarded or replaced later, or whose senders were all removed.
-    // If a sender remains, the message takes the name and place of the first that does.
+    // If senders remain, the message takes the name and place of the first, preferring one without a doubt.
     std::optional<Reported> apply_removals(ImportedMessage& message, std::size_t index);
     // Leaves out the messages whose database or sender was removed.
     void leave_out_lost_messages();
@@ -125,7 +126,7 @@ private:
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
     // The senders of each message from a script, by its index in the result.
     std::map<std::size_t, std::vector<SendingStatement>> senders_;
-    std::vector<std::size_t> for_current_database_;  // indexes of messages
+    PlaceholderReveal placeholders_;
     // The last NEW_BROKER, by lowercase server name and database.
     std::map<std::string, ByName<Renewal>> renewals_;
     bool is_group_idle_ = true;  // no file of the current group affects routing
@@ -169,14 +170,6 @@ std::optional<UtcTime> scenario_time(std::vector<InputGroup> const& groups, std:
     return std::nullopt;
 }
 
-// A saved placeholder can be in a database, or remain only in a route or a message.
-void reserve_placeholders(Json const& json, Servers& servers) {
-    if (json.is_structured())
-        for (auto const& child : json) reserve_placeholders(child, servers);
-    else if (json.is_string() && has_stand_in_identifier(json.get_ref<std::string const&>()))
-        servers.reserve_stand_in(BrokerIdentifier(json.get<std::string>()));
-}
-
 std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
     if (!groups) return std::move(groups.error());
@@ -189,9 +182,9 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     sequence_.schedule(*groups, binding());
     if (options_.prefers_scenario_time) result_.scenario_time = scenario_time(*groups, result_.reported);
     options_.now = result_.scenario_time.value_or(options_.now);
+    reserve_placeholders(*groups, servers_);
     for (auto const& group : *groups)
         for (auto const& input : group.inputs) {
-            if (auto const* json = std::get_if<Json>(&input.content)) reserve_placeholders(*json, servers_);
             if (std::holds_alternative<Project>(input.content)) ++projects_;
             if (std::holds_alternative<Export>(input.content)) ++unread_exports_;
             if (input.is_fix && std::holds_alternative<ScriptText>(input.content))
@@ -442,7 +435,8 @@ std::optional<Error> Importer::read_export(InputFile& input, InputGroup const& g
     for (std::size_t i = 0; i < input.servers.size(); ++i) {
         if (input.servers[i].empty()) continue;
         auto& server = servers_.named(input.servers[i]);
-        for (auto const& due : sequence_.take_due({group, input, i}, server)) apply_export(due, server);
+        for (auto const& due : sequence_.take_due({group, input, i}, server))
+            if (auto fault = apply_export(due, server)) return fault;
         if (!input.servers[i].empty()) current().servers.push_back(server.name());
         rows.servers[i] = {.is_applied = true};  // frees the rows
     }
@@ -455,23 +449,8 @@ bool is_configuration(CatalogueView view) {
     return view != CatalogueView::transmission_queue && view != CatalogueView::server_properties;
 }
 
-// An export shows what a placeholder stood for. Call this first, so that the rows do not look like changes.
-void Importer::reveal_identifiers(ServerRows const& rows, Server& server) {
-    RevealedIdentifiers revealed;
-    for (auto const& row : rows.databases) {
-        if (!row.service_broker_guid || !server.has_current_placeholder(row.name)) continue;
-        revealed.emplace(*server.identifier(row.name), *row.service_broker_guid);
-        server.set_identifier(row.name, *row.service_broker_guid);
-    }
-    if (revealed.empty()) return;
-    for (auto& one : servers_.all()) one.reveal_in_routes(revealed);
-    for (auto& one : result_.messages)
-        if (auto& identifier = one.message.to_broker_instance; identifier && revealed.contains(*identifier))
-            servers_.named(one.instance).reveal(identifier, revealed);
-}
-
 // The remarks stay with the export until its file has its turn.
-void Importer::apply_export(ServerExport const& exported, Server& server) {
+std::optional<Error> Importer::apply_export(ServerExport const& exported, Server& server) {
     auto& rows = exported.rows();
     auto const& file = *exported.input.source;
     auto const time = rows.properties.utc_time;
@@ -480,21 +459,23 @@ void Importer::apply_export(ServerExport const& exported, Server& server) {
     };
     if (auto warning = outdated_export(file.name, rows, saved_times_[server.name()], "an earlier file")) {
         exported.input.servers[exported.index].clear();
-        return remark({std::move(*warning)});
+        remark({std::move(*warning)});
+        return std::nullopt;
     }
-    if (time && time < partly_saved_times_[server.name()])
-        remark(
-            {{.place = {file.name},
-              .severity = Severity::warning,
-              .message = "this export is applied after a newer saved import, and may overwrite parts of it; "
-                         "give the original exports instead of the import",
-              .is_advisory = true}});
+    bool const has_configuration = diagnosis::any_of(exported.content().views, is_configuration);
+    if (has_configuration && time && time < partly_saved_times_[server.name()])
+        return Error{
+            "",
+            fmt::format("{} is older than a saved import that has only part of the same server, so the two "
+                        "cannot be merged; give the original exports instead of the saved import",
+                        known_as(file.name))};
     sequence_.replace_older(exported, server);
-    reveal_identifiers(rows, server);
+    placeholders_.reveal(rows, assignment_.changed_identifiers, server, servers_, result_.messages);
+    if (rows.is_whole) server.skipped_changes().clear();
     auto const known = time ? server.databases().size() : 0;
     remark(undone_.apply_export({file.name, file.folder, exported.group.server}, rows, server));
     if (time) sequence_.add_databases(server, known);
-    baselines_.add_export(server, diagnosis::any_of(exported.content().views, is_configuration));
+    baselines_.add_export(server, has_configuration);
     if (!rows.messages.empty()) add_waiting_messages(file.folder);
     bool const may_give_roles = !rows.databases.empty() || !rows.listeners.empty();
     if (may_give_roles && !server.facts().listeners.empty())
@@ -507,6 +488,7 @@ void Importer::apply_export(ServerExport const& exported, Server& server) {
                                     std::move(one.place), std::move(one.from_service_name),
                                     std::move(one.dialog)});
     }
+    return std::nullopt;
 }
 
 ScriptResult Importer::read_project(Project const& project, InputFile const& input) {
@@ -551,7 +533,6 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
     }
     is_group_idle_ = is_group_idle_ && !script.concerns_routing;
     for (auto& one : script.messages) {
-        if (one.is_for_current_database) for_current_database_.push_back(result_.messages.size());
         senders_[result_.messages.size()] = std::move(one.senders);
         result_.messages.push_back({std::move(one.server), std::move(one.message), std::nullopt,
                                     std::move(one.place), std::move(one.from_service_name),
@@ -559,13 +540,24 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
     }
 }
 
-void Importer::resolve_current_databases() {
+void Importer::doubt_teardowns() {
+    for (auto& server : servers_.all())
+        for (auto next = senders_.begin(); next != senders_.end() && !server.skipped_changes().empty();
+             ++next) {
+            auto const& one = result_.messages[next->first];
+            for (auto const& sender : next->second)
+                if (!sender.definition || !sender.definition->removed_at)
+                    doubt_skipped_changes(server, one.message, one.from_service_name, sender);
+        }
+}
+
+void Importer::resolve_final_identifiers() {
     Remarks remarks;
-    for (auto const index : for_current_database_) {
-        auto& one = result_.messages[index];
-        auto& server = servers_.named(one.instance);
-        if (auto const& origin = *one.message.origin_database; server.has_database(origin))
-            one.message.to_broker_instance = identifier_of(servers_, server, origin, one.place, remarks);
+    for (auto& one : result_.messages) {
+        auto const& database = one.dialog.identifier_database;
+        if (database.empty() || !servers_.has(one.instance)) continue;
+        if (auto& server = servers_.named(one.instance); server.has_database(database))
+            one.message.to_broker_instance = identifier_of(servers_, server, database, one.place, remarks);
     }
     for (auto& one : remarks.take()) diagnosis::add_once(result_.reported, std::move(one));
 }
@@ -636,22 +628,25 @@ std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::
                         fmt::format("NEW_BROKER discards the waiting messages of '{}'", origin));
     }
     Sender last;
+    bool has_sender = false;
     for (auto const& sender : senders->second) {
         last = sender.definition ? *sender.definition : Sender();
-        // A script that begins a dialog itself has finished by the time that another file drops its service.
-        if (!sender.definition && message.from_service_name) {
+        // A dialog that a script begins itself has been sent by the time that a later statement drops its
+        // service.
+        if (!sender.definition && !sender.lacks_service && message.from_service_name) {
             auto const& dropped =
                 servers_.named(message.instance).facts(*message.message.origin_database).dropped_services;
-            if (auto const drop = dropped.find(message.from_service_name->text());
-                drop != dropped.end() && source_at(message.place) != nullptr &&
-                std::greater()(source_at(drop->second), source_at(message.place)))
+            if (auto const drop = dropped.find(message.from_service_name->text()); drop != dropped.end())
                 last.removed_at = drop->second;
         }
-        if (last.removed_at) continue;
+        auto const& doubt = sender.doubt ? sender.doubt : last.doubt;
+        if (last.removed_at || (has_sender && (doubt || !message.dialog.doubt))) continue;
+        has_sender = true;
         message.place = sender.place;
         message.dialog.notification = sender.notification;
-        return std::nullopt;
+        message.dialog.doubt = doubt;
     }
+    if (has_sender) return std::nullopt;
     return Reported{
         *last.removed_at, last.is_replaced ? Severity::note : Severity::warning,
         fmt::format("this {} the dialog to '{}' at {}, which is therefore not checked{}",
@@ -712,7 +707,9 @@ Expected<Import> Importer::take() {
     for (auto const& [key, files] : skipped_)
         result_.reported.push_back(skip_summary(key.first, key.second, files));
     report(undone_.warnings(options_.option_names));
-    resolve_current_databases();
+    resolve_final_identifiers();
+    placeholders_.apply_doubts(servers_);
+    doubt_teardowns();
     servers_.assume_ports();
     // If no file describes a server, it is as it is when it is new.
     if (servers_.all().empty() && given_.empty())

@@ -29,6 +29,12 @@ using ByName = std::map<std::string, T, std::less<>>;
 inline constexpr std::string_view unnamed_database = "(unnamed)";
 /// The reason given when the database that a statement runs in is unknown.
 inline constexpr std::string_view missing_use = "no USE names its database";
+/// The reason why a project's broker may be disabled. It withholds "arrives", but makes no fault uncertain.
+inline constexpr std::string_view missing_broker_option = "the project does not set ServiceBrokerOption";
+/// The reasons why a message may never be sent.
+inline constexpr std::string_view timer_without_send = "the dialog gets a timer, but no SEND in its batch";
+inline constexpr std::string_view notification_created_again =
+    "the event notification is created again without a DROP";
 
 /// Microsoft documents the broker of master as disabled and unchangeable.
 inline bool is_master(std::string_view database) { return ascii::equal_without_case(database, "master"); }
@@ -196,6 +202,10 @@ struct DialogFacts {
     std::optional<UtcTime> newest_enqueue_time = {};
     /// The server's time in the message's own export. If unset, the server's `exported_at` applies.
     std::optional<UtcTime> exported_at = {};
+    /// Why the message may never be sent. A fault on its path is then uncertain.
+    std::optional<Doubt> doubt = {};
+    /// A procedure or trigger reads this database's broker identifier when it runs, so the final one applies.
+    std::string identifier_database = {};
 
     friend bool operator==(DialogFacts const&, DialogFacts const&) = default;
 };

@@ -22,6 +22,15 @@ Doubt const* doubt_named(ByName<Doubt> const& doubts, std::string_view name) {
     return found == doubts.end() ? nullptr : &found->second;
 }
 
+bool lacks_broker_option(DatabaseFacts const& facts) {
+    return facts.broker.doubt() != nullptr && facts.broker.doubt()->statement == missing_broker_option;
+}
+
+// A project's missing option can only disable the broker, so it is no reason to doubt another fault.
+Doubt const* doubt_on_broker(DatabaseFacts const& facts) {
+    return lacks_broker_option(facts) ? nullptr : facts.broker.doubt();
+}
+
 // Finds the first doubted fact that one routing decision, or its connection, depends on.
 class HopDoubts {
 public:
@@ -45,8 +54,8 @@ private:
     [[nodiscard]] Doubt const* of_brokers() const {
         bool const is_incoming = walk_.is_incoming(hop_);
         return first_doubt(
-            {is_incoming ? nullptr : server_.facts(*walk_.message.origin_database).broker.doubt(),
-             is_incoming || hop_.decision.looped ? server_.facts("msdb").broker.doubt() : nullptr});
+            {is_incoming ? nullptr : doubt_on_broker(server_.facts(*walk_.message.origin_database)),
+             is_incoming || hop_.decision.looped ? doubt_on_broker(server_.facts("msdb")) : nullptr});
     }
 
     // Routes without a service name count only if no route with the name matched.
@@ -82,7 +91,8 @@ private:
         auto const& facts = server_.facts(database);
         if (facts.doubted_services.empty() && facts.broker.doubt() == nullptr) return nullptr;
         if (auto const* doubt = doubt_named(facts.doubted_services, service_.text())) return doubt;
-        if (is_one_of(Site{hop_.server, database}, estate_.sites_with(service_))) return facts.broker.doubt();
+        if (is_one_of(Site{hop_.server, database}, estate_.sites_with(service_)))
+            return doubt_on_broker(facts);
         return is_likely ? doubt_named(facts.doubted_services, any_name) : nullptr;
     }
 
@@ -176,9 +186,11 @@ void apply_doubts(Estate const& estate, Walk& walk) {
 void apply_doubts(Estate const& estate, Conversation const& conversation, RoundTrip& trip) {
     auto const origin = doubt_on_origin(estate, conversation);
     for (auto& walk : trip.walks)
-        for (auto& hop : walk.hops)
+        for (auto& hop : walk.hops) {
             set_doubt(estate, hop, walk.is_return() ? trip.outward().hops[*walk.answered_hop].doubt : origin,
                       walk.is_return() || hop.previous);
+            if (hop.is_blocked()) set_doubt(estate, hop, conversation.dialog.doubt, false);
+        }
 }
 
 RoundTrip disregarding_doubts(RoundTrip trip) {
@@ -203,6 +215,7 @@ std::vector<Doubt> doubts_on_dialog(Estate const& estate, Conversation const& co
     };
     auto const add_availability = [&](DatabaseFacts const& facts) {
         add({facts.is_offline.doubt(), facts.is_read_only.doubt(), facts.is_single_user.doubt()});
+        if (lacks_broker_option(facts)) add({facts.broker.doubt()});
     };
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
@@ -267,7 +280,7 @@ std::optional<Doubt> doubt_on_subject(Estate const& estate, Diagnostic const& fi
     auto const& facts = server.facts(finding.database);
     Doubt const* doubt = nullptr;
     if (finding.kind == Kind::disabled_broker || finding.kind == Kind::disabled_msdb)
-        doubt = facts.broker.doubt();
+        doubt = doubt_on_broker(facts);
     if (finding.kind == Kind::forwarding_disabled) doubt = server.endpoint().forwarding.doubt();
     if (finding.kind == Kind::auto_created_local_missing)
         doubt = doubt_named(facts.doubted_routing, catch_all);
@@ -289,6 +302,8 @@ std::string describe(Doubt const& doubt) {
         return fmt::format(
             "a missing USE: {} does not name its database",
             doubt.place == Place() ? "a script" : "the statement at " + file_and_line(doubt.place));
+    if (doubt.statement == missing_broker_option)
+        return fmt::format("the missing ServiceBrokerOption of {}", doubt.place.file);
     if (doubt.place == Place()) return fmt::format("an assumption ({})", doubt.statement);
     return fmt::format("{} ({})", file_and_line(doubt.place), doubt.statement);
 }
@@ -297,6 +312,16 @@ Gap gap_of(Estate const& estate, Doubt const& doubt) {
     if (doubt.statement == missing_use)
         return {fmt::format("The result depends on {}.", describe(doubt)),
                 "Add USE to the script, or name the database with --database."};
+    if (doubt.statement == missing_broker_option)
+        return {fmt::format("Publishing {} may disable the broker, because {}.", doubt.place.file,
+                            doubt.statement),
+                "Add <ServiceBrokerOption>EnableBroker</ServiceBrokerOption> to the project, or list an "
+                "export of sys.databases after it."};
+    if (doubt.statement == timer_without_send || doubt.statement == notification_created_again)
+        return {fmt::format("The message would meet a fault, but it may never be sent: {}.", describe(doubt)),
+                doubt.statement == timer_without_send
+                    ? "If other code sends on this dialog, check it with --from, --from-service and --to."
+                    : "Add DROP EVENT NOTIFICATION before that statement, or give it another name."};
     return {
         fmt::format("The result depends on a statement that could not be evaluated: {}.", describe(doubt)),
         is_dispensable(estate, doubt.place)

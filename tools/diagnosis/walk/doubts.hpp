@@ -12,7 +12,8 @@ namespace ssbroute::diagnosis {
 /// Sets the doubt of every hop that depends on a doubted fact, or follows a hop that does. A blocked hop
 /// among them becomes undecided.
 void apply_doubts(Estate const& estate, Walk& walk);
-/// Extends that to the sender's database, and from each delivery to its return leg.
+/// Extends that to the sender's database, and from each delivery to its return leg. If the message may never
+/// be sent, its blocked hops become undecided.
 void apply_doubts(Estate const& estate, Conversation const& conversation, RoundTrip& trip);
 
 /// The trip if none of the doubted statements has any effect: its hops are blocked again.

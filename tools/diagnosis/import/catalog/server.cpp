@@ -11,7 +11,6 @@
 #include "diagnosis/model/host_and_port.hpp"
 #include "formats/json/json_text.hpp"
 #include "model/ascii.hpp"
-#include "model/stand_in.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::formats {
@@ -271,6 +270,7 @@ Complaints Server::drop_database(std::string_view database, Place const& place) 
     entry->services.for_each([&](ServiceName const& service) {
         if (!is_built_in(service)) dropped_with_[service.text()] = dropped;
     });
+    remove_senders(database, "", place);
     databases_.remove(database);
     return {};
 }
@@ -477,21 +477,18 @@ void Server::set_identifier(std::string_view database, BrokerIdentifier identifi
     entry.is_placeholder_newer_than_doubt = true;
 }
 
-bool Server::has_current_placeholder(std::string_view database) const {
+std::optional<Doubt> Server::doubt_on_placeholder(std::string_view database) const {
     auto const* entry = databases_.find(database);
-    return entry != nullptr && entry->service_broker_guid && is_stand_in(*entry->service_broker_guid) &&
-           (!entry->facts.doubted_identifier || entry->is_placeholder_newer_than_doubt);
-}
-
-void Server::reveal(std::optional<BrokerIdentifier>& identifier, RevealedIdentifiers const& revealed) const {
-    if (identifier && revealed.contains(*identifier) &&
-        !enabled_identifiers_.contains(identifier->canonical()))
-        identifier = revealed.at(*identifier);
+    return entry == nullptr || entry->is_placeholder_newer_than_doubt ? std::nullopt
+                                                                      : entry->facts.doubted_identifier;
 }
 
 void Server::reveal_in_routes(RevealedIdentifiers const& revealed) {
     databases_.for_each([&](DatabaseEntry& entry) {
-        entry.routes.for_each([&](Route& route) { reveal(route.broker_instance, revealed); });
+        entry.routes.for_each([&](Route& route) {
+            if (auto& identifier = route.broker_instance; identifier && revealed.contains(*identifier))
+                identifier = revealed.at(*identifier);
+        });
     });
 }
 

@@ -72,6 +72,16 @@ struct Sender {
     /// The statement that dropped or replaced it.
     std::optional<Place> removed_at = {};
     bool is_replaced = false;
+    /// As in DialogFacts.
+    std::optional<Doubt> doubt = {};
+};
+
+/// A change in a script's teardown that was not applied, so that the script's dialogs can be checked.
+struct SkippedChange {
+    Change change;
+    Place place;
+    /// As Servers::start_script numbers it.
+    std::size_t script = 0;
 };
 
 /// The catalog views of one instance. It starts as a new instance does: msdb with AutoCreatedLocal, master
@@ -149,9 +159,14 @@ public:
     void mark_empty(std::string_view database) { database_or_new(database).started_empty = true; }
     [[nodiscard]] bool knows_queues_and_contracts(std::string_view database) const;
     [[nodiscard]] bool has_any_queue(std::string_view database) const;
-    /// The latest definition under this name, or null. The schema is empty for an event notification.
+    /// The latest definition under this name, or null. The schema of an event notification is empty, or the
+    /// `schema_of_notifications` of its queue.
     std::shared_ptr<Sender>& sender(std::string_view database, std::string_view schema,
                                     std::string_view name);
+    static std::string schema_of_notifications(std::string_view schema, std::string_view queue);
+    /// Marks the senders of a database as removed, or only those in one schema.
+    void remove_senders(std::string_view database, std::string_view schema, Place const& place);
+    std::vector<SkippedChange>& skipped_changes() { return skipped_changes_; }
 
     /// Applies to every service on the queue, including those that are created later.
     void set_queue_status(std::string_view database, std::string_view schema, std::string_view queue,
@@ -239,11 +254,8 @@ public:
     [[nodiscard]] HostDomains const& route_domains() const { return route_domains_; }
     /// Gives a database a placeholder, or the real identifier that an export reveals for one.
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
-    /// Whether the database has a placeholder, and no statement may have changed its identifier since.
-    [[nodiscard]] bool has_current_placeholder(std::string_view database) const;
-    /// Replaces an identifier that is a key of `revealed`, unless a database here still has it. Saved imports
-    /// number their placeholders independently, so two servers can have the same one.
-    void reveal(std::optional<BrokerIdentifier>& identifier, RevealedIdentifiers const& revealed) const;
+    /// The statement that may have changed the identifier since the database got its placeholder.
+    [[nodiscard]] std::optional<Doubt> doubt_on_placeholder(std::string_view database) const;
     void reveal_in_routes(RevealedIdentifiers const& revealed);
     /// master is shown in the instance only where it matters: where it has a route or a service, and after
     /// this.
@@ -362,6 +374,7 @@ private:
     std::unordered_map<std::string, DroppedDatabase> dropped_with_;       // by service
     std::set<std::pair<std::string, std::string>> contracts_;             // with their databases in lowercase
     std::map<std::string, std::shared_ptr<Sender>> senders_;
+    std::vector<SkippedChange> skipped_changes_;
     std::set<std::string> renewed_;
     Changes attempts_;
     HostDomains route_domains_;

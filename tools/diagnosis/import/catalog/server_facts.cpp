@@ -113,6 +113,18 @@ std::shared_ptr<Sender>& Server::sender(std::string_view database, std::string_v
     return senders_[ascii::lower(fmt::format("{}]{}]{}", database, schema, name))];
 }
 
+std::string Server::schema_of_notifications(std::string_view schema, std::string_view queue) {
+    auto const key = queue_key(schema, queue);
+    return fmt::format("{}]{}", key.first, key.second);
+}
+
+void Server::remove_senders(std::string_view database, std::string_view schema, Place const& place) {
+    auto const prefix = ascii::lower(fmt::format("{}]{}{}", database, schema, schema.empty() ? "" : "]"));
+    for (auto one = senders_.lower_bound(prefix); one != senders_.end() && one->first.starts_with(prefix);
+         one = senders_.erase(one))
+        if (one->second && !one->second->removed_at) one->second->removed_at = place;
+}
+
 void Server::create_queue(std::string_view database, std::string_view schema, std::string_view queue,
                           Known<bool> is_enabled) {
     set_queue_existence(database_or_new(database), schema, queue, true);

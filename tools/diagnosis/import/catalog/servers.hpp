@@ -65,8 +65,14 @@ public:
     /// An identifier for a database whose own is not known, where a message has to carry it. No two are the
     /// same: 00000000-0000-0000-0000-000000000001 and so on.
     BrokerIdentifier stand_in();
-    /// Keeps `stand_in` from returning an identifier that an input already uses.
-    void reserve_stand_in(BrokerIdentifier identifier) { reserved_stand_ins_.insert(std::move(identifier)); }
+    /// Keeps `stand_in` from returning an identifier that a saved import uses. Returns false if it is taken.
+    bool reserve_stand_in(BrokerIdentifier const& identifier);
+    /// Registers the values in the input's own text that look like stand-ins, so that none is used as one.
+    void reserve_literals(std::string_view text);
+    [[nodiscard]] bool is_placeholder(BrokerIdentifier const& identifier) const;
+
+    /// Numbers the scripts in the order in which they run.
+    std::size_t start_script() { return ++scripts_; }
 
 private:
     Strictness strictness_;
@@ -76,8 +82,9 @@ private:
     std::map<std::pair<std::string, std::string>, std::vector<std::shared_ptr<Procedure const>>> procedures_;
     std::set<std::string> broker_files_;
     std::set<std::size_t> used_;
-    unsigned stand_ins_ = 0;
-    std::set<BrokerIdentifier> reserved_stand_ins_;
+    unsigned stand_ins_ = 1;
+    std::map<BrokerIdentifier, bool> reserved_stand_ins_;  // and whether each is a placeholder
+    std::size_t scripts_ = 0;
 };
 
 }  // namespace ssbroute::formats

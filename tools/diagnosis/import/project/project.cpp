@@ -11,6 +11,7 @@
 #include "diagnosis/import/files/skipped.hpp"
 #include "diagnosis/import/project/project_file.hpp"
 #include "diagnosis/import/relevance.hpp"
+#include "diagnosis/import/tsql/broker_text.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -26,6 +27,11 @@ public:
 
     Expected<Project> load(ProjectFile const& file, ScriptVariables const& overrides) {
         read_options(file);
+        auto const& doubts = file.doubted_properties;
+        if (auto const doubt = doubts.find("ServiceBrokerOption"); doubt != doubts.end())
+            project_.broker_option.put_in_doubt(doubt->second);
+        if (auto const doubt = doubts.find("Trustworthy"); doubt != doubts.end())
+            project_.is_trustworthy.put_in_doubt(doubt->second);
         project_.variables = overrides;
         project_.variables.insert(file.variables.begin(), file.variables.end());
         project_.pre_deployment = read_deployment_scripts(file.pre_deployment);
@@ -96,6 +102,11 @@ private:
     void read_objects(ProjectFile const& file) {
         project_.reported.insert(project_.reported.end(), file.reported.begin(), file.reported.end());
         project_.variables.insert(file.variables.begin(), file.variables.end());
+        for (auto const& [path, doubt] : file.doubted_files)
+            if (auto const source = files_.read(path); !source || is_project_file(path) ||
+                                                       mentions_broker(source->text) ||
+                                                       has_phrase(source->text, ":r"))
+                project_.doubted_file = doubt;
         // The wildcard of an SDK-style project also matches a fix that was saved in its folder.
         for (auto& object : read_members(file.objects)) {
             if (is_generated_script(object.text))

@@ -1,6 +1,7 @@
 // SSDT database projects: loading their files, and publishing them to a server.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ struct Project {
     std::vector<Reported> reported = {};
     /// A referenced project is missing, so the database may have more services and routes.
     bool is_incomplete = false;
+    /// Why the project may or may not have a file that concerns Service Broker.
+    std::optional<Doubt> doubted_file = {};
 };
 
 /// Loads a .sqlproj and the files that it lists. `variables` override the project's own. A missing file is

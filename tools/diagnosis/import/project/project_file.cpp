@@ -12,6 +12,7 @@
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
+#include "diagnosis/import/tsql/statement.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -115,6 +116,37 @@ private:
         return holds.value_or(true);
     }
 
+    // Why a property or item may not apply, whatever was assumed.
+    std::optional<Doubt> doubt_on(pugi::xml_node element) {
+        for (auto const node : {element, element.parent()})
+            if (!condition_of(node))
+                return Doubt{place_at(node.offset_debug()),
+                             fmt::format("the condition {}", trimmed(node.attribute("Condition").value()))};
+        return std::nullopt;
+    }
+
+    void doubt_item(pugi::xml_node item, Doubt const& doubt) {
+        std::string_view const type = item.name();
+        if (type == "SqlCmdVariable") result_.variables[item.attribute("Include").value()] = unknown_text;
+        if (type != "Build" && type != "PreDeploy" && type != "PostDeploy" && type != "None" &&
+            type != "ProjectReference")
+            return;
+        for (auto const* list : {"Include", "Remove"})
+            for (auto const& path : files_in(item.attribute(list).value()))
+                if (has_script_extension(path) || paths::extension(path) == ".sqlproj")
+                    result_.doubted_files.emplace(path, doubt);
+    }
+
+    void doubt_choice(pugi::xml_node choice) {
+        Doubt const doubt{place_at(choice.offset_debug()), "<Choose>"};
+        choice.find_node([&](pugi::xml_node node) {
+            std::string_view const group = node.parent().name();
+            if (group == "PropertyGroup") result_.doubted_properties.emplace(node.name(), doubt);
+            if (group == "ItemGroup") doubt_item(node, doubt);
+            return false;
+        });
+    }
+
     void read_properties(pugi::xml_node root) {
         auto const file_name = paths::file_name(source_.name);
         result_.properties = {
@@ -125,10 +157,14 @@ private:
         for (auto const group : root.children("PropertyGroup")) {
             if (!is_included(group)) continue;
             // Visual Studio's boilerplate has conditions on properties that do not matter here.
-            for (auto const property : group.children())
-                if (condition_of(property).value_or(true))
-                    result_.properties[property.name()] = {expand(property.child_value()),
-                                                           place_at(property.offset_debug())};
+            for (auto const property : group.children()) {
+                if (!condition_of(property).value_or(true)) continue;
+                result_.doubted_properties.erase(property.name());
+                if (auto doubt = doubt_on(property))
+                    result_.doubted_properties.emplace(property.name(), std::move(*doubt));
+                result_.properties[property.name()] = {expand(property.child_value()),
+                                                       place_at(property.offset_debug())};
+            }
         }
     }
 
@@ -140,7 +176,11 @@ private:
             include(items_["Build"], "**/*.sql", "bin/**;obj/**");
         for (auto const group : root.children("ItemGroup"))
             if (is_included(group))
-                for (auto const item : group.children()) read_item(item);
+                for (auto const item : group.children()) {
+                    read_item(item);
+                    if (auto const doubt = doubt_on(item); doubt && condition_of(item).value_or(true))
+                        doubt_item(item, *doubt);
+                }
         if (is_sdk_style)
             for (auto const* type : {"PreDeploy", "PostDeploy", "None"})
                 for (auto const& path : paths_of(type)) items_["Build"].remove(path);
@@ -209,8 +249,10 @@ private:
     }
 
     void report_unevaluated(pugi::xml_node root) {
-        for (auto const node : root.children("Choose"))
+        for (auto const node : root.children("Choose")) {
             warn(node, "<Choose> is not evaluated; its files and properties are skipped");
+            doubt_choice(node);
+        }
         for (auto const node : root.children("Import")) {
             std::string_view const path = node.attribute("Project").value();
             if (node.attribute("Sdk").empty() && !paths::file_name(path).starts_with("Microsoft."))

@@ -25,6 +25,9 @@ struct ProjectFile {
     /// Referenced projects whose objects go into the same database.
     std::vector<std::string> parts = {};
     std::vector<Reported> reported = {};
+    /// The properties and files that `<Choose>` or a condition that is not evaluated may set or include.
+    std::map<std::string, Doubt, LessWithoutCase> doubted_properties = {};
+    std::map<std::string, Doubt> doubted_files = {};
 
     /// Nothing if the property is unset or empty.
     [[nodiscard]] Fact<std::string> property(std::string_view name) const;

@@ -32,13 +32,15 @@ public:
                 server_.doubt({aspect, Action::adds, database_},
                               {{project_.file}, "a missing project reference"});
         for (auto const& script : project_.post_deployment) run(script);
+        if (project_.doubted_file) server_.doubt({.database = database_}, *project_.doubted_file);
         bool const uses_broker =
             server_.any_service(database_, [](ServiceName const& name) { return !is_built_in(name); });
-        if (uses_broker && !server_.facts(database_).broker)
+        if (uses_broker && project_.broker_option.doubt() == nullptr && !project_.broker_option &&
+            !server_.facts(database_).broker)
             result_.reported.push_back({{project_.file},
                                         Severity::warning,
                                         "the project does not set ServiceBrokerOption, so publishing may "
-                                        "disable the broker; it is assumed to be enabled"});
+                                        "disable the broker; set it to EnableBroker"});
         return std::move(result_);
     }
 
@@ -55,9 +57,11 @@ private:
         auto& facts = server_.facts(database_);
         if (option)
             facts.broker = {*server_.broker(database_), option->place};
+        else if (option.doubt() != nullptr)
+            facts.broker.put_in_doubt(*option.doubt());
         else if (server_.broker(database_) == Broker::enabled)
-            facts.broker.reset();
-        if (project_.is_trustworthy) facts.is_trustworthy = project_.is_trustworthy;
+            facts.broker.put_in_doubt({{project_.file, 1}, std::string(missing_broker_option)});
+        if (project_.is_trustworthy != Fact<bool>()) facts.is_trustworthy = project_.is_trustworthy;
     }
 
     // Object files are declarations. A trial run in an empty database shows what they declare, and which of

@@ -245,6 +245,22 @@ private:
         }
     }
 
+    void note_changed_identifiers(ExportPart const& first, ExportPart const& second) {
+        std::map<std::string, BrokerIdentifier, LessWithoutCase> identifiers;
+        for (auto const* part : {&first, &second})
+            for (auto const& row : part->rows.databases) {
+                if (!row.service_broker_guid) continue;
+                auto const& other = identifiers.emplace(row.name, *row.service_broker_guid).first->second;
+                if (other == *row.service_broker_guid) continue;
+                Doubt const doubt{{},
+                                  fmt::format("the broker GUID of {} differs between {} and {}, and the "
+                                              "script may have run before it changed",
+                                              row.name, first.file, second.file)};
+                for (auto const& one : {other, *row.service_broker_guid})
+                    result_.changed_identifiers.emplace(one, doubt);
+            }
+    }
+
     void keep_newest_export(ExportPart const& part) {
         auto const* earlier = std::exchange(whole_exports_[part.server], &part);
         if (earlier == nullptr) return;
@@ -255,6 +271,7 @@ private:
                     fmt::format("cannot tell whether {} and {} are exports of two servers", earlier->file,
                                 part.file),
                     option_names_));
+        note_changed_identifiers(*earlier, part);
         if (auto warning =
                 outdated_export(part.file, part.rows, earlier->rows.properties.utc_time, earlier->file)) {
             reported_.push_back(std::move(*warning));

@@ -1,6 +1,7 @@
 // The second step of an import: which server each file describes.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -25,6 +26,8 @@ struct ServerAssignment {
     std::vector<std::pair<BoundName, std::string>> merges = {};
     /// The files that could describe any of the candidates.
     std::vector<std::string> ambiguous = {};
+    /// The identifiers that differ between two complete exports of a server, only one of which is applied.
+    std::map<BrokerIdentifier, Doubt> changed_identifiers = {};
 };
 
 /// Sets `InputFile::servers`. A name from the caller wins over the name in an export. If the caller names no

@@ -54,6 +54,21 @@ void Batch::append(std::string_view text, Position position, Piece piece) {
     end_ = position;
 }
 
+void Batch::replace_and_refuse(std::set<std::size_t> const& pieces, std::string_view text) {
+    auto const old_text = std::exchange(text_, {});
+    auto const old_refused = std::exchange(refused_, {});
+    auto refused = old_refused.begin();
+    for (std::size_t i = 0; i < origins_.size(); ++i) {
+        auto const begin = std::exchange(origins_[i].offset, text_.size());
+        auto const end = i + 1 < origins_.size() ? origins_[i + 1].offset : old_text.size();
+        bool const is_replaced = pieces.contains(i);
+        if (is_replaced) refuse_end();
+        for (; refused != old_refused.end() && *refused < end; ++refused)
+            if (!is_replaced) refused_.push_back(text_.size() + *refused - begin);
+        text_ += is_replaced ? text : std::string_view(old_text).substr(begin, end - begin);
+    }
+}
+
 Place Batch::place_of(std::size_t offset) const {
     auto const next =
         std::upper_bound(origins_.begin(), origins_.end(), offset,

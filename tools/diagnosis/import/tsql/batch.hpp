@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,10 @@ public:
     void append(std::string_view text, Position position, Piece piece);
     /// Tells that what stands at the end was refused and reported: it is no news to the parser.
     void refuse_end() { refused_.push_back(text_.size()); }
+    /// The index of the next piece that is appended `in_its_place`.
+    [[nodiscard]] std::size_t count_pieces() const { return origins_.size(); }
+    /// Gives such pieces another text, and marks them as refused.
+    void replace_and_refuse(std::set<std::size_t> const& pieces, std::string_view text);
     [[nodiscard]] std::string const& text() const { return text_; }
     /// Of a byte of the text, or of its end.
     [[nodiscard]] Place place_of(std::size_t offset) const;

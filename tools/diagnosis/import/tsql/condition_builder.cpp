@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "diagnosis/import/tsql/excerpt.hpp"
+#include "diagnosis/import/tsql/tokens.hpp"
+#include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats::tsql {
@@ -74,6 +76,17 @@ std::optional<bool> says_that_there_is(Kind comparison, std::string_view number)
         case Kind::less_or_equal: return is_zero ? std::optional(false) : std::nullopt;
         default: return std::nullopt;
     }
+}
+
+// COUNT(column) skips the rows in which the column is NULL.
+bool counts_every_row(std::string_view call, CatalogueQuery const& query) {
+    Tokens const tokens(call);
+    auto const column = ascii::lower(tokens.name(2));
+    return column.empty() || column == "name" || column == "route_id" || column == "service_id" ||
+           column == "database_id" || column == "object_id" || column == "endpoint_id" ||
+           diagnosis::any_of(query.comparisons, [&](auto const& one) {
+               return one.column == column && one.comparison != Operator::is_null;
+           });
 }
 
 bool is_comparison(Kind kind) {
@@ -166,7 +179,7 @@ Condition ConditionBuilder::is_in_rows(Node const& node) const {
     found->comparisons.push_back({column(*children(rows).find(Kind::column)),
                                   Operator::equal,
                                   {expressions_.expression(children(node).front())}});
-    return opposite_if(is_negated(node), rows_exist(node, std::move(found)));
+    return opposite_if(is_negated(node), {source_.place(node), Exists{std::move(*found), true}});
 }
 
 Condition ConditionBuilder::is_in_list(Node const& node) const {
@@ -182,16 +195,16 @@ Condition ConditionBuilder::rows_compared(Node const& node) const {
     if (!found) return unknown(node);
     auto const compared = comparison_in(node);
     auto const& value = last_expression(node);
-    if (children(rows).find(Kind::counted) != nullptr) {
+    if (auto const* const counted = children(rows).find(Kind::counted)) {
         auto const there_is = says_that_there_is(compared, source_.text(value));
-        if (!there_is) return unknown(node);
+        if (!there_is || !counts_every_row(source_.text(*counted), *found)) return unknown(node);
         return opposite_if(!*there_is, rows_exist(node, std::move(found)));
     }
     if (compared != Kind::equal && compared != Kind::not_equal) return unknown(node);
     found->comparisons.push_back({column(*children(rows).find(Kind::column)),
                                   compared == Kind::equal ? Operator::equal : Operator::not_equal,
                                   {expressions_.expression(value)}});
-    return rows_exist(node, std::move(found));
+    return {source_.place(node), Exists{std::move(*found), true}};
 }
 
 Condition ConditionBuilder::database_exists(Node const& node) const {

@@ -4,6 +4,7 @@
 
 #include "diagnosis/import/tsql/executor.hpp"
 #include "diagnosis/import/tsql/fact_recorder.hpp"
+#include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 #include "text/utf_8.hpp"
 
@@ -23,6 +24,7 @@ BrokerIdentifier identifier_of(Servers& servers, Server& server, std::string con
 void Dialogs::add(BeginDialog const& statement, Context context) {
     auto const from = context.evaluation.value(statement.from_service);
     DialogFacts dialog{.source = MessageSource::dialog, .is_encrypted = statement.is_encrypted};
+    if (statement.is_timer_only) dialog.doubt = Doubt{context.place, std::string(timer_without_send)};
     auto const contract = statement.contract ? context.evaluation.value(*statement.contract)
                                              : Value{Value::Kind::text, "DEFAULT"};
     if (contract.kind == Value::Kind::text) dialog.contract = spelled_contract(contract.text);
@@ -77,21 +79,26 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
         identifier = BrokerIdentifier(broker.text);
     if (ascii::equal_without_case(origin, "master")) server.show_master();
 
-    bool const is_deferred = is_current && context.sender && dialog.source == MessageSource::dialog;
-    auto canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
-    if (is_deferred) canonical = "CURRENT DATABASE";
+    if (context.sender && dialog.source == MessageSource::dialog)
+        dialog.identifier_database =
+            is_current ? origin : diagnosis::values_of(queried_databases_, broker.text);
+    auto const canonical = identifier ? std::optional(identifier->canonical()) : std::nullopt;
     auto const sender = from_service ? std::optional(from_service->text()) : std::nullopt;
     auto const* encryption = dialog.is_encrypted.value_or(false) ? "ON" : "OFF";
     auto const [position, is_new] = positions_.try_emplace(
-        {server.name(), origin, service.text, canonical, sender, dialog.contract, encryption},
+        {server.name(), origin, service.text, dialog.identifier_database.empty() ? canonical : std::nullopt,
+         dialog.identifier_database, sender, dialog.contract, encryption},
         messages_.size());
     Message const message{origin, SentBy::initiator, ServiceName(service.text), std::move(identifier)};
-    if (is_new)
-        messages_.push_back(
-            {server.name(), message, context.place, std::move(from_service), dialog, {}, is_deferred});
+    bool const lacks_service =
+        sender && server.has_database(origin) && server.facts(origin).dropped_services.contains(*sender);
+    if (is_new) messages_.push_back({server.name(), message, context.place, std::move(from_service), dialog});
     auto& senders = messages_[position->second].senders;
-    if (senders.empty() || senders.back().definition != context.sender)
-        senders.push_back({context.sender, context.place, std::move(dialog.notification)});
+    if (senders.empty() || senders.back().definition != context.sender ||
+        senders.back().lacks_service != lacks_service ||
+        senders.back().doubt.has_value() != dialog.doubt.has_value())
+        senders.push_back({context.sender, context.place, std::move(dialog.notification),
+                           std::move(dialog.doubt), script_, lacks_service});
 }
 
 }  // namespace ssbroute::formats

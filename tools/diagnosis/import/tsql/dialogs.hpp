@@ -33,7 +33,11 @@ public:
         std::shared_ptr<Sender const> sender = {};
     };
 
-    Dialogs(Servers& servers, Remarks& remarks) : servers_(servers), remarks_(remarks) {}
+    Dialogs(Servers& servers, Remarks& remarks, std::size_t script)
+        : servers_(servers), remarks_(remarks), script_(script) {}
+
+    /// The databases whose identifiers the procedure or trigger that is being defined reads, by identifier.
+    std::map<std::string, std::string>& queried_databases() { return queried_databases_; }
 
     void add(BeginDialog const& statement, Context context);
     void add(CreateEventNotification const& statement, Context context);
@@ -48,6 +52,8 @@ private:
 
     Servers& servers_;
     Remarks& remarks_;
+    std::size_t script_;
+    std::map<std::string, std::string> queried_databases_;
     std::vector<ScriptMessage> messages_;
     std::map<std::vector<std::optional<std::string>>, std::size_t> positions_;  // in messages_
 };

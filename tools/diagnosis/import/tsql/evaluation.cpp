@@ -9,8 +9,10 @@
 #include <utility>
 
 #include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/import/tsql/source_text.hpp"
 #include "diagnosis/import/tsql/text_length.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
 #include "text/trim.hpp"
 #include "text/utf_8.hpp"
 #include "text/whole_number.hpp"
@@ -52,6 +54,34 @@ Value among(std::vector<std::string> texts) {
     return {Value::Kind::not_known, "", std::move(texts)};
 }
 
+// Whether the text has a piece that only represents a name or an identifier that was not given.
+bool has_stand_in(std::string_view text) {
+    return text.find(unnamed_database) != std::string_view::npos ||
+           text.find(unnamed_endpoint) != std::string_view::npos || has_stand_in_identifier(text);
+}
+
+// Empty if the result depends on an unknown piece or a stand-in.
+std::optional<std::string> fitted(std::string text, tsql::TextType type) {
+    if (text.size() <= type.length && !type.is_padded) return text;
+    auto const length = tsql::SourceText::length(text);
+    if (length == type.length || (length < type.length && !type.is_padded)) return text;
+    if (has_unknown_text(text) || has_stand_in(text)) return std::nullopt;
+    text.resize(tsql::truncated(text, type.length).size());
+    if (length < type.length) text.append(type.length - length, ' ');
+    return text;
+}
+
+bool is_max(Value const& value) { return value.type && value.type->length == tsql::max_length; }
+
+// Without an operand of a max type, a result is cut at 8,000 bytes. That is 4,000 or 8,000 characters.
+Value within_limit(Value result, bool has_max_operand) {
+    constexpr std::size_t certain_length = 4000;
+    if (has_max_operand) result.type.emplace();
+    bool const fits =
+        has_max_operand || tsql::truncated(result.text, certain_length).size() == result.text.size();
+    return fits ? std::move(result) : Value();
+}
+
 // The opening and closing delimiter that QUOTENAME's second argument selects. Empty if it selects none.
 std::string_view delimiters_for(std::string_view argument) {
     constexpr std::array<std::string_view, 7> pairs = {"[]", "''", "\"\"", "()", "<>", "{}", "``"};
@@ -81,8 +111,11 @@ Truth equal(Value const& a, Value const& b, Case letters) {
     using Kind = Value::Kind;
     if (a.kind == Kind::not_known || b.kind == Kind::not_known) return Truth::not_known;
     if (a.kind == Kind::null || b.kind == Kind::null) return Truth::null;
-    if ((a.text == unnamed_database) != (b.text == unnamed_database))
-        return is_system_database(a.text) || is_system_database(b.text) ? Truth::no : Truth::not_known;
+    // A stand-in is not empty, and is not the name of a system database.
+    if (has_stand_in(a.text) != has_stand_in(b.text))
+        return a.text.empty() || b.text.empty() || is_system_database(a.text) || is_system_database(b.text)
+                   ? Truth::no
+                   : Truth::not_known;
     if (a.kind == Kind::text && b.kind == Kind::text) return known(equal_texts(a.text, b.text, letters));
     auto const x = parse_whole_number<std::int64_t>(a.text);
     auto const y = parse_whole_number<std::int64_t>(b.text);
@@ -229,7 +262,8 @@ std::vector<Wanted> evaluated(CatalogueQuery const& query, Evaluation& evaluatio
     std::vector<Wanted> wanted;
     for (auto const& comparison : query.comparisons) {
         wanted.push_back({comparison.column, comparison.comparison, {}});
-        for (auto const& value : comparison.values) wanted.back().values.push_back(evaluation.value(value));
+        for (auto const& value : comparison.values)
+            wanted.back().values.push_back(evaluation.compared(value));
     }
     return wanted;
 }
@@ -253,15 +287,33 @@ bool is_like(std::string_view text, std::string_view pattern) {
 }
 
 Value one_of(Value const& first, Value const& second) {
-    if (first == second) return first;
-    auto texts = first.possible_texts();
-    for (auto& text : second.possible_texts()) texts.push_back(std::move(text));
-    return among(std::move(texts));
+    auto result = first;
+    if (first != second) {
+        auto texts = first.possible_texts();
+        for (auto& text : second.possible_texts()) texts.push_back(std::move(text));
+        result = among(std::move(texts));
+    }
+    result.type = first.type ? first.type : second.type;
+    return result;
 }
 
-Value with_length(Value value, std::optional<std::size_t> length) {
-    if (value.kind == Value::Kind::text && length)
-        value.text.resize(tsql::truncated(value.text, *length).size());
+Value with_type(Value value, std::optional<tsql::TextType> type) {
+    if (type && value.kind == Value::Kind::not_known) {
+        for (auto& text : value.alternatives)
+            text = fitted(std::move(text), *type).value_or(std::string(unknown_text));
+        value = among(std::move(value.alternatives));
+    } else if (type && value.kind != Value::Kind::null) {
+        // A number that is too long becomes `*`, or is an error.
+        bool const overflows = value.kind == Value::Kind::number && value.text.size() > type->length;
+        auto text = overflows ? std::nullopt : fitted(std::move(value.text), *type);
+        if (!text)
+            value = {};
+        else if (text->ends_with(' '))
+            value = text_value(*text);
+        else
+            value.text = std::move(*text);
+    }
+    value.type = type;
     return value;
 }
 
@@ -283,8 +335,12 @@ std::string with_replaced(std::string const& text, std::string const& pattern, s
 
 Value Evaluation::value(Operand const& operand) {
     switch (operand.kind) {
-        case Operand::Kind::constant:
-            return has_unknown_text(operand.text) ? among({operand.text}) : text_value(operand.text);
+        case Operand::Kind::constant: {
+            constexpr std::size_t longest_ordinary_literal = 8000;
+            auto literal = has_unknown_text(operand.text) ? among({operand.text}) : text_value(operand.text);
+            if (tsql::SourceText::length(operand.text) > longest_ordinary_literal) literal.type.emplace();
+            return literal;
+        }
         case Operand::Kind::number:
             return has_unknown_text(operand.text) ? Value() : Value{Value::Kind::number, operand.text};
         case Operand::Kind::null: return null_value();
@@ -315,8 +371,9 @@ Value Evaluation::value(Operand const& operand) {
         case Operand::Kind::sum: return sum(operand.arguments);
         case Operand::Kind::concatenation:
         case Operand::Kind::first_not_null: return text_function(operand);
+        case Operand::Kind::null_replacement: return null_replaced(operand.arguments);
         case Operand::Kind::conversion: {
-            auto converted = with_length(value(operand.arguments.front()), operand.length);
+            auto converted = with_type(value(operand.arguments.front()), operand.type);
             if (converted.kind == Value::Kind::number) converted.kind = Value::Kind::text;
             return converted;
         }
@@ -329,9 +386,15 @@ Value Evaluation::value(Operand const& operand) {
 
 Value Evaluation::value(Expression const& expression) { return sum(expression.operands); }
 
-Value Evaluation::sum(std::vector<Operand> const& operands) {
+Value Evaluation::compared(Expression const& expression) {
+    auto result = value(expression);
+    return result.kind == Value::Kind::null && session_.has_legacy_nulls ? Value() : std::move(result);
+}
+
+Value Evaluation::sum(std::vector<Operand> const& operands, std::optional<tsql::TextType> type) {
     if (operands.empty()) return {};
     auto result = value(operands.front());
+    if (type) result.type = type;
     if (operands.size() > 1 && !work_.take(result.size())) return {};
     for (auto operand = std::next(operands.begin()); operand != operands.end(); ++operand) {
         auto const next = value(*operand);
@@ -343,12 +406,15 @@ Value Evaluation::sum(std::vector<Operand> const& operands) {
         };
         bool const has_number = result.kind == Value::Kind::number || next.kind == Value::Kind::number;
         if (has_number && !is_text(result) && !is_text(next)) return {};
-        result = concatenated(std::move(result), next);
+        bool const has_max_operand = is_max(result) || is_max(next);
+        result = within_limit(concatenated(std::move(result), next), has_max_operand);
     }
     return result;
 }
 
 Value Evaluation::concatenated(Value left, Value const& right) {
+    if (session_.has_legacy_nulls && (left.kind == Value::Kind::null || right.kind == Value::Kind::null))
+        return {};
     if (left.kind != Value::Kind::not_known && right.kind != Value::Kind::not_known) {
         if (left.kind == Value::Kind::null || right.kind == Value::Kind::null) return null_value();
         if (!work_.take(right.text.size())) return {};
@@ -368,12 +434,14 @@ Value Evaluation::concatenated(Value left, Value const& right) {
     return among(std::move(texts));
 }
 
-// CONCAT, ISNULL and COALESCE.
+// CONCAT and COALESCE.
 Value Evaluation::text_function(Operand const& call) {
     bool const concatenates = call.kind == Operand::Kind::concatenation;
     auto result = concatenates ? text_value("") : null_value();
+    bool has_max_operand = false;
     for (auto const& argument : call.arguments) {
         auto const next = value(argument);
+        has_max_operand = has_max_operand || is_max(next);
         if (next.kind == Value::Kind::null) continue;
         if (concatenates)
             result = concatenated(std::move(result), next);
@@ -382,7 +450,18 @@ Value Evaluation::text_function(Operand const& call) {
         else if (result.kind == Value::Kind::not_known)
             result = one_of(result, next);
     }
-    return result;
+    return concatenates || has_max_operand ? within_limit(std::move(result), has_max_operand) : result;
+}
+
+Value Evaluation::null_replaced(std::vector<Operand> const& arguments) {
+    auto first = value(arguments.front());
+    if (first.kind == Value::Kind::text || first.kind == Value::Kind::number) return first;
+    auto replacement = with_type(value(arguments.back()), first.type);
+    if (first.kind == Value::Kind::not_known)
+        return replacement.kind == Value::Kind::null ? first : one_of(first, replacement);
+    // The length of a sum is not tracked.
+    bool const may_be_cut = !first.type && arguments.front().arguments.size() > 1 && replacement.size() > 1;
+    return may_be_cut ? Value() : std::move(replacement);
 }
 
 Value Evaluation::quoted(std::vector<Operand> const& arguments) {
@@ -393,10 +472,11 @@ Value Evaluation::quoted(std::vector<Operand> const& arguments) {
     // Microsoft documents NULL for any other character, and nothing for any other length.
     if (delimiters.empty()) return utf_16_length(quote.text) == 1 ? null_value() : Value();
     if (!work_.take(name.size())) return {};
-    if (name.kind != Value::Kind::not_known)
-        return with_length(name, tsql::sysname_length) == name
-                   ? text_value(quoted_name(name.text, delimiters))
-                   : null_value();
+    if (name.kind != Value::Kind::not_known) {
+        auto const text = fitted(name.text, {tsql::sysname_length});
+        if (!text) return {};
+        return text == name.text ? text_value(quoted_name(name.text, delimiters)) : null_value();
+    }
     auto texts = name.possible_texts();
     for (auto& text : texts) text = quoted_name(text, delimiters);
     return among(std::move(texts));
@@ -439,13 +519,16 @@ Value Evaluation::replaced(std::vector<Operand> const& arguments) {
     auto const replacement = value(arguments[2]);
     if (original.kind == Value::Kind::null || replacement.kind == Value::Kind::null) return null_value();
     if (pattern.kind != Value::Kind::text) return {};
+    bool const may_match_identifier =
+        pattern.text.find_first_not_of("0123456789abcdefABCDEF-") == std::string::npos;
+    if (may_match_identifier && has_stand_in_identifier(original.text)) return {};
     std::vector<std::string> texts;
     for (auto const& text : original.possible_texts())
         for (auto const& piece : replacement.possible_texts())
             texts.push_back(with_replaced(text, pattern.text, piece, work_));
     bool const is_known =
         original.kind != Value::Kind::not_known && replacement.kind != Value::Kind::not_known;
-    return is_known ? text_value(texts.front()) : among(std::move(texts));
+    return within_limit(is_known ? text_value(texts.front()) : among(std::move(texts)), is_max(original));
 }
 
 Value Evaluation::chosen(std::vector<Operand> const& branches) {
@@ -470,6 +553,15 @@ std::string Evaluation::database_of(CatalogueQuery const& query) {
     auto const& name = query.database ? query.database->text : database_;
     if (!server_.is_dropped(name) && server_.assume_database(name)) assumed_.push_back(name);
     return name;
+}
+
+// NULL and false differ only under NOT. Names and the options of databases are never NULL.
+Truth Evaluation::exists(Exists const& condition) {
+    auto const found = exists(condition.query);
+    if (found != Truth::no || !condition.is_comparison || !is_negated_) return found;
+    auto const& last = condition.query.comparisons.back();
+    bool const is_nullable = last.column != "name" && condition.query.view != QueriedView::databases;
+    return is_nullable || value(last.values.front()).kind == Value::Kind::null ? Truth::not_known : found;
 }
 
 Truth Evaluation::exists(CatalogueQuery const& query) {
@@ -625,8 +717,8 @@ Truth Evaluation::exists_contract_usage(CatalogueQuery const& query) {
 
 Truth Evaluation::compare(ComparisonOfValues const& comparison) {
     using Operator = ComparisonOfValues::Operator;
-    auto const left = value(comparison.left);
-    auto const right = value(comparison.right);
+    auto const left = compared(comparison.left);
+    auto const right = compared(comparison.right);
     switch (comparison.comparison) {
         case Operator::equal: return equal(left, right, Case::does_not_count);
         case Operator::not_equal: return negated(equal(left, right, Case::does_not_count));
@@ -636,7 +728,8 @@ Truth Evaluation::compare(ComparisonOfValues const& comparison) {
     if (left.kind == Value::Kind::null || right.kind == Value::Kind::null) return Truth::null;
     if (comparison.comparison != Operator::like && comparison.comparison != Operator::not_like)
         return is_ordered(left, comparison.comparison, right);
-    if (left.text == unnamed_database || right.text.find('[') != std::string::npos) return Truth::not_known;
+    if (has_stand_in(left.text) || has_stand_in(right.text) || right.text.find('[') != std::string::npos)
+        return Truth::not_known;
     if (!work_.take(left.text.size() * (right.text.size() + 1))) return Truth::not_known;
     auto const truth = known(is_like(ascii::lower(left.text), ascii::lower(right.text)));
     return comparison.comparison == Operator::like ? truth : negated(truth);
@@ -648,7 +741,11 @@ Truth Evaluation::truth(Condition const& condition) {
 
         Truth operator()(UnknownCondition const&) const { return Truth::not_known; }
         Truth operator()(Not const& one) const {
-            return one.condition.empty() ? Truth::not_known : negated(self.truth(one.condition.front()));
+            if (one.condition.empty()) return Truth::not_known;
+            self.is_negated_ = !self.is_negated_;
+            auto const inner = self.truth(one.condition.front());
+            self.is_negated_ = !self.is_negated_;
+            return negated(inner);
         }
         Truth operator()(AllOf const& all) const {
             auto truth = Truth::yes;
@@ -660,7 +757,7 @@ Truth Evaluation::truth(Condition const& condition) {
             for (auto const& one : any.conditions) truth = either(truth, self.truth(one));
             return truth;
         }
-        Truth operator()(Exists const& one) const { return self.exists(one.query); }
+        Truth operator()(Exists const& one) const { return self.exists(one); }
         Truth operator()(DatabaseExists const& one) const {
             auto const name = self.value(one.database);
             if (name.kind == Value::Kind::not_known ||
@@ -676,8 +773,9 @@ Truth Evaluation::truth(Condition const& condition) {
         }
         Truth operator()(IsIn const& one) const {
             std::vector<Value> values;
-            for (auto const& value : one.values) values.push_back(self.value(value));
-            return passes(self.value(one.value), Comparison::Operator::one_of, values, Case::does_not_count);
+            for (auto const& value : one.values) values.push_back(self.compared(value));
+            return passes(self.compared(one.value), Comparison::Operator::one_of, values,
+                          Case::does_not_count);
         }
         Truth operator()(ComparisonOfValues const& one) const { return self.compare(one); }
     };

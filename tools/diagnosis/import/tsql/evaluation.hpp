@@ -41,20 +41,25 @@ struct Value {
     /// For a value that is not known: the texts that it can be, in order, with `unknown_text` for the pieces
     /// that only the server knows. Empty if it can be anything.
     std::vector<std::string> alternatives = {};
+    /// Set if it comes from a variable or a conversion of a character type, or is known to be of a max type.
+    std::optional<tsql::TextType> type = std::nullopt;
 
     /// The texts that a value of any kind can be. None for NULL.
     [[nodiscard]] std::vector<std::string> possible_texts() const;
     /// The bytes of text that it holds.
     [[nodiscard]] std::size_t size() const;
 
-    friend bool operator==(Value const&, Value const&) = default;
+    friend bool operator==(Value const& a, Value const& b) {
+        return a.kind == b.kind && a.text == b.text && a.alternatives == b.alternatives;
+    }
 };
 
 /// A value that is one of the two.
 Value one_of(Value const& first, Value const& second);
 
-/// The value in a type of this length. Only fully known text is truncated.
-Value with_length(Value value, std::optional<std::size_t> length);
+/// The value in a type, truncated or padded. It is unknown if that would change text with an unknown piece or
+/// a stand-in.
+Value with_type(Value value, std::optional<tsql::TextType> type);
 
 /// Replaces each occurrence of the pattern, ignoring case. The result is incomplete if the work runs out.
 std::string with_replaced(std::string const& text, std::string const& pattern, std::string const& piece,
@@ -69,6 +74,8 @@ struct SessionState {
     std::optional<std::size_t> open_transactions = std::nullopt;
     /// The lowercase names that the script uses for queues. OBJECT_ID of any other name may mean a table.
     std::set<std::string> const* queue_names = nullptr;
+    /// ANSI_NULLS or CONCAT_NULL_YIELDS_NULL may be OFF.
+    bool has_legacy_nulls = false;
 };
 
 /// By their names with the `@`, in lower case.
@@ -90,6 +97,12 @@ public:
 
     [[nodiscard]] Value value(Operand const& operand);
     [[nodiscard]] Value value(Expression const& expression);
+    /// The text that EXEC runs. Its pieces are joined without a limit on the length.
+    [[nodiscard]] Value executed_text(Expression const& expression) {
+        return sum(expression.operands, tsql::TextType());
+    }
+    /// The value as an operand of a comparison.
+    [[nodiscard]] Value compared(Expression const& expression);
     [[nodiscard]] Truth truth(Condition const& condition);
     /// The same, supposing that a database option has the opposite of the value that the change sets.
     [[nodiscard]] Truth truth_before(Change const& change, Condition const& condition) {
@@ -108,14 +121,16 @@ public:
     [[nodiscard]] bool missed_rows() const { return missed_rows_; }
 
 private:
-    Value sum(std::vector<Operand> const& operands);
+    Value sum(std::vector<Operand> const& operands, std::optional<tsql::TextType> type = std::nullopt);
     Value concatenated(Value left, Value const& right);
     Value text_function(Operand const& call);
+    Value null_replaced(std::vector<Operand> const& arguments);
     Value quoted(std::vector<Operand> const& arguments);
     Value spaces(Operand const& count);
     Value selected(Operand const& query);
     Value replaced(std::vector<Operand> const& arguments);
     Value chosen(std::vector<Operand> const& branches);
+    Truth exists(Exists const& condition);
     Truth exists(CatalogueQuery const& query);
     Truth exists_route(CatalogueQuery const& query);
     Truth exists_service(CatalogueQuery const& query);
@@ -140,6 +155,7 @@ private:
     std::vector<std::string> missed_;
     std::vector<std::string> assumed_;
     bool missed_rows_ = false;
+    bool is_negated_ = false;  // an odd number of NOTs encloses the condition
 };
 
 }  // namespace ssbroute::formats

@@ -96,13 +96,14 @@ Operand ExpressionBuilder::text_function(Node const& node, Place place) const {
     auto const function = ascii::lower(token_at(source_.text(), node.begin));
     Operand call{Operand::Kind::rows, excerpt(source_.text(node)), std::move(place)};
     if (function == "cast" || function == "convert") call.kind = Operand::Kind::conversion;
-    if (function == "isnull" || function == "coalesce") call.kind = Operand::Kind::first_not_null;
+    if (function == "coalesce") call.kind = Operand::Kind::first_not_null;
+    if (function == "isnull") call.kind = Operand::Kind::null_replacement;
     if (function == "concat") call.kind = Operand::Kind::concatenation;
     if (function == "replace") call.kind = Operand::Kind::replacement;
     if (function == "quotename") call.kind = Operand::Kind::quoted_name;
     if (function == "space") call.kind = Operand::Kind::spaces;
     for (auto const& child : children(node)) {
-        if (child.kind == Kind::type) call.length = length_in_conversion(source_.text(child));
+        if (child.kind == Kind::type) call.type = type_in_conversion(source_.text(child));
         if (child.kind == Kind::expression)
             call.arguments.push_back({Operand::Kind::sum, "", call.place, expression(child).operands});
     }

@@ -110,7 +110,11 @@ void FactRecorder::record(Setting const& statement) {
     auto& facts = server_.facts(database);
     std::visit(Match{[&](Setting::Queue const& one) {
                          auto const& [schema, queue] = one.queue;
-                         if (!one.is_enabled.has_value()) return server_.drop_queue(database, schema, queue);
+                         if (!one.is_enabled.has_value()) {
+                             server_.remove_senders(database, Server::schema_of_notifications(schema, queue),
+                                                    place_);
+                             return server_.drop_queue(database, schema, queue);
+                         }
                          if (one.is_new)
                              return server_.create_queue(database, schema, queue, here(*one.is_enabled));
                          server_.set_queue_status(database, schema, queue, here(*one.is_enabled));

@@ -147,21 +147,30 @@ struct equals : symbol<'='> {};
 
 // Where statements begin and end.
 
-/// The words that statements begin with.
+/// The reserved words that statements begin with.
 struct statement_words {
     static constexpr auto all = std::to_array<std::string_view>(
-        {"add",         "alter",      "backup",   "begin",   "break",     "bulk",       "checkpoint",
-         "close",       "commit",     "continue", "create",  "dbcc",      "deallocate", "declare",
-         "delete",      "deny",       "disable",  "drop",    "enable",    "exec",       "execute",
-         "fetch",       "get",        "goto",     "grant",   "if",        "insert",     "kill",
-         "merge",       "move",       "open",     "print",   "raiserror", "readtext",   "receive",
-         "reconfigure", "restore",    "return",   "revert",  "revoke",    "rollback",   "save",
-         "select",      "send",       "set",      "setuser", "shutdown",  "throw",      "truncate",
-         "update",      "updatetext", "use",      "waitfor", "while",     "writetext"});
+        {"add",       "alter",      "backup",      "begin",   "break",   "bulk",       "checkpoint",
+         "close",     "commit",     "continue",    "create",  "dbcc",    "deallocate", "declare",
+         "delete",    "deny",       "drop",        "exec",    "execute", "fetch",      "goto",
+         "grant",     "if",         "insert",      "kill",    "merge",   "open",       "print",
+         "raiserror", "readtext",   "reconfigure", "restore", "return",  "revert",     "revoke",
+         "rollback",  "save",       "select",      "set",     "setuser", "shutdown",   "truncate",
+         "update",    "updatetext", "use",         "waitfor", "while",   "writetext"});
 };
 struct label : seq<identifier, _, one<':'>, not_at<one<':'>>> {};
-struct begins_statement
-    : sor<keyword_among<statement_words>, seq<keyword<"END">, _, keyword<"CONVERSATION">>, label> {};
+/// These words can also be names, so the token after them decides.
+struct unreserved_beginning
+    : sor<seq<word<"SEND">, keyword<"ON">>,
+          seq<sor<word<"END">, word<"GET">, word<"MOVE">>, keyword<"CONVERSATION">>,
+          seq<sor<word<"ENABLE">, word<"DISABLE">>, keyword<"TRIGGER">>,
+          seq<sor<word<"RECEIVE">, word<"THROW">>, not_at<one<'(', '.', '=', '<', '>', '!'>>>> {};
+struct unreserved_words {
+    static constexpr auto all = std::to_array<std::string_view>(
+        {"disable", "enable", "end", "get", "move", "receive", "send", "throw"});
+};
+struct begins_statement : sor<keyword_among<statement_words>,
+                              seq<at<keyword_among<unreserved_words>>, unreserved_beginning>, label> {};
 
 struct end_of_block : seq<keyword<"END">, _, not_at<keyword<"CONVERSATION">>> {};
 /// What no statement goes beyond.
@@ -207,6 +216,11 @@ struct begins_setting
           seq<sor<word<"CREATE">, word<"ALTER">>,
               sor<keyword<"AVAILABILITY">, seq<word<"SCHEMA">, token, keyword<"TRANSFER">>>>> {};
 
+/// SET ANSI_NULLS OFF and the like, alone or in a list of options.
+struct null_option : sor<word<"ANSI_NULLS">, word<"ANSI_DEFAULTS">, word<"CONCAT_NULL_YIELDS_NULL">> {};
+struct legacy_nulls : node<Kind::legacy_nulls, word<"SET">, star<not_at<null_option>, token, comma>,
+                           null_option, star<comma, token>, word<"OFF">> {};
+
 /// The first of the first words of the statements below.
 struct recognised_words {
     static constexpr auto all = std::to_array<std::string_view>(
@@ -228,7 +242,7 @@ struct recognised_beginning
           seq<word<"DECLARE">, sor<one<'@'>, seq<token, cursor_word>>>,
           seq<word<"SET">,
               sor<one<'@'>, keyword<"NOEXEC">, keyword<"PARSEONLY">, keyword<"IMPLICIT_TRANSACTIONS">>>,
-          select_of_variables, keyword<"COMMIT">, keyword<"SAVE">,
+          legacy_nulls, select_of_variables, keyword<"COMMIT">, keyword<"SAVE">,
           seq<word<"FETCH">, token, sor<keyword<"FROM">, keyword<"INTO">>>, execute_word, keyword<"RETURN">,
           keyword<"GOTO">, keyword<"BREAK">, keyword<"CONTINUE">, keyword<"ROLLBACK">, keyword<"RAISERROR">,
           seq<word<"GRANT">, not_at<keyword<"OPTION">>>, keyword<"DENY">, keyword<"REVOKE">,
@@ -618,7 +632,7 @@ struct begin_dialog
            sor<dialog_options, must<end_of_dialog>>> {};
 
 struct notified : sor<seq<node<Kind::on_server, keyword<"SERVER">>, _>, word<"DATABASE">,
-                      seq<word<"QUEUE">, queue_name>> {
+                      seq<word<"QUEUE">, node<Kind::on_queue, queue_name>>> {
     static constexpr std::string_view expected = "SERVER, DATABASE or QUEUE and its name";
 };
 struct event : seq<identifier, _> {
@@ -876,16 +890,20 @@ struct transaction_name : seq<sor<word<"TRANSACTION">, word<"TRAN">>, opt<not_at
 struct transaction
     : sor<jump<Kind::begin_transaction, sor<seq<word<"BEGIN">, opt<word<"DISTRIBUTED">>, transaction_name>,
                                             seq<word<"SET">, word<"IMPLICIT_TRANSACTIONS">, word<"ON">>>>,
+          jump<Kind::explicit_transactions, seq<word<"SET">, word<"IMPLICIT_TRANSACTIONS">, word<"OFF">>>,
           jump<Kind::save_transaction, seq<word<"SAVE">, transaction_name>>,
           jump<Kind::commit, word<"COMMIT">>,
           jump<Kind::roll_back, seq<word<"ROLLBACK">, opt<transaction_name>>>> {};
 
 // Statements that are skipped, but have words in them that others begin with.
 
+/// An availability group gets this permission without TO.
+struct create_any_database : seq<word<"CREATE">, word<"ANY">, word<"DATABASE">, not_at<comma>> {};
 /// GRANT CREATE ROUTE TO ...
 struct permission
     : seq<sor<seq<word<"GRANT">, not_at<keyword<"OPTION">>>, word<"DENY">, word<"REVOKE">>,
-          star<not_at<sor<keyword<"TO">, keyword<"FROM">, keyword<"ON">, one<';'>, eof>>, skipped_piece>,
+          sor<create_any_database,
+              star<not_at<sor<keyword<"TO">, keyword<"FROM">, keyword<"ON">, one<';'>, eof>>, skipped_piece>>,
           rest> {};
 /// UPDATE ... SET @v = ...
 struct update
@@ -894,13 +912,17 @@ struct update
           star<not_at<sor<keyword<"SET">, stop, recognised>>, skipped_piece>, opt<word<"SET">>, rest> {};
 /// CREATE PROCEDURE ...: what follows is its body, to the end of the batch.
 struct words_in_modules {
-    static constexpr auto all =
-        std::to_array<std::string_view>({"alter", "begin", "create", "declare", "drop", "select", "set"});
+    static constexpr auto all = std::to_array<std::string_view>(
+        {"alter", "begin", "create", "declare", "drop", "receive", "select", "set"});
 };
+/// RECEIVE @v = ..., or the SET clause of an UPDATE.
+struct assigns_from_rows : seq<sor<word<"RECEIVE">, word<"SET">>,
+                               star<not_at<sor<keyword<"FROM">, keyword<"WHERE">, end>>, skipped_piece>> {};
 struct told_of_modules
     : seq<at<keyword_among<words_in_modules>>,
           sor<node<Kind::hidden_statement, sor<word<"CREATE">, word<"ALTER">, word<"DROP">>, word<"ROUTE">>,
-              tried<sor<begin_dialog, declare, set_variable, set_by_method, select_variables>>,
+              tried<sor<begin_dialog, declare, set_variable, set_by_method, select_variables,
+                        assigns_from_rows>>,
               node<Kind::malformed_dialog, word<"BEGIN">, word<"DIALOG">>,
               node<Kind::hidden_notification, word<"CREATE">, notification_words>>> {};
 struct module_body : node<Kind::module_body, definition_of_module, opt<qualified_name>,
@@ -913,7 +935,7 @@ struct statement
           set_variable, set_by_method, select_variables, declare_cursor, fetch, execute, insert,
           seq<at<if_word>, nested<if_statement>>, seq<at<keyword<"WHILE">>, nested<while_statement>>,
           seq<at<word<"BEGIN">, keyword<"TRY">>, nested<try_and_catch>>, seq<at<begins_block>, nested<block>>,
-          setting, jumps, transaction, permission, update, module_body> {};
+          setting, legacy_nulls, jumps, transaction, permission, update, module_body> {};
 
 /// END or ELSE that belongs to nothing.
 struct stray : sor<word<"ELSE">, word<"END">> {};

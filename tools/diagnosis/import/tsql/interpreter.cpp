@@ -1,6 +1,7 @@
 #include "diagnosis/import/tsql/interpreter.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <map>
@@ -16,6 +17,7 @@
 #include "diagnosis/import/tsql/parse.hpp"
 #include "diagnosis/import/tsql/procedures.hpp"
 #include "diagnosis/import/tsql/session.hpp"
+#include "diagnosis/import/tsql/teardown.hpp"
 #include "diagnosis/model/host_and_port.hpp"
 #include "formats/sql/script.hpp"
 #include "model/ascii.hpp"
@@ -42,6 +44,10 @@ bool only_stops(std::vector<Statement> const& statements) {
            !concerns_routing(statements);
 }
 
+bool is_start_server(Connection const& connection) {
+    return diagnosis::is_loopback_host(connection.host) && !connection.instance && !connection.port;
+}
+
 // Quotes only the text before the first unknown piece.
 std::string description_of(std::string_view dynamic_sql) {
     auto const piece = dynamic_sql.find(unknown_text);
@@ -50,32 +56,11 @@ std::string description_of(std::string_view dynamic_sql) {
     return piece == 0 ? "dynamic SQL" : "dynamic SQL " + shown(tsql::excerpt(beginning));
 }
 
-// The statements with which a script ends, if they only remove things.
-struct ClosingCleanup {
-    Statement const* start = nullptr;
-    std::set<std::string> dropped_databases = {};  // in lowercase
-    std::vector<DropSender const*> dropped_senders = {};
-};
-
-ClosingCleanup closing_cleanup(std::vector<Parsed> const& batches) {
-    ClosingCleanup cleanup;
-    auto const note_dropped = [&](Statement const& one) {
-        if (auto const* drop = std::get_if<DropDatabase>(&one.what))
-            cleanup.dropped_databases.insert(ascii::lower(drop->database.text));
-        if (auto const* drop = std::get_if<DropSender>(&one.what)) cleanup.dropped_senders.push_back(drop);
-        return false;
-    };
-    // NOLINTNEXTLINE(modernize-loop-convert): Emscripten has no std::views::reverse.
-    for (auto batch = batches.rbegin(); batch != batches.rend(); ++batch) {
-        if (batch->rejected_at) continue;
-        for (auto one = batch->statements.rbegin(); one != batch->statements.rend(); ++one) {
-            auto const purpose = purpose_of(*one);
-            if (purpose == Purpose::setup) return cleanup;
-            if (purpose == Purpose::cleanup) cleanup.start = &*one;
-            any_statement(*one, note_dropped);
-        }
+void apply_types(std::vector<ProcedureBody::Parameter> const& parameters, Variables& variables) {
+    for (auto const& one : parameters) {
+        auto& value = variables[one.name];
+        value = with_type(value, one.type);
     }
-    return cleanup;
 }
 
 // A file that cannot be included may have Service Broker statements, so it is always reported.
@@ -102,7 +87,7 @@ public:
         session_.server().create_contract(scope().database, known_name(one.contract));
     }
     void operator()(DropContract const& /*one*/) {
-        if (paths_.doubt() == nullptr && servers_.has(session_.server_name()))
+        if (paths_.doubt() == nullptr && !teardown_.has_begun() && servers_.has(session_.server_name()))
             report(session_.remaining_references(*statement_));
     }
     void operator()(Module const& one);
@@ -111,6 +96,7 @@ public:
     void operator()(ProcedureCall const& one);
     void operator()(Unsimulated const& one);
     void operator()(Transaction const& one) { session_.apply(one, place()); }
+    void operator()(LegacyNulls const& /*one*/) { session_.has_legacy_nulls = true; }
     void operator()(Block const& one) { run(one.statements); }
     void operator()(Try const& one);
     void operator()(If const& one);
@@ -135,14 +121,13 @@ private:
     // --- batches ---
 
     ScriptResult refuse_as_too_large(std::string const& file);
+    [[nodiscard]] std::string const& server_of(Connection const& connection) const;
     void connect(Connection const& connection);
     void run_batch(Batch const& batch, Parsed const& parsed);
     // Applies the doubts about whether the client sends the batch, and with which text.
     void doubt_batch(Batch const& batch);
     // Reports what the parser found. Returns whether the batch runs.
     bool compiles(Parsed const& parsed);
-    // Ends the script if its cleanup would drop the database of one of its messages.
-    void skip_cleanup();
     void run_frame(std::vector<Statement> const& statements, Goal end);
     void run_in_scope(std::vector<Statement> const& statements, Scope inner);
     void run(std::vector<Statement> const& statements);
@@ -158,6 +143,8 @@ private:
     // --- statements ---
 
     void change_catalog();
+    // Skips a change that undoes the script's own setup, and puts any other in doubt.
+    void tear_down(Change const& change);
     void run_dynamic(std::string const& text, ExecuteString const& statement);
     void run_text(std::string const& text, ExecuteString const& statement, std::string const& database);
     void run_procedure(std::shared_ptr<Procedure const> const& procedure, ProcedureCall const& call);
@@ -219,7 +206,9 @@ private:
     Paths paths_{work_};
     Servers scratch_;
     Session session_{start_, start_.is_dry_run ? scratch_ : servers_, paths_, work_, remarks_};
-    Dialogs dialogs_{servers_, remarks_};
+    std::size_t script_ = servers_.start_script();
+    Dialogs dialogs_{servers_, remarks_, script_};
+    Teardown teardown_{start_.is_dry_run ? scratch_ : servers_};
     Procedures procedures_{servers_, work_};
 
     Goal script_end_ = paths_.new_target();
@@ -248,7 +237,6 @@ private:
     bool mentions_broker_ = false;  // in the script or a file that it includes
     bool is_setup_ = false;
     bool has_connect_ = false;
-    ClosingCleanup cleanup_;
     std::string new_database_;  // created since the last USE
 };
 
@@ -265,14 +253,19 @@ ScriptResult Interpreter::refuse_as_too_large(std::string const& file) {
 ScriptResult Interpreter::run(std::string const& file, Script script) && {
     session_.is_in_broker_file = mentions_broker_ = is_in_broker_file({file});
     auto elements = script.elements();
-    std::vector<Parsed> batches;
+    std::deque<Parsed> batches;  // the teardown points into them
     std::set<std::pair<std::string, std::pair<std::uint64_t, std::uint64_t>>> harmless;
+    auto const* server = &start_.server;
     for (auto const& step : script.steps) {
+        if (auto const* connection = std::get_if<Connection>(&step)) server = &server_of(*connection);
         auto const* batch = std::get_if<Batch>(&step);
         if (batch == nullptr || elements > most_elements) continue;
         auto const& parsed = batches.emplace_back(parse(*batch, most_elements - elements));
         elements += parsed.elements;
         session_.note_queues(parsed.statements);
+        servers_.reserve_literals(batch->text());
+        if (!parsed.rejected_at)
+            for (auto const& statement : parsed.statements) teardown_.plan(*server, statement);
         for (auto const& one : parsed.harmless_refusals) harmless.insert({one.file, {one.line, one.column}});
     }
     if (elements > most_elements) return refuse_as_too_large(file);
@@ -281,7 +274,6 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
             reported.severity = Severity::note;
         remarks_.add(std::move(reported));
     }
-    cleanup_ = closing_cleanup(batches);
     auto parsed = batches.begin();
     for (auto const& step : script.steps) {
         if (is_over_) break;
@@ -308,16 +300,18 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
             has_connect_};
 }
 
+std::string const& Interpreter::server_of(Connection const& connection) const {
+    return is_start_server(connection) ? start_.server : connection.server;
+}
+
 void Interpreter::connect(Connection const& connection) {
-    bool const is_start =
-        diagnosis::is_loopback_host(connection.host) && !connection.instance && !connection.port;
     paths_.arrive(execution_resumes_);
     if (start_.is_dry_run)
         servers_.binding().count(connection.host);
-    else if (!is_start)
+    else if (!is_start_server(connection))
         servers_.binding().use(connection.server, connection.place);
     has_connect_ = true;
-    session_.connect(is_start ? start_.server : connection.server);
+    session_.connect(server_of(connection));
     new_database_.clear();
 }
 
@@ -332,24 +326,6 @@ bool Interpreter::compiles(Parsed const& parsed) {
     remarks_.add({*parsed.rejected_at, Severity::warning,
                   "this syntax error keeps the whole batch from running; use --lenient to apply it anyway"});
     return false;
-}
-
-void Interpreter::skip_cleanup() {
-    std::map<std::shared_ptr<Sender const>, std::string> dropped;
-    for (auto const* one : cleanup_.dropped_senders)
-        if (auto const& sender = sender_named(*one)) dropped[sender] = one->name;
-    for (auto const& one : dialogs_.messages()) {
-        auto const& database = *one.message.origin_database;
-        auto const sender = dropped.find(one.senders.front().definition);
-        bool const drops_database = cleanup_.dropped_databases.contains(ascii::lower(database));
-        if (!drops_database && sender == dropped.end()) continue;
-        is_over_ = true;
-        return remarks_.add(
-            {cleanup_.start->place, Severity::warning,
-             fmt::format("the script ends by dropping {}'{}'; using the configuration before this teardown",
-                         drops_database ? "database " : "",
-                         shortened(drops_database ? database : sender->second))});
-    }
 }
 
 void Interpreter::doubt_batch(Batch const& batch) {
@@ -437,7 +413,11 @@ void Interpreter::run(Statement const& statement) {
         (std::holds_alternative<Jump>(statement.what) ||
          std::holds_alternative<Transaction>(statement.what) || purpose_of(statement) == Purpose::cleanup))
         return;
-    if (paths_.is_reachable() && &statement == cleanup_.start) skip_cleanup();
+    if (paths_.is_reachable() && &statement == teardown_.start() &&
+        teardown_.begin(scope().database, dialogs_.messages()))
+        remarks_.add({statement.place, Severity::warning,
+                      "the script ends by dropping what its dialogs need; using the configuration before "
+                      "this teardown"});
     ++nesting_;
     auto const* outer = std::exchange(statement_, &statement);
     if (work_.take(paths_.is_reachable() ? work_of_a_statement : 1) && paths_.is_reachable() && !is_over_)
@@ -496,14 +476,28 @@ void Interpreter::operator()(UseDatabase const& one) {
     if (has_unknown_text(name)) {
         scope().database.clear();
         scope().database_doubt = {place(), "USE"};
-    } else if (report(require_database(session_.server(), name))) {
-        scope().database = session_.server().spelled(name);
+        return;
     }
+    if (!session_.server().has_database(name))
+        teardown_.add(session_.server(), {Aspect::database, Action::adds, name});
+    if (report(require_database(session_.server(), name))) scope().database = session_.server().spelled(name);
+}
+
+void Interpreter::tear_down(Change const& change) {
+    if (teardown_.is_own(session_.server(), change))
+        session_.server().skipped_changes().push_back({change, place(), script_});
+    else
+        session_.doubt({change}, {place(), "a teardown that changes what its script did not set up"});
 }
 
 void Interpreter::change_catalog() {
     auto const& what = statement_->what;
-    for (auto const& change : is_setup_ ? Changes() : changes_of(*statement_, ""))
+    auto const changes = changes_of(*statement_, scope().database);
+    if (teardown_.has_begun()) {
+        for (auto const& change : changes) tear_down(change);
+        return;
+    }
+    for (auto const& change : changes)
         is_setup_ |= change.action == Action::adds && change.aspect >= Aspect::route;
     if (auto const* created = std::get_if<CreateDatabase>(&what))
         new_database_ = shown(created->database.text);
@@ -514,7 +508,8 @@ void Interpreter::change_catalog() {
              fmt::format("this service is created in {}, not in the new database '{}'; a USE may be missing",
                          scope().database, shortened(std::exchange(new_database_, "")))});
     auto result = session_.apply(*statement_);
-    report(std::move(result.complaints));
+    if (report(std::move(result.complaints)))
+        for (auto const& change : changes) teardown_.add(session_.server(), change);
     if (result.may_fail) may_fail(*result.may_fail);
 }
 
@@ -524,18 +519,24 @@ std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
     if (sender && !sender->removed_at && paths_.doubt() != nullptr) return sender;
     if (sender) *sender = {place(), true};
     sender = std::make_shared<Sender>();
+    teardown_.add(sender);
     return sender;
 }
 
 void Interpreter::operator()(CreateEventNotification const& one) {
-    add_dialog(
-        one, define_sender({"", one.notification.text, one.scope == CreateEventNotification::Scope::server}));
+    DropSender const name{one.schema, one.notification.text,
+                          one.scope == CreateEventNotification::Scope::server};
+    // Unlike a procedure, a notification has no ALTER that replaces it, so the earlier one may remain.
+    if (auto& earlier = sender_named(name); earlier && !earlier->removed_at && paths_.doubt() == nullptr)
+        std::exchange(earlier, nullptr)->doubt = Doubt{place(), std::string(notification_created_again)};
+    add_dialog(one, define_sender(name));
 }
 
 // The usual condition on a DROP only tests whether the object exists, so any DROP that may run counts.
 void Interpreter::operator()(DropSender const& one) {
     if (!servers_.has(session_.server_name())) return;
-    if (auto const& sender = sender_named(one)) sender->removed_at = place();
+    auto const& sender = sender_named(one);
+    if (sender && !(teardown_.has_begun() && teardown_.is_own(sender))) sender->removed_at = place();
 }
 
 void Interpreter::operator()(Unsimulated const& one) {
@@ -546,7 +547,7 @@ void Interpreter::operator()(Unsimulated const& one) {
 }
 
 // Nothing calls the module here, but its dialogs are questions too. A variable that it assigns several times
-// has an unknown value.
+// has an unknown value. The caller assigns a parameter once.
 void Interpreter::operator()(Module const& one) {
     if (one.procedure) {
         auto procedure = *one.procedure;
@@ -557,8 +558,8 @@ void Interpreter::operator()(Module const& one) {
     std::unordered_map<std::string, std::size_t> assigned;
     for (auto const& statement : one.statements)
         if (auto const* assignment = std::get_if<Assignment>(&statement.what))
-            assigned[key(assignment->variable.text)] +=
-                assignment->value.operands.front().kind != Operand::Kind::null ? 1U : 0U;
+            assigned.try_emplace(key(assignment->variable.text), assignment->is_declaration ? 0 : 1)
+                .first->second += assignment->value.operands.front().kind != Operand::Kind::null ? 1U : 0U;
 
     auto outer = paths_.enter({scope().database});
     if (!one.statements.empty() || servers_.has(session_.server_name()))
@@ -570,6 +571,7 @@ void Interpreter::operator()(Module const& one) {
                 scope().variables[name] = {};
     }
     module_.reset();
+    dialogs_.queried_databases().clear();
     paths_.leave(std::move(outer));
     if (one.procedure && mentions_broker_)
         for (auto const& service : services_created_by(*one.procedure))
@@ -582,7 +584,7 @@ void Interpreter::operator()(Module const& one) {
 void Interpreter::run_split_off(Module const& module) {
     auto const matters = [](Statement const& one) {
         return may_change_facts(one) || std::holds_alternative<UseDatabase>(one.what) ||
-               std::holds_alternative<ProcedureCall>(one.what) ||
+               std::holds_alternative<Module>(one.what) || std::holds_alternative<ProcedureCall>(one.what) ||
                std::holds_alternative<ExecuteString>(one.what);
     };
     ++calls_;
@@ -601,17 +603,20 @@ void Interpreter::look_up_identifiers(std::vector<Operand> const& operands) {
         look_up_identifiers(operand.arguments);
         if (!operand.is_database_query()) continue;
         auto const database = evaluation().selected_database(operand);
-        if (database && report(require_database(session_.server(), *database)))
-            identifier_of(servers_, session_.server(), *database, place(), remarks_);
+        if (!database || !report(require_database(session_.server(), *database))) continue;
+        auto const identifier = identifier_of(servers_, session_.server(), *database, place(), remarks_);
+        if (module_) dialogs_.queried_databases()[identifier.text()] = *database;
     }
 }
 
 void Interpreter::operator()(Assignment const& one) {
     look_up_identifiers(one.value.operands);
-    auto value = with_length(evaluation().value(one.value), one.length);
+    auto value = evaluation().value(one.value);
     bool const finds_row =
         one.reads_database_row && evaluation().selected_database(one.value.operands.front());
     auto& variable = scope().variables[key(one.variable.text)];
+    // A parameter is not declared in the batch, so its type comes with its value.
+    value = with_type(std::move(value), one.type || one.is_declaration ? one.type : variable.type);
     variable =
         (one.reads_rows && !finds_row) || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
 }
@@ -623,7 +628,7 @@ void Interpreter::operator()(ExecuteString const& one) {
                              .message = fmt::format("statements for linked server '{}' are skipped",
                                                     shortened(shown(one.linked_server->text))),
                              .is_omission = mentions_broker_});
-    auto const text = evaluation().value(one.text);
+    auto const text = evaluation().executed_text(one.text);
     if (text.kind == Value::Kind::text) return run_dynamic(text.text, one);
     if (text.kind != Value::Kind::not_known) return;  // NULL does nothing
     for (auto const& possible : text.possible_texts())
@@ -656,6 +661,9 @@ void Interpreter::run_text(std::string const& text, ExecuteString const& stateme
     work_.take(inner.variables.size());
     for (auto const& parameter : statement.parameters)
         inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
+    if (statement.declarations)
+        for (auto const& declarations : evaluation().value(*statement.declarations).possible_texts())
+            apply_types(parameters_in(declarations), inner.variables);
     auto const parsed = parse(Batch::of_string(text, statement.text.place));
     if (!charge_parsing(parsed, work_)) return;
     if (paths_.doubt() != nullptr) {
@@ -710,6 +718,7 @@ void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedur
         if (first.kind != Operand::Kind::other || !ascii::equal_without_case(first.text, "DEFAULT"))
             inner.variables[name] = evaluation().value(argument.value);
     }
+    apply_types(body.parameters, inner.variables);
     ++body.active_calls;
     ++calls_;
     bool const outer = std::exchange(session_.is_in_broker_file, is_in_broker_file(procedure->place));

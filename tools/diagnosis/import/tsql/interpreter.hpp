@@ -24,6 +24,11 @@ struct SendingStatement {
     Place place;
     /// As in DialogFacts.
     std::string notification;
+    std::optional<Doubt> doubt = {};
+    /// As Servers::start_script numbers it.
+    std::size_t script = 0;
+    /// Its sending service had been dropped when it ran.
+    bool lacks_service = false;
 };
 
 /// A message that BEGIN DIALOG or an event notification would send.
@@ -36,8 +41,6 @@ struct ScriptMessage {
     std::optional<ServiceName> from_service_name = std::nullopt;
     DialogFacts dialog = {};
     std::vector<SendingStatement> senders = {};
-    /// A procedure or trigger names 'CURRENT DATABASE', so the database's final identifier applies.
-    bool is_for_current_database = false;
 };
 
 /// Where a script starts, and what it sees.
@@ -104,7 +107,7 @@ struct ScriptResult {
 /// - A loop, or a batch that GO repeats, runs a thousand times at most.
 /// - An error ends the TRY that it is in. After `:on error exit` it ends the script after its batch.
 /// - Dialogs in a procedure, or under an unknown condition, are messages too.
-/// - A closing teardown that drops a sending database or procedure is skipped, with a warning.
+/// - A closing teardown does not undo the script's own setup (teardown.hpp), and gets a warning.
 /// - Objects that are created after an unconditional stop are in doubt, because people step over such guards.
 /// - A script that never mentions Service Broker raises doubts only about what it names.
 /// - 'CURRENT DATABASE' is the identifier of the current database. Where that is not known, the database gets

@@ -1,7 +1,9 @@
 #include "diagnosis/import/tsql/liquibase.hpp"
 
+#include <algorithm>
 #include <limits>
 
+#include "diagnosis/import/tsql/token_searches.hpp"
 #include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/trim.hpp"
@@ -41,10 +43,13 @@ bool is_delimiter(std::string_view pattern, std::string_view delimiter) {
     return ascii::equal_without_case(pattern, delimiter);
 }
 
-bool opens_block(tsql::Tokens const& tokens, std::size_t at) {
-    return tokens.is(at, {"CASE"}) ||
-           (tokens.is(at, {"BEGIN"}) &&
-            !tokens.is(at + 1, {"CONVERSATION", "DIALOG", "DISTRIBUTED", "TRAN", "TRANSACTION"}));
+// The value is a list such as `mssql,oracle`, or one of exclusions, such as `!h2,!db2`.
+bool selects_sql_server(std::string_view dbms) {
+    auto const list = "," + ascii::lower(dbms) + ",";
+    auto const has = [&](std::string_view part) { return list.find(part) != std::string::npos; };
+    if (has(",!mssql,") || has(",none,")) return false;
+    return has(",mssql,") || has(",all,") ||
+           std::count(list.begin(), list.end(), '!') + 1 == std::count(list.begin(), list.end(), ',');
 }
 
 }  // namespace
@@ -52,6 +57,11 @@ bool opens_block(tsql::Tokens const& tokens, std::size_t at) {
 bool is_changelog(std::string_view text) { return is_directive(text, "liquibase formatted sql"); }
 
 bool starts_changeset(std::string_view line) { return is_directive(line, "changeset"); }
+
+bool is_slash_line(std::string_view line) {
+    return trim(line, whitespace) == "/" ||
+           (line.starts_with('/') && tsql::Tokens(line).size() == 1 && tsql::Tokens(line)[0] == "/");
+}
 
 std::string_view property_reference(std::string_view text) {
     if (!text.starts_with("${")) return {};
@@ -65,11 +75,10 @@ std::vector<std::string_view> statements_after_first(std::string_view text) {
         return static_cast<std::size_t>(token.data() - text.data());
     };
     std::vector<std::string_view> statements;
-    std::size_t depth = 0;
+    int depth = 0;
     std::size_t first = 0;
     for (std::size_t at = 0; at <= tokens.size(); ++at) {
-        if (opens_block(tokens, at)) ++depth;
-        if (depth > 0 && tokens.is(at, {"END"}) && !tokens.is(at + 1, {"CONVERSATION"})) --depth;
+        depth = std::max(depth + tsql::nesting_change(tokens, at), 0);
         if (at < tokens.size() && (depth > 0 || tokens[at] != ";")) continue;
         if (first > 0 && first < at) {
             auto const begin = offset(tokens[first]);
@@ -115,6 +124,7 @@ void Changelog::read_attributes(std::string_view text, Place const& place) {
         bool const is_custom_delimiter = replaces_semicolon && !is_delimiter(value, "GO");
         if (is_custom_delimiter) delimiter_ = value;
         if (is_custom_delimiter || name.starts_with("context") || name == "labels" ||
+            (name == "dbms" && !selects_sql_server(value)) ||
             (name == "ignore" && !ascii::equal_without_case(value, "false")))
             put_in_doubt(word.substr(0, colon), place);
     }

@@ -14,6 +14,8 @@ namespace ssbroute::formats::liquibase {
 
 bool is_changelog(std::string_view text);
 bool starts_changeset(std::string_view line);
+/// Whether the line ends a statement with `/`. In column one, a comment may follow it.
+bool is_slash_line(std::string_view line);
 
 /// The `${name}` at the start of the text. Empty if there is none.
 std::string_view property_reference(std::string_view text);

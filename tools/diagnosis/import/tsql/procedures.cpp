@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/import/tsql/token_searches.hpp"
 #include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 
@@ -21,25 +22,32 @@ Value default_at(tsql::Tokens const& tokens, std::size_t at) {
 
 ProcedureBody parse_procedure(Procedure const& procedure, Work& work) {
     tsql::Tokens const tokens(procedure.text);
-    ProcedureBody body;
-    for (std::size_t at = 0; at + 1 < tokens.size(); ++at) {
-        if (tokens[at].starts_with('@')) body.parameters.push_back({ascii::lower(tokens[at])});
-        if (tokens[at] == "=" && !body.parameters.empty())
-            body.parameters.back().default_value = default_at(tokens, at + 1);
-        // AS can also precede a parameter's type, or follow EXECUTE.
-        if (!tokens.is(at, {"AS"}) || tokens[at - 1].starts_with('@') ||
-            tokens.is(at - 1, {"EXEC", "EXECUTE"}))
-            continue;
-        auto const start = static_cast<std::size_t>(tokens[at + 1].data() - procedure.text.data());
-        auto const text = std::string_view(procedure.text).substr(start);
-        auto parsed = parse(Batch::of_string(text, procedure.place));
-        if (charge_parsing(parsed, work)) body.statements = std::move(parsed.statements);
-        break;
-    }
+    auto const first = tokens[tsql::end_of_header(tokens) + 1];
+    if (first.empty()) return {};
+    std::string_view const text = procedure.text;
+    auto const start = static_cast<std::size_t>(first.data() - text.data());
+    ProcedureBody body{parameters_in(text.substr(0, start))};
+    auto parsed = parse(Batch::of_string(text.substr(start), procedure.place));
+    if (charge_parsing(parsed, work)) body.statements = std::move(parsed.statements);
     return body;
 }
 
 }  // namespace
+
+std::vector<ProcedureBody::Parameter> parameters_in(std::string_view declarations) {
+    constexpr std::size_t longest_type = 8;  // in tokens: AS sys . char varying ( 1 )
+    tsql::Tokens const tokens(declarations);
+    std::vector<ProcedureBody::Parameter> parameters;
+    for (std::size_t at = 0; at < tokens.size(); ++at) {
+        if (tokens[at] == "=" && !parameters.empty())
+            parameters.back().default_value = default_at(tokens, at + 1);
+        if (!tokens[at].starts_with('@')) continue;
+        std::string type;
+        for (std::size_t i = 1; i <= longest_type; ++i) type.append(tokens[at + i]).append(" ");
+        parameters.push_back({ascii::lower(tokens[at]), {}, tsql::type_in_declaration(type)});
+    }
+    return parameters;
+}
 
 bool charge_parsing(Parsed const& parsed, Work& work) {
     constexpr std::size_t work_of_an_element = 64;

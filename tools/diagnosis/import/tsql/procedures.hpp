@@ -3,7 +3,9 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "diagnosis/import/catalog/servers.hpp"
@@ -18,6 +20,7 @@ struct ProcedureBody {
         std::string name;
         /// Unknown if the parameter has no default.
         Value default_value = {};
+        std::optional<tsql::TextType> type = {};
     };
 
     std::vector<Parameter> parameters = {};
@@ -25,6 +28,9 @@ struct ProcedureBody {
     /// How many calls of it are running.
     int active_calls = 0;
 };
+
+/// The parameters that a procedure's header, or the second argument of sp_executesql, declares.
+std::vector<ProcedureBody::Parameter> parameters_in(std::string_view declarations);
 
 /// Charges the work budget for text parsed at run time. Returns false if the budget is exhausted.
 bool charge_parsing(Parsed const& parsed, Work& work);

@@ -59,6 +59,8 @@ Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work&
 void Session::connect(std::string server) {
     disconnect();
     server_name_ = std::move(server);
+    has_legacy_nulls = false;
+    implicit_since_.reset();
     auto const database = start_.database_on ? start_.database_on(server_name_) : start_.database;
     paths_.current() = {{database.value_or(std::string(unnamed_database))}};
 }
@@ -80,7 +82,8 @@ Server& Session::server() {
 
 SessionState Session::state(bool has_failed) {
     auto const& open = paths_.current().transactions;
-    return {has_failed, open.fewest == open.most ? std::optional(open.most) : std::nullopt, &queue_names_};
+    return {has_failed, open.fewest == open.most ? std::optional(open.most) : std::nullopt, &queue_names_,
+            has_legacy_nulls};
 }
 
 void Session::note_queues(std::vector<Statement> const& statements) {
@@ -152,6 +155,7 @@ Session::Result Session::apply(Statement const& statement) {
         any_change([](Change const& one) { return one.database.empty(); }))
         cause = &scope().database_doubt;
     auto const& open = paths_.current().transactions;
+    if (implicit_since_ && open.most == 0) apply(Transaction{.is_implicit = true}, Place(*implicit_since_));
     auto const error = open.most > 0 && !is_transaction_implicit_ ? error_in_transaction(statement) : "";
     if (!error.empty() && open.fewest > 0) return {{{Severity::error, std::string(error)}}};
     Doubt const in_transaction{statement.place, "a statement that fails if a transaction is still open"};
@@ -272,7 +276,11 @@ void Session::doubt_journal(std::size_t first, Doubt const& cause) {
 void Session::apply(Transaction const& statement, Place const& place) {
     auto& open = paths_.current().transactions;
     switch (statement.kind) {
+        case Transaction::Kind::set_explicit:
+            if (paths_.doubt() == nullptr) implicit_since_.reset();
+            return;
         case Transaction::Kind::begin:
+            if (statement.is_implicit) implicit_since_ = place;
             if (open.most == 0) {
                 open.first_change = journal_.size();
                 transaction_start_ = place;

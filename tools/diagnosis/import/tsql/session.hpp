@@ -62,6 +62,8 @@ public:
 
     /// Whether the file of the running statement mentions Service Broker.
     bool is_in_broker_file = false;
+    /// As in SessionState.
+    bool has_legacy_nulls = false;
 
 private:
     // The error for a service on a queue or contract that does not exist.
@@ -84,7 +86,8 @@ private:
     std::map<std::string, std::size_t> savepoints_;
     Place transaction_start_;
     bool is_transaction_implicit_ = false;
-    std::set<std::string> queue_names_;  // in lowercase
+    std::optional<Place> implicit_since_;  // SET IMPLICIT_TRANSACTIONS ON
+    std::set<std::string> queue_names_;    // in lowercase
 };
 
 }  // namespace ssbroute::formats

@@ -30,6 +30,10 @@ constexpr std::string_view built_in_variables =
     " sqlcmdlogintimeout sqlcmdmaxfixedtypewidth sqlcmdmaxvartypewidth sqlcmdpacketsize sqlcmdpassword"
     " sqlcmdserver sqlcmdstattimeout sqlcmduser sqlcmdworkstation ";
 
+// Begins a value whose `:setvar` refers to another variable. The rest is the expanded text, which sqlcmd does
+// not send.
+constexpr std::string_view nested_value = "\uFDD1";
+
 // What a script is within, at some place of it.
 enum class Within : std::uint8_t { code, comment, string, bracketed_name, quoted_name };
 
@@ -143,7 +147,8 @@ private:
         batch_.split = !delimiter.empty() && !is_delimited ? Batch::Split::anywhere : Batch::Split::nowhere;
         if (file().changelog.splits_at_semicolons()) {
             batch_.split = Batch::Split::at_semicolons;
-            if (within_ == Within::code && trim_start(text) == "/") line = ";\n";
+            if (within_ == Within::code && liquibase::is_slash_line(line))
+                return read_line(std::string(line).replace(line.find('/'), 1, ";"));
         }
         read_line(is_delimited ? text.substr(0, text.size() - delimiter.size()) : line);
         // A stray quote in an ignored line must not hide the lines after it.
@@ -177,8 +182,23 @@ private:
 
     void end_batch(std::size_t times) {
         batch_.times = times;
+        forget_changed_values();
         if (has_code_) script_.steps.emplace_back(std::move(batch_));
         start_batch();
+    }
+
+    // sqlcmd substitutes variables when a batch ends, but other clients may do so line by line.
+    void forget_changed_values() {
+        std::set<std::size_t> pieces;
+        for (auto const& [name, uses] : used_in_batch_) {
+            auto const last = variables_.find(name);
+            for (auto const& [piece, value] : uses)
+                if (last == variables_.end() ? value != unknown_text : last->second != value)
+                    pieces.insert(piece);
+        }
+        if (pieces.empty()) return;
+        batch_.replace_and_refuse(pieces, unknown_text);
+        batch_.unknown_value = "a SQLCMD variable that changes within the batch";
     }
 
     void start_batch() {
@@ -240,9 +260,11 @@ private:
         if (value && value->size() > longest_value)
             return report(Severity::error, fmt::format("the value of {} is longer than {} bytes",
                                                        tsql::excerpt(line.variable), longest_value));
-        if (value != line.argument)
+        if (value != line.argument) {
             report(Severity::warning,
                    "sqlcmd does not expand variables in the value of :setvar; write the value out");
+            value->insert(0, nested_value);
+        }
         auto const earlier = variables_.find(line.variable);
         if (used_in_batch_.contains(line.variable) &&
             (earlier == variables_.end() || earlier->second != value))
@@ -380,9 +402,11 @@ private:
         auto const reference = rest.substr(0, name->size() + 3);
         take();
         if (auto const* const value = value_of(*name)) {
-            used_in_batch_.emplace(*name);
-            if (has_unknown_text(*value)) batch_.refuse_end();
-            batch_.append(*value, file().position, Batch::Piece::in_its_place);
+            used_in_batch_[std::string(*name)].emplace_back(batch_.count_pieces(), *value);
+            bool const is_nested = value->starts_with(nested_value);
+            if (is_nested) batch_.unknown_value = "a SQLCMD variable whose value refers to another";
+            if (is_nested || has_unknown_text(*value)) batch_.refuse_end();
+            batch_.append(is_nested ? unknown_text : *value, file().position, Batch::Piece::in_its_place);
             leave_out(reference);
         } else {
             batch_.refuse_end();
@@ -469,7 +493,8 @@ private:
             auto const name = tsql::variable_reference(text);
             auto const length = name ? name->size() + 3 : 1;
             auto const* const value = name ? value_of(*name) : nullptr;
-            result += value != nullptr ? std::string_view(*value) : text.substr(0, length);
+            auto const piece = value != nullptr ? std::string_view(*value) : text.substr(0, length);
+            result += piece.substr(piece.starts_with(nested_value) ? nested_value.size() : 0);
             text.remove_prefix(length);
         }
         return result;
@@ -492,7 +517,8 @@ private:
     std::size_t included_files_ = 0;
     std::size_t replaced_bytes_ = 0;
     std::set<std::string, LessWithoutCase> undefined_;
-    std::set<std::string, LessWithoutCase> used_in_batch_;
+    // The piece of the batch and the value at each use of a variable.
+    std::map<std::string, std::vector<std::pair<std::size_t, std::string>>, LessWithoutCase> used_in_batch_;
     std::string server_{local_server};
 };
 

@@ -15,6 +15,7 @@
 #include "diagnosis/import/catalog/change.hpp"
 #include "diagnosis/import/catalog/reported.hpp"
 #include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/import/tsql/text_length.hpp"
 #include "diagnosis/model/facts.hpp"
 #include "model/instance.hpp"
 #include "routing/route_definition.hpp"
@@ -64,7 +65,8 @@ struct Operand {
         spaces,                  ///< SPACE
         concatenation,           ///< CONCAT
         conversion,              ///< CAST or CONVERT to a string type
-        first_not_null,          ///< ISNULL and COALESCE
+        first_not_null,          ///< COALESCE
+        null_replacement,        ///< ISNULL, whose result has the type of its first argument
         choice,                  ///< CASE; each argument but that of ELSE has a `condition`
         rows,                    ///< STRING_AGG and a subquery, which repeat their text any number of times
         replacement,             ///< REPLACE
@@ -76,8 +78,8 @@ struct Operand {
     Place place;
     std::vector<Operand> arguments = {};
     std::shared_ptr<Condition const> condition = {};
-    /// The length of a conversion's type, if it has one.
-    std::optional<std::size_t> length = std::nullopt;
+    /// Of a conversion to a character type.
+    std::optional<tsql::TextType> type = std::nullopt;
 
     [[nodiscard]] bool is_database_query() const {
         return kind == Kind::assumed_database_query || kind == Kind::known_database_query;
@@ -257,6 +259,8 @@ struct BeginDialog {
     Target target;
     std::optional<Operand> contract = std::nullopt;
     bool is_encrypted = true;
+    /// Its handle gets a timer, but no SEND in the batch.
+    bool is_timer_only = false;
 };
 
 struct CreateEventNotification {
@@ -266,11 +270,13 @@ struct CreateEventNotification {
     Name notification;
     Scope scope = Scope::database;
     Target target;
+    /// As in DropSender.
+    std::string schema = {};
 };
 
 /// DROP PROCEDURE, DROP TRIGGER or DROP EVENT NOTIFICATION.
 struct DropSender {
-    /// Empty for an event notification.
+    /// As in Server::sender.
     std::string schema;
     std::string name;
     bool is_of_server = false;
@@ -287,10 +293,11 @@ struct Assignment {
     Expression value;
     /// SELECT ... FROM assigns once for each row, so perhaps not at all.
     bool reads_rows = false;
-    /// The length of the variable's declared type, if it has one.
-    std::optional<std::size_t> length = std::nullopt;
+    /// Set if the batch declares the variable with a character type.
+    std::optional<tsql::TextType> type = std::nullopt;
     /// The rows are those of the database query in `value`, so there is one if its database is known.
     bool reads_database_row = false;
+    bool is_declaration = false;
 };
 
 /// EXEC of a procedure.
@@ -317,6 +324,8 @@ struct ExecuteString {
     std::vector<Assignment> parameters = {};
     /// The text stands for `EXEC @procedure ...`, whose arguments can use all of the caller's variables.
     bool shares_variables = false;
+    /// The declarations of the parameters.
+    std::optional<Expression> declarations = std::nullopt;
 };
 
 // Control of flow.
@@ -376,8 +385,12 @@ struct Jump {
     std::string label = {};
 };
 
+/// SET ANSI_NULLS OFF or SET CONCAT_NULL_YIELDS_NULL OFF.
+struct LegacyNulls {};
+
 struct Transaction {
-    enum class Kind : std::uint8_t { begin, save, commit, roll_back };
+    /// `set_explicit` is SET IMPLICIT_TRANSACTIONS OFF.
+    enum class Kind : std::uint8_t { begin, save, commit, roll_back, set_explicit };
     Kind kind = Kind::begin;
     /// Of the transaction or savepoint, as written.
     std::string name = {};
@@ -447,6 +460,9 @@ struct AnyOf {
 /// EXISTS (SELECT ...).
 struct Exists {
     CatalogueQuery query;
+    /// It stands for `value IN (SELECT ...)` or `(SELECT ...) = value`, whose column and value are the last
+    /// comparison. Unlike EXISTS, these can be NULL.
+    bool is_comparison = false;
 };
 /// DB_ID(...) IS NOT NULL.
 struct DatabaseExists {
@@ -477,7 +493,8 @@ struct Statement {
     std::variant<UseDatabase, CreateRoute, AlterRoute, DropRoute, CreateDatabase, AlterDatabase, DropDatabase,
                  CreateService, AlterService, DropService, Setting, SetEndpoint, DropEndpoint, BeginDialog,
                  CreateEventNotification, Assignment, ExecuteString, Block, Try, Module, If, While, Jump,
-                 Transaction, Unsimulated, ProcedureCall, CreateContract, DropContract, DropSender>
+                 Transaction, Unsimulated, ProcedureCall, CreateContract, DropContract, DropSender,
+                 LegacyNulls>
         what;
 };
 

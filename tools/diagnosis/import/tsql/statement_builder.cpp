@@ -5,6 +5,7 @@
 #include <iterator>
 #include <limits>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "diagnosis/import/tsql/liquibase.hpp"
 #include "diagnosis/import/tsql/parse.hpp"
 #include "diagnosis/import/tsql/text_length.hpp"
+#include "diagnosis/import/tsql/token_searches.hpp"
 #include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/whole_number.hpp"
@@ -76,6 +78,7 @@ std::optional<Transaction::Kind> transaction(Kind kind) {
     switch (kind) {
         case Kind::begin_transaction: return Transaction::Kind::begin;
         case Kind::save_transaction: return Transaction::Kind::save;
+        case Kind::explicit_transactions: return Transaction::Kind::set_explicit;
         case Kind::commit: return Transaction::Kind::commit;
         case Kind::roll_back: return Transaction::Kind::roll_back;
         default: return std::nullopt;
@@ -343,6 +346,7 @@ private:
             case Kind::hidden_notification:
                 return report_omitted_dialog(node.begin,
                                              "it is an event notification in a procedure or trigger");
+            case Kind::legacy_nulls: return put(node, statements, LegacyNulls());
             case Kind::go_to:
             case Kind::label: return add_goto_or_label(node, statements);
             case Kind::malformed: return add_malformed(node, statements);
@@ -551,21 +555,36 @@ private:
         if (auto const* const contract = parts.find(Kind::contract))
             statement.contract = expressions_.operand(children(*contract).front());
         statement.is_encrypted = switch_in(node).value_or(true);
+        if (!timer_only_dialogs_)
+            timer_only_dialogs_ = has_phrase(source_.text(), "conversation timer")
+                                      ? timer_only_dialogs(source_.text())
+                                      : std::set<std::size_t>();
+        statement.is_timer_only = timer_only_dialogs_->contains(node.begin);
         put(node, statements, std::move(statement));
+    }
+
+    // The name of an event notification is unique only within its server, database or queue.
+    [[nodiscard]] std::string schema_of_notification(Node const& node) const {
+        auto const* const on_queue = children(node).find(Kind::on_queue);
+        if (on_queue == nullptr) return "";
+        auto const queue = schema_and_name(children(*on_queue).front());
+        return Server::schema_of_notifications(queue.schema, queue.name);
     }
 
     void add_event_notification(Node const& node, Statements& statements) {
         using Scope = CreateEventNotification::Scope;
         auto const scope = children(node).find(Kind::on_server) != nullptr ? Scope::server : Scope::database;
         put(node, statements,
-            CreateEventNotification{name_in(node), scope, target(*children(node).find(Kind::to_service))});
+            CreateEventNotification{name_in(node), scope, target(*children(node).find(Kind::to_service)),
+                                    schema_of_notification(node)});
     }
 
     void add_dropped_senders(Node const& node, Statements& statements) {
         for (auto const& child : children(node)) {
             if (child.kind != Kind::qualified_name) continue;
             auto [schema, object] = schema_and_name(child);
-            if (node.kind == Kind::drop_module && schema.empty()) schema = "dbo";
+            if (schema.empty())
+                schema = node.kind == Kind::drop_module ? "dbo" : schema_of_notification(node);
             put(node, statements,
                 DropSender{std::move(schema), std::move(object),
                            children(node).find(Kind::on_server) != nullptr});
@@ -599,17 +618,17 @@ private:
     }
 
     // A declaration holds for the rest of its batch, even if it is in a branch that does not run.
-    std::optional<std::size_t>& declared_length(Name const& variable) {
-        return lengths_[ascii::lower(variable.text)];
+    std::optional<TextType>& declared_type(Name const& variable) {
+        return types_[ascii::lower(variable.text)];
     }
 
     Assignment assignment(Node const& node) {
         auto const& variable = children(node).front();
         Assignment result{source_.variable(variable), {}};
-        auto& length = declared_length(result.variable);
-        if (auto const* const type = children(node).find(Kind::type))
-            length = length_in_declaration(source_.text(*type));
-        result.length = length;
+        auto const* const type = children(node).find(Kind::type);
+        if (type != nullptr) declared_type(result.variable) = type_in_declaration(source_.text(*type));
+        result.type = declared_type(result.variable);
+        result.is_declaration = type != nullptr;
         auto const* const value = children(node).find(Kind::expression);
         if (value == nullptr) {
             auto const place = source_.place(variable);
@@ -639,7 +658,7 @@ private:
             Assignment{variable,
                        {{{Operand::Kind::variable, cursor.text, cursor.place}}, cursor.place},
                        true,
-                       declared_length(variable)});
+                       declared_type(variable)});
         statements_in(node, statements);
     }
 
@@ -700,7 +719,9 @@ private:
             if (is_command || (is_statement && texts.empty()))
                 texts.emplace_back(argument.value,
                                    is_foreach && parameter != "@precommand" && parameter != "@postcommand");
-            else if (!is_foreach && !is_statement && !parameter.empty() && parameter != "@params")
+            else if (!is_foreach && (parameter.empty() ? i == 1 : parameter == "@params"))
+                statement.declarations = argument.value;
+            else if (!is_foreach && !is_statement && !parameter.empty())
                 statement.parameters.push_back(argument);
         }
         if (texts.empty()) fail(node, fmt::format("{} requires a statement to execute", call.procedure));
@@ -809,12 +830,7 @@ private:
 
     void add_module(Node const& node, Statements& statements) {
         auto split_off = split_off_from(node);
-        if (auto const* const hidden = children(node).find(Kind::hidden_statement);
-            hidden != nullptr && split_off.empty())
-            remark(*hidden, Severity::note,
-                   fmt::format(
-                       "{} is in the body of the preceding {} and does not run; add GO to end the body",
-                       first_words(source_.text(), hidden->begin), first_words(source_.text(), node.begin)));
+        if (split_off.empty()) report_missing_go(node);
         report_quoted_dialogs(node);
         Module module{.statements = all(children(node)), .split_off = std::move(split_off)};
         bool const begins_dialogs =
@@ -834,6 +850,23 @@ private:
         }
         if (begins_dialogs || module.procedure || !module.split_off.empty())
             put(node, statements, std::move(module));
+    }
+
+    // A body extends to the end of its batch, even beyond the END that seems to close it.
+    void report_missing_go(Node const& module) {
+        auto const text = source_.text(module);
+        auto const definition = first_words(source_.text(), module.begin);
+        auto const end = has_broker_statement(text) ? closing_end(text) : std::nullopt;
+        if (end && has_broker_statement(text.substr(*end)))
+            findings_.push_back({module.begin + static_cast<std::uint32_t>(*end), Severity::warning,
+                                 fmt::format("the Service Broker statements after this END are still in the "
+                                             "body of {}, so they do not run; add GO after END",
+                                             definition)});
+        else if (auto const* const hidden = children(module).find(Kind::hidden_statement))
+            remark(
+                *hidden, Severity::note,
+                fmt::format("{} is in the body of the preceding {} and does not run; add GO to end the body",
+                            first_words(source_.text(), hidden->begin), definition));
     }
 
     [[nodiscard]] std::vector<std::pair<std::string, Place>> split_off_from(Node const& module) const {
@@ -862,7 +895,8 @@ private:
     std::size_t most_;
     std::size_t errors_ = 0;
     bool has_goto_ = false;
-    std::unordered_map<std::string, std::optional<std::size_t>> lengths_;  // by lowercase variable name
+    std::optional<std::set<std::size_t>> timer_only_dialogs_;  // found when the first dialog needs them
+    std::unordered_map<std::string, std::optional<TextType>> types_;  // by lowercase variable name
 };
 
 }  // namespace

@@ -102,6 +102,7 @@ enum class Kind : std::uint8_t {
     drop_event_notification,
     drop_module,
     on_server,
+    on_queue,
     from_service,
     to_service,
     // Variables and strings that are executed.
@@ -137,7 +138,9 @@ enum class Kind : std::uint8_t {
     label,
     leave_loop,
     next_round,
+    legacy_nulls,
     begin_transaction,
+    explicit_transactions,
     save_transaction,
     commit,
     roll_back,
