@@ -57,6 +57,7 @@ auto json_members(DatabaseFacts const&) {
         json_member("group_id", &DatabaseFacts::group_id),
         json_member("is_offline", &DatabaseFacts::is_offline),
         json_member("is_restoring", &DatabaseFacts::is_restoring),
+        json_member("lacks_lifetimes", &DatabaseFacts::lacks_lifetimes),
         json_member("is_read_only", &DatabaseFacts::is_read_only),
         json_member("is_single_user", &DatabaseFacts::is_single_user),
         json_member("is_trustworthy", &DatabaseFacts::is_trustworthy),

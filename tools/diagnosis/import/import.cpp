@@ -197,7 +197,7 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
         auto variables = initial_variables(options_);
         if (auto fault = read(group, group.server.empty() ? shared_variables : variables)) return fault;
     }
-    if (auto warning = moved_script_warning(*groups, result_.sources)) report({std::move(*warning)});
+    if (auto fault = check_moved_scripts(*groups, result_.sources)) return fault;
     for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());
     return unused_database_scope(options_, sources_, connected_);
 }

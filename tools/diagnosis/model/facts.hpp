@@ -35,6 +35,8 @@ inline constexpr std::string_view missing_broker_option = "the project does not 
 inline constexpr std::string_view timer_without_send = "the dialog gets a timer, but no SEND in its batch";
 inline constexpr std::string_view notification_created_again =
     "the event notification is created again without a DROP";
+/// The reason given when a query may have filtered the default route out of an export.
+inline constexpr std::string_view missing_default_route = "the export has no row for AutoCreatedLocal";
 
 /// Microsoft documents the broker of master as disabled and unchangeable.
 inline bool is_master(std::string_view database) { return ascii::equal_without_case(database, "master"); }
@@ -100,6 +102,8 @@ struct DatabaseFacts {
     bool has_service_list = false;
     /// The export shows the state RESTORING.
     bool is_restoring = false;
+    /// Its routes were exported without their lifetimes.
+    bool lacks_lifetimes = false;
 
     // The Instance holds routes, services and identifiers. These members say which of them are in doubt.
 

@@ -6,6 +6,7 @@
 
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
+#include "formats/status/known_status.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
@@ -30,6 +31,9 @@ bool lacks_broker_option(DatabaseFacts const& facts) {
 Doubt const* doubt_on_broker(DatabaseFacts const& facts) {
     return lacks_broker_option(facts) ? nullptr : facts.broker.doubt();
 }
+
+constexpr std::string_view default_route = "autocreatedlocal";
+constexpr int no_route_status = 9750;
 
 // Finds the first doubted fact that one routing decision, or its connection, depends on.
 class HopDoubts {
@@ -63,7 +67,23 @@ private:
         auto const& facts = server_.facts(lookup.table);
         return first_doubt({doubt_named(facts.doubted_routing, service_.text()),
                             lookup.is_unnamed ? doubt_named(facts.doubted_routing, catch_all) : nullptr,
-                            doubt_named(facts.doubted_routes, any_name)});
+                            doubt_named(facts.doubted_routes, any_name), of_default_route(lookup)});
+    }
+
+    // AutoCreatedLocal decides only for a service of this server. It would match, so a status that no route
+    // matches shows that it is gone.
+    [[nodiscard]] Doubt const* of_default_route(TableLookup const& lookup) const {
+        auto const* doubt = doubt_named(server_.facts(lookup.table).doubted_routes, default_route);
+        auto const is_local = [&](Site const& site) { return site.server == hop_.server; };
+        if (doubt == nullptr || !lookup.is_unnamed || !any_of(estate_.sites_with(service_), is_local))
+            return nullptr;
+        auto const reports_no_route = [&](std::size_t index) {
+            auto const& status = estate_.index().conversations[index].transmission_status;
+            auto const* known = known_status(status.value_or(""));
+            return known != nullptr && known->number == no_route_status;
+        };
+        Conversation const sent{hop_.server, {lookup.table, SentBy::initiator, service_}};
+        return any_of(conversations_like(estate_, sent), reports_no_route) ? nullptr : doubt;
     }
 
     // LOCATE-1 to LOCATE-3.
@@ -283,7 +303,8 @@ std::optional<Doubt> doubt_on_subject(Estate const& estate, Diagnostic const& fi
         doubt = doubt_on_broker(facts);
     if (finding.kind == Kind::forwarding_disabled) doubt = server.endpoint().forwarding.doubt();
     if (finding.kind == Kind::auto_created_local_missing)
-        doubt = doubt_named(facts.doubted_routing, catch_all);
+        doubt = first_doubt({doubt_named(facts.doubted_routing, catch_all),
+                             doubt_named(facts.doubted_routes, default_route)});
     for (auto const& route : finding.routes)
         doubt = first_doubt({doubt, doubt_named(facts.doubted_routes, ascii::lower(route))});
     bool const lacks_service = finding.kind == Kind::local_route_for_absent_service ||
@@ -309,6 +330,11 @@ std::string describe(Doubt const& doubt) {
 }
 
 Gap gap_of(Estate const& estate, Doubt const& doubt) {
+    if (doubt.statement == missing_default_route)
+        return {fmt::format("The result depends on route AutoCreatedLocal, which {} does not list.",
+                            doubt.place.file),
+                "The route was dropped, or the query filtered it out. Export the server with the collection "
+                "query (ssbroute import --queries), or add the script that drops the route."};
     if (doubt.statement == missing_use)
         return {fmt::format("The result depends on {}.", describe(doubt)),
                 "Add USE to the script, or name the database with --database."};

@@ -7,17 +7,15 @@
 namespace ssbroute::formats {
 namespace {
 
-Reported replay_warning(InputFile const& script, InputFile const& exported) {
+Error replay_error(InputFile const& script, InputFile const& exported) {
     auto message = fmt::format(
-        "this script follows a generated fix, so it is applied after the export {}; if the scripts have "
-        "already run, list all exports after them, and use no --instance",
+        "this script follows a generated fix, so it would move past the export {}; give all files as "
+        "arguments or all with --instance, and list the exports last if the scripts have already run, or "
+        "first to preview them",
         exported.source->name);
     if (std::holds_alternative<Json>(exported.content))
-        message += " (replace a saved import with its exports)";
-    return {.place = {script.source->name},
-            .severity = Severity::warning,
-            .message = std::move(message),
-            .is_advisory = true};
+        message += " (to list a saved import last, replace it with its exports)";
+    return {script.source->name, std::move(message)};
 }
 
 }  // namespace
@@ -45,8 +43,8 @@ void move_fixes_last(std::vector<InputGroup>& groups) {
     if (!last.inputs.empty()) groups.push_back(std::move(last));
 }
 
-std::optional<Reported> moved_script_warning(std::vector<InputGroup> const& groups,
-                                             std::vector<ImportedSource> const& sources) {
+std::optional<Error> check_moved_scripts(std::vector<InputGroup> const& groups,
+                                         std::vector<ImportedSource> const& sources) {
     ByName<InputFile const*> last_exports;  // by server
     auto next_source = sources.begin();
     for (auto const& group : groups)
@@ -58,7 +56,7 @@ std::optional<Reported> moved_script_warning(std::vector<InputGroup> const& grou
                     exported = &input;
                 else if (!input.is_fix && exported != nullptr &&
                          exported->original_position > input.original_position)
-                    return replay_warning(input, *exported);
+                    return replay_error(input, *exported);
             }
         }
     return std::nullopt;

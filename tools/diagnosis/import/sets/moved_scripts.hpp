@@ -12,9 +12,9 @@ namespace ssbroute::formats {
 /// changes. Later scripts still follow it, except those in a folder with exports.
 void move_fixes_last(std::vector<InputGroup>& groups);
 
-/// A warning for the first of the user's own scripts that moved past an export of a server that it addresses.
-/// `sources` has one entry for each file of the groups, in order.
-std::optional<Reported> moved_script_warning(std::vector<InputGroup> const& groups,
-                                             std::vector<ImportedSource> const& sources);
+/// Fails if one of the user's own scripts moved past an export of its server, because it may have run
+/// already. `sources` has one entry for each file of the groups, in order.
+std::optional<Error> check_moved_scripts(std::vector<InputGroup> const& groups,
+                                         std::vector<ImportedSource> const& sources);
 
 }  // namespace ssbroute::formats
