@@ -170,11 +170,36 @@ std::optional<UtcTime> scenario_time(std::vector<InputGroup> const& groups, std:
     return std::nullopt;
 }
 
+// Splits the groups, one for each of `sources`, into runs that follow the positions. Each keeps its own
+// order.
+std::vector<InputGroup> interleave(std::vector<InputGroup> groups,
+                                   std::vector<InstanceSources> const& sources) {
+    std::multimap<std::size_t, std::pair<InputGroup const*, InputFile*>> ordered;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        std::size_t position = 0;
+        for (auto& input : groups[i].inputs) {
+            auto const index = static_cast<std::size_t>(input.source - sources[i].sources.data());
+            position = std::max(position, sources[i].positions.at(index));
+            ordered.emplace(position, std::pair(&groups[i], &input));
+        }
+    }
+    std::vector<InputGroup> runs;
+    for (auto const& [position, entry] : ordered) {
+        auto const& [group, input] = entry;
+        if (runs.empty() || runs.back().server != group->server)
+            runs.push_back({group->server, group->is_live});
+        runs.back().inputs.push_back(std::move(*input));
+    }
+    return runs;
+}
+
 std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
     if (!groups) return std::move(groups.error());
     for (auto const& group : *groups)
         if (auto fault = check_one_server(group, files_, options_, result_.reported)) return fault;
+    if (!sources_.empty() && !sources_.front().positions.empty())
+        *groups = interleave(std::move(*groups), sources_);
     auto assignment = assign_servers(*groups, binding(), options_.option_names, result_.reported);
     if (!assignment) return std::move(assignment.error());
     assignment_ = std::move(*assignment);
@@ -191,11 +216,11 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
                 baselines_.expect_fix(input.source->name);
             if (input.source->folder.empty()) named_files_.insert(paths::normalized(input.source->name));
         }
-    // The files without a server can form two groups, which share their variables.
-    auto shared_variables = initial_variables(options_);
+    // The files of one server, or of none, can form several groups, which share their variables.
+    std::map<std::string, ScriptVariables> variables;
     for (auto& group : *groups) {
-        auto variables = initial_variables(options_);
-        if (auto fault = read(group, group.server.empty() ? shared_variables : variables)) return fault;
+        auto& shared = variables.try_emplace(group.server, initial_variables(options_)).first->second;
+        if (auto fault = read(group, shared)) return fault;
     }
     if (auto fault = check_moved_scripts(*groups, result_.sources)) return fault;
     for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());

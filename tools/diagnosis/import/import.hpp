@@ -134,6 +134,8 @@ struct InstanceSources {
     std::vector<Source> sources;
     /// The sources were just collected from the server. Files without a server name can apply to it.
     bool is_live = false;
+    /// The position of each source in the whole input. Without positions, the input is read server by server.
+    std::vector<std::size_t> positions = {};
 };
 
 /// Reads scripts, exports, database projects, an import's own output, or the JSON of an instance or a
